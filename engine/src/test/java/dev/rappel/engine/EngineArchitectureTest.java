@@ -25,6 +25,8 @@ final class EngineArchitectureTest {
             .withOptionalLayers(true)
             .layer("text")
             .definedBy("dev.rappel.engine.text..")
+            .layer("secret")
+            .definedBy("dev.rappel.engine.secret..")
             .layer("value")
             .definedBy("dev.rappel.engine.value..")
             .layer("expr")
@@ -65,8 +67,10 @@ final class EngineArchitectureTest {
             .definedBy("dev.rappel.engine.report..")
             .whereLayer("text")
             .mayNotAccessAnyLayer()
-            .whereLayer("value")
+            .whereLayer("secret")
             .mayOnlyAccessLayers("text")
+            .whereLayer("value")
+            .mayOnlyAccessLayers("secret", "text")
             .whereLayer("expr")
             .mayOnlyAccessLayers("value", "text")
             .whereLayer("template")
@@ -86,65 +90,23 @@ final class EngineArchitectureTest {
             .whereLayer("registry")
             .mayOnlyAccessLayers("module", "settings", "value", "text")
             .whereLayer("playbook")
-            .mayOnlyAccessLayers("command", "registry", "expr", "template", "inventory", "module", "value", "text")
+            .mayOnlyAccessLayers("command", "registry", "expr", "template", "inventory", "module", "secret", "value", "text")
             .whereLayer("ledger")
-            .mayOnlyAccessLayers("command", "host", "module", "value", "text")
+            .mayOnlyAccessLayers("command", "host", "module", "secret", "value", "text")
             .whereLayer("plan")
-            .mayOnlyAccessLayers(
-                    "command",
-                    "host",
-                    "platform",
-                    "registry",
-                    "settings",
-                    "ledger",
-                    "playbook",
-                    "module",
-                    "inventory",
-                    "expr",
-                    "template",
-                    "value",
-                    "text")
+            .mayOnlyAccessLayers("command", "host", "platform", "registry", "settings", "ledger", "playbook", "module", "inventory", "expr", "template", "secret", "value", "text")
             .whereLayer("undo")
-            .mayOnlyAccessLayers(
-                    "command", "host", "ledger", "plan", "playbook", "module", "inventory", "value", "text")
+            .mayOnlyAccessLayers("command", "host", "ledger", "plan", "playbook", "module", "inventory", "secret", "value", "text")
             .whereLayer("event")
-            .mayOnlyAccessLayers("host", "platform", "ledger", "plan", "module", "value", "text")
+            .mayOnlyAccessLayers("host", "platform", "ledger", "plan", "module", "secret", "value", "text")
             .whereLayer("run")
-            .mayOnlyAccessLayers(
-                    "command",
-                    "host",
-                    "platform",
-                    "registry",
-                    "settings",
-                    "ledger",
-                    "plan",
-                    "undo",
-                    "event",
-                    "playbook",
-                    "module",
-                    "inventory",
-                    "expr",
-                    "template",
-                    "value",
-                    "text")
+            .mayOnlyAccessLayers("command", "host", "platform", "registry", "settings", "ledger", "plan", "undo", "event", "playbook", "module", "inventory", "expr", "template", "secret", "value", "text")
             .whereLayer("fleet")
-            .mayOnlyAccessLayers(
-                    "command",
-                    "host",
-                    "platform",
-                    "ledger",
-                    "run",
-                    "event",
-                    "plan",
-                    "playbook",
-                    "module",
-                    "inventory",
-                    "value",
-                    "text")
+            .mayOnlyAccessLayers("command", "host", "platform", "ledger", "run", "event", "plan", "playbook", "module", "inventory", "secret", "value", "text")
             .whereLayer("ssh")
             .mayOnlyAccessLayers("host", "platform", "module", "value", "text")
             .whereLayer("report")
-            .mayOnlyAccessLayers("ledger", "fleet", "event", "plan", "module", "inventory", "value", "text");
+            .mayOnlyAccessLayers("ledger", "fleet", "event", "plan", "module", "inventory", "secret", "value", "text");
 
     @ArchTest
     static final ArchRule packages_are_free_of_cycles =

@@ -7,7 +7,7 @@ import dev.rappel.engine.module.Effect;
 import dev.rappel.engine.module.Step;
 import dev.rappel.engine.module.UndeclaredDisruption;
 import dev.rappel.engine.plan.ValueJson;
-import dev.rappel.engine.text.KnownSecrets;
+import dev.rappel.engine.secret.KnownSecrets;
 import dev.rappel.engine.value.JsonValues;
 import dev.rappel.engine.value.NamedSecrets;
 import dev.rappel.engine.value.SecretTexts;

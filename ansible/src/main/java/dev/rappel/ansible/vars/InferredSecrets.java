@@ -1,8 +1,8 @@
 package dev.rappel.ansible.vars;
 
 import dev.rappel.ansible.jinja.runtime.Binding;
+import dev.rappel.engine.secret.SecretSink;
 import dev.rappel.engine.text.SecretNames;
-import dev.rappel.engine.text.SecretSink;
 import dev.rappel.engine.value.NamedSecrets;
 import dev.rappel.engine.value.Value;
 import java.util.function.Predicate;

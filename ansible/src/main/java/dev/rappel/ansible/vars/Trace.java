@@ -1,6 +1,6 @@
 package dev.rappel.ansible.vars;
 
-import dev.rappel.engine.text.SecretSink;
+import dev.rappel.engine.secret.SecretSink;
 import dev.rappel.engine.value.NameBindings.Bound;
 import dev.rappel.engine.value.Value;
 import java.util.ArrayList;

@@ -2,8 +2,8 @@ package dev.rappel.ansible.vars;
 
 import dev.rappel.ansible.jinja.runtime.FileSearch;
 import dev.rappel.ansible.vars.Trace.Masking;
-import dev.rappel.engine.text.KnownSecrets;
-import dev.rappel.engine.text.SecretSink;
+import dev.rappel.engine.secret.KnownSecrets;
+import dev.rappel.engine.secret.SecretSink;
 import dev.rappel.engine.value.NameBindings;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -1,7 +1,7 @@
 package dev.rappel.ansible.vars;
 
 import dev.rappel.engine.inventory.Host;
-import dev.rappel.engine.text.SecretSink;
+import dev.rappel.engine.secret.SecretSink;
 import dev.rappel.engine.value.NameBindings;
 import java.util.ArrayList;
 import java.util.List;

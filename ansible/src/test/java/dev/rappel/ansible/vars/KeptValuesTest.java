@@ -8,7 +8,7 @@ import dev.rappel.ansible.jinja.LocalFiles;
 import dev.rappel.ansible.jinja.runtime.Binding;
 import dev.rappel.engine.inventory.config.AnsibleConfig;
 import dev.rappel.engine.playbook.read.AnsibleSettings;
-import dev.rappel.engine.text.SecretSink;
+import dev.rappel.engine.secret.SecretSink;
 import dev.rappel.engine.text.SourceText;
 import dev.rappel.engine.value.EmbeddedPosition;
 import dev.rappel.engine.value.NameBindings;

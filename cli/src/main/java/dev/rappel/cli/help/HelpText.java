@@ -2,7 +2,7 @@ package dev.rappel.cli.help;
 
 import dev.rappel.cli.terminal.OutputCapabilities;
 import dev.rappel.engine.report.OutputSanitizer;
-import dev.rappel.engine.text.KnownSecrets;
+import dev.rappel.engine.secret.KnownSecrets;
 import dev.rappel.engine.text.TerminalCapabilities;
 import dev.rappel.engine.text.TerminalCapabilities.TextStyle;
 import java.util.ArrayList;

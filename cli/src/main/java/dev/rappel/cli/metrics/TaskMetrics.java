@@ -9,7 +9,7 @@ import dev.rappel.engine.module.Module;
 import dev.rappel.engine.plan.planner.ObservedResult;
 import dev.rappel.engine.playbook.model.Play;
 import dev.rappel.engine.registry.Modules;
-import dev.rappel.engine.text.KnownSecrets;
+import dev.rappel.engine.secret.KnownSecrets;
 import dev.rappel.engine.value.Value;
 import java.util.ArrayList;
 import java.util.HashMap;

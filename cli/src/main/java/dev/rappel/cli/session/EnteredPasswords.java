@@ -1,6 +1,6 @@
 package dev.rappel.cli.session;
 
-import dev.rappel.engine.text.KnownSecrets;
+import dev.rappel.engine.secret.KnownSecrets;
 import dev.rappel.engine.value.SecretTexts;
 import dev.rappel.engine.value.Value;
 import java.util.Optional;

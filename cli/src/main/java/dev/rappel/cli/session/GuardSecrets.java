@@ -2,7 +2,7 @@ package dev.rappel.cli.session;
 
 import dev.rappel.engine.playbook.model.Play;
 import dev.rappel.engine.registry.DeclaredGuard;
-import dev.rappel.engine.text.KnownSecrets;
+import dev.rappel.engine.secret.KnownSecrets;
 import dev.rappel.engine.value.NameBindings;
 import dev.rappel.engine.value.SecretTexts;
 import dev.rappel.engine.value.Value;

@@ -16,7 +16,7 @@ import dev.rappel.engine.plan.saved.SecretDigests;
 import dev.rappel.engine.playbook.model.Play;
 import dev.rappel.engine.playbook.model.Task;
 import dev.rappel.engine.registry.LoadedGuardFile;
-import dev.rappel.engine.text.KnownSecrets;
+import dev.rappel.engine.secret.KnownSecrets;
 import dev.rappel.engine.text.SourceSpan;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

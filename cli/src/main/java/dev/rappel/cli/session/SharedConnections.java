@@ -2,10 +2,10 @@ package dev.rappel.cli.session;
 
 import dev.rappel.cli.terminal.TerminalQuestions;
 import dev.rappel.engine.inventory.config.AnsibleConfig;
+import dev.rappel.engine.secret.KnownSecrets;
 import dev.rappel.engine.ssh.ConnectionSource;
 import dev.rappel.engine.ssh.HostConnections;
 import dev.rappel.engine.text.Failure;
-import dev.rappel.engine.text.KnownSecrets;
 import org.jspecify.annotations.Nullable;
 
 /** Connects the sessions of one command, which asks for each password and passphrase only once. Thread-safe. */

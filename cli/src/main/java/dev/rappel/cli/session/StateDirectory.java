@@ -2,9 +2,9 @@ package dev.rappel.cli.session;
 
 import dev.rappel.engine.plan.resolve.WriteScope;
 import dev.rappel.engine.platform.HomeDirectory;
-import dev.rappel.engine.text.DigestKey;
+import dev.rappel.engine.secret.DigestKey;
+import dev.rappel.engine.secret.KnownSecrets;
 import dev.rappel.engine.text.Failure;
-import dev.rappel.engine.text.KnownSecrets;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

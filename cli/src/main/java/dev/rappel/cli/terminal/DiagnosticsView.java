@@ -1,8 +1,8 @@
 package dev.rappel.cli.terminal;
 
+import dev.rappel.engine.secret.KnownSecrets;
 import dev.rappel.engine.text.DiagnosticCollector;
 import dev.rappel.engine.text.DiagnosticPrinter;
-import dev.rappel.engine.text.KnownSecrets;
 import java.io.PrintWriter;
 
 /** Prints diagnostics about the user's files to standard error. */

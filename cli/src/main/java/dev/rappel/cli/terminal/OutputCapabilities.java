@@ -1,7 +1,7 @@
 package dev.rappel.cli.terminal;
 
 import dev.rappel.engine.report.OutputSanitizer;
-import dev.rappel.engine.text.KnownSecrets;
+import dev.rappel.engine.secret.KnownSecrets;
 import dev.rappel.engine.text.TerminalCapabilities;
 import java.io.IOException;
 import java.nio.charset.Charset;

@@ -6,7 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.rappel.cli.RappelProcess;
 import dev.rappel.cli.terminal.ExitCode;
-import dev.rappel.engine.text.SecretMasker;
+import dev.rappel.engine.secret.SecretMasker;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

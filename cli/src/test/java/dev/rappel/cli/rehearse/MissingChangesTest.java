@@ -13,7 +13,7 @@ import dev.rappel.engine.event.RecordedRun;
 import dev.rappel.engine.plan.Plan;
 import dev.rappel.engine.plan.resolve.Confinement;
 import dev.rappel.engine.run.control.RunSettings;
-import dev.rappel.engine.text.KnownSecrets;
+import dev.rappel.engine.secret.KnownSecrets;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.Writer;

@@ -2,8 +2,8 @@ package dev.rappel.cli.session;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.rappel.engine.secret.KnownSecrets;
 import dev.rappel.engine.text.DiagnosticCollector;
-import dev.rappel.engine.text.KnownSecrets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;

@@ -6,7 +6,7 @@ import dev.rappel.engine.event.Event;
 import dev.rappel.engine.ledger.Place;
 import dev.rappel.engine.report.EventText;
 import dev.rappel.engine.report.OutputSanitizer;
-import dev.rappel.engine.text.KnownSecrets;
+import dev.rappel.engine.secret.KnownSecrets;
 import dev.rappel.engine.text.TerminalCapabilities;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;

@@ -3,7 +3,7 @@ package dev.rappel.e2e.commands;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rappel.engine.platform.LocalCommand;
-import dev.rappel.engine.text.SecretMasker;
+import dev.rappel.engine.secret.SecretMasker;
 import dev.rappel.testkit.LabName;
 import dev.rappel.testkit.LabTest;
 import java.nio.file.Path;

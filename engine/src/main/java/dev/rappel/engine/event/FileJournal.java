@@ -2,9 +2,9 @@ package dev.rappel.engine.event;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.rappel.engine.secret.KnownSecrets;
+import dev.rappel.engine.secret.SecretsFile;
 import dev.rappel.engine.text.Failure;
-import dev.rappel.engine.text.KnownSecrets;
-import dev.rappel.engine.text.SecretsFile;
 import java.io.FileOutputStream;
 import java.io.IOException;
 import java.io.RandomAccessFile;

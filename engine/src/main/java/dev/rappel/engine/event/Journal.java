@@ -1,7 +1,7 @@
 package dev.rappel.engine.event;
 
+import dev.rappel.engine.secret.KnownSecrets;
 import dev.rappel.engine.text.Failure;
-import dev.rappel.engine.text.KnownSecrets;
 import java.nio.file.Path;
 import java.util.Optional;
 

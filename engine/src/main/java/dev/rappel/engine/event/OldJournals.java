@@ -10,7 +10,7 @@ import dev.rappel.engine.plan.Plan;
 import dev.rappel.engine.plan.TaskPlan;
 import dev.rappel.engine.plan.resolve.RegisteredResultBuilder;
 import dev.rappel.engine.plan.resolve.ResultJudge;
-import dev.rappel.engine.text.KnownSecrets;
+import dev.rappel.engine.secret.KnownSecrets;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;

@@ -16,7 +16,7 @@ import dev.rappel.engine.plan.saved.Encoding;
 import dev.rappel.engine.plan.saved.PlanJson;
 import dev.rappel.engine.plan.saved.Schema;
 import dev.rappel.engine.plan.saved.StoredField;
-import dev.rappel.engine.text.KnownSecrets;
+import dev.rappel.engine.secret.KnownSecrets;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;

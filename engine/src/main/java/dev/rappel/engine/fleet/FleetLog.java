@@ -1,9 +1,9 @@
 package dev.rappel.engine.fleet;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.rappel.engine.secret.KnownSecrets;
+import dev.rappel.engine.secret.SecretsFile;
 import dev.rappel.engine.text.Failure;
-import dev.rappel.engine.text.KnownSecrets;
-import dev.rappel.engine.text.SecretsFile;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.RandomAccessFile;

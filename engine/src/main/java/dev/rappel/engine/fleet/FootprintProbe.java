@@ -20,7 +20,7 @@ import dev.rappel.engine.plan.resolve.CallResolution;
 import dev.rappel.engine.plan.resolve.LearnedValues;
 import dev.rappel.engine.playbook.model.Play;
 import dev.rappel.engine.playbook.model.Playbook;
-import dev.rappel.engine.text.DigestKey;
+import dev.rappel.engine.secret.DigestKey;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.value.Value;
 import java.time.Duration;

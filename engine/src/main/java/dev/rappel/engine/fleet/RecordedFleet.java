@@ -2,7 +2,7 @@ package dev.rappel.engine.fleet;
 
 import dev.rappel.engine.event.NextCommand;
 import dev.rappel.engine.event.NextCommands;
-import dev.rappel.engine.text.KnownSecrets;
+import dev.rappel.engine.secret.KnownSecrets;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;

@@ -4,8 +4,8 @@ import dev.rappel.engine.module.FileContent;
 import dev.rappel.engine.module.Script;
 import dev.rappel.engine.module.Step;
 import dev.rappel.engine.module.Upload;
-import dev.rappel.engine.text.KnownSecrets;
-import dev.rappel.engine.text.SecretMasker;
+import dev.rappel.engine.secret.KnownSecrets;
+import dev.rappel.engine.secret.SecretMasker;
 import dev.rappel.engine.value.Value;
 
 /** Detects values that have lost a secret on their way through a journal. */

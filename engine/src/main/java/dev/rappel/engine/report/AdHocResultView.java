@@ -5,7 +5,7 @@ import dev.rappel.engine.event.EventListener;
 import dev.rappel.engine.event.ForwardingListener;
 import dev.rappel.engine.ledger.Place;
 import dev.rappel.engine.plan.ValueJson;
-import dev.rappel.engine.text.KnownSecrets;
+import dev.rappel.engine.secret.KnownSecrets;
 import dev.rappel.engine.value.Value;
 import java.time.Instant;
 import java.util.HashMap;

@@ -2,8 +2,8 @@ package dev.rappel.engine.report;
 
 import com.github.mustachejava.DefaultMustacheFactory;
 import dev.rappel.engine.plan.PlanRequest;
+import dev.rappel.engine.secret.KnownSecrets;
 import dev.rappel.engine.text.Failure;
-import dev.rappel.engine.text.KnownSecrets;
 import java.io.InputStreamReader;
 import java.io.StringWriter;
 import java.nio.charset.StandardCharsets;

@@ -1,7 +1,7 @@
 package dev.rappel.engine.report;
 
-import dev.rappel.engine.text.KnownSecrets;
-import dev.rappel.engine.text.SecretMasker;
+import dev.rappel.engine.secret.KnownSecrets;
+import dev.rappel.engine.secret.SecretMasker;
 import dev.rappel.engine.text.TerminalCapabilities;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -5,7 +5,7 @@ import dev.rappel.engine.module.Act;
 import dev.rappel.engine.plan.ExpectedInterruption;
 import dev.rappel.engine.plan.PlannedOutcome;
 import dev.rappel.engine.plan.TaskPlan;
-import dev.rappel.engine.text.MaskedDiff;
+import dev.rappel.engine.secret.MaskedDiff;
 import dev.rappel.engine.text.TerminalCapabilities.TextStyle;
 import dev.rappel.engine.value.Value;
 import java.util.ArrayList;

@@ -12,7 +12,7 @@ import dev.rappel.engine.module.UndoForecast;
 import dev.rappel.engine.module.UndoInspection;
 import dev.rappel.engine.module.UndoInspection.Status;
 import dev.rappel.engine.plan.allowance.Operation;
-import dev.rappel.engine.text.KnownSecrets;
+import dev.rappel.engine.secret.KnownSecrets;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;

@@ -1,7 +1,7 @@
 package dev.rappel.engine.value;
 
+import dev.rappel.engine.secret.SecretSink;
 import dev.rappel.engine.text.SecretNames;
-import dev.rappel.engine.text.SecretSink;
 import java.util.LinkedHashMap;
 import java.util.Optional;
 import java.util.SequencedMap;

@@ -6,7 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.rappel.engine.report.Samples;
-import dev.rappel.engine.text.KnownSecrets;
+import dev.rappel.engine.secret.KnownSecrets;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

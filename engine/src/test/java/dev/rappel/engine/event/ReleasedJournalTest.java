@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rappel.engine.event.Event.HostStatus;
 import dev.rappel.engine.event.Event.HostSummary;
+import dev.rappel.engine.secret.KnownSecrets;
 import dev.rappel.engine.text.Failure;
-import dev.rappel.engine.text.KnownSecrets;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;

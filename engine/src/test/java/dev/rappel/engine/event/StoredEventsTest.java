@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.rappel.engine.Golden;
-import dev.rappel.engine.text.KnownSecrets;
-import dev.rappel.engine.text.SecretMasker;
+import dev.rappel.engine.secret.KnownSecrets;
+import dev.rappel.engine.secret.SecretMasker;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rappel.engine.ledger.Ledger;
 import dev.rappel.engine.module.Parallel;
+import dev.rappel.engine.secret.KnownSecrets;
 import dev.rappel.engine.text.Failure;
-import dev.rappel.engine.text.KnownSecrets;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

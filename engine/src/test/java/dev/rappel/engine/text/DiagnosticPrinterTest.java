@@ -2,6 +2,7 @@ package dev.rappel.engine.text;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.rappel.engine.secret.SecretMasker;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import org.junit.jupiter.api.Test;

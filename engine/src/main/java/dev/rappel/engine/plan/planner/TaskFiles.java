@@ -11,7 +11,7 @@ import dev.rappel.engine.plan.resolve.CallResolution;
 import dev.rappel.engine.plan.resolve.CallResolver;
 import dev.rappel.engine.playbook.model.ResultRules;
 import dev.rappel.engine.playbook.model.Task;
-import dev.rappel.engine.text.KnownSecrets;
+import dev.rappel.engine.secret.KnownSecrets;
 import dev.rappel.engine.text.LocalFileSink;
 import dev.rappel.engine.text.SourceSpan;
 import dev.rappel.engine.value.NameBindings;

@@ -1,7 +1,7 @@
 package dev.rappel.engine.plan.resolve;
 
 import dev.rappel.engine.expr.Expression;
-import dev.rappel.engine.text.KnownSecrets;
+import dev.rappel.engine.secret.KnownSecrets;
 import dev.rappel.engine.value.EvaluationResult;
 import dev.rappel.engine.value.NameBindings;
 import dev.rappel.engine.value.SecretTexts;

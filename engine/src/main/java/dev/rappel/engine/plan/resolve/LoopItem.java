@@ -1,7 +1,7 @@
 package dev.rappel.engine.plan.resolve;
 
 import dev.rappel.engine.plan.ValueJson;
-import dev.rappel.engine.text.DigestKey;
+import dev.rappel.engine.secret.DigestKey;
 import dev.rappel.engine.value.Value;
 import java.util.ArrayList;
 import java.util.HashMap;

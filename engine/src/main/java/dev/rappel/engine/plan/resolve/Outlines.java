@@ -4,7 +4,7 @@ import dev.rappel.engine.ledger.Outline;
 import dev.rappel.engine.plan.Plan;
 import dev.rappel.engine.playbook.model.Play;
 import dev.rappel.engine.playbook.model.Task;
-import dev.rappel.engine.text.DigestKey;
+import dev.rappel.engine.secret.DigestKey;
 import dev.rappel.engine.value.NameBindings;
 import java.util.List;
 import java.util.Optional;

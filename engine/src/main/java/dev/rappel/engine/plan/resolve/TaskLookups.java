@@ -3,7 +3,7 @@ package dev.rappel.engine.plan.resolve;
 import dev.rappel.engine.ledger.Ledger;
 import dev.rappel.engine.ledger.RecordedLookup;
 import dev.rappel.engine.module.Sha256;
-import dev.rappel.engine.text.KnownSecrets;
+import dev.rappel.engine.secret.KnownSecrets;
 import dev.rappel.engine.value.DeferredLookups;
 import dev.rappel.engine.value.EvaluationResult;
 import dev.rappel.engine.value.JsonValues;

@@ -2,7 +2,7 @@ package dev.rappel.engine.plan.saved;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.rappel.engine.plan.ValueJson;
-import dev.rappel.engine.text.KnownSecrets;
+import dev.rappel.engine.secret.KnownSecrets;
 import dev.rappel.engine.value.Value;
 import java.util.function.Function;
 

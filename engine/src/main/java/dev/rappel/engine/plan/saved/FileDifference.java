@@ -1,7 +1,7 @@
 package dev.rappel.engine.plan.saved;
 
 import dev.rappel.engine.plan.Plan;
-import dev.rappel.engine.text.DigestKey;
+import dev.rappel.engine.secret.DigestKey;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashSet;

@@ -29,7 +29,7 @@ import dev.rappel.engine.plan.PlannedOutcome;
 import dev.rappel.engine.plan.PlayPlan;
 import dev.rappel.engine.plan.RewritingMember;
 import dev.rappel.engine.plan.TaskPlan;
-import dev.rappel.engine.text.KnownSecrets;
+import dev.rappel.engine.secret.KnownSecrets;
 import java.time.format.DateTimeParseException;
 import java.util.List;
 import java.util.Optional;

@@ -1,9 +1,9 @@
 package dev.rappel.engine.playbook.model;
 
 import dev.rappel.engine.inventory.Host;
+import dev.rappel.engine.secret.SecretSink;
 import dev.rappel.engine.text.Diagnostic;
 import dev.rappel.engine.text.LocalFileSink;
-import dev.rappel.engine.text.SecretSink;
 import dev.rappel.engine.value.NameBindings;
 import java.util.Collection;
 import java.util.List;

@@ -1,8 +1,8 @@
 package dev.rappel.engine.playbook.model;
 
 import dev.rappel.engine.inventory.InventoryVariable;
+import dev.rappel.engine.secret.SecretSink;
 import dev.rappel.engine.text.DiagnosticCollector;
-import dev.rappel.engine.text.SecretSink;
 import dev.rappel.engine.value.EvaluationResult;
 import dev.rappel.engine.value.NameBindings;
 import dev.rappel.engine.value.NameScope;

@@ -9,7 +9,7 @@ import dev.rappel.engine.plan.PlayPlan;
 import dev.rappel.engine.plan.allowance.Cause;
 import dev.rappel.engine.plan.allowance.Evidence;
 import dev.rappel.engine.plan.resolve.CallResolution;
-import dev.rappel.engine.text.KnownSecrets;
+import dev.rappel.engine.secret.KnownSecrets;
 import dev.rappel.engine.value.Value;
 import java.util.EnumSet;
 import java.util.HashMap;

@@ -1,6 +1,6 @@
 package dev.rappel.engine.run.control;
 
-import dev.rappel.engine.text.KnownSecrets;
+import dev.rappel.engine.secret.KnownSecrets;
 import java.time.Duration;
 
 /**

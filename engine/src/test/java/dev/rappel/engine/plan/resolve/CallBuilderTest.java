@@ -6,7 +6,7 @@ import dev.rappel.engine.module.ArgumentTextKind;
 import dev.rappel.engine.module.InterpretedAs;
 import dev.rappel.engine.module.ModuleSpec;
 import dev.rappel.engine.playbook.model.TemplatedValue;
-import dev.rappel.engine.text.KnownSecrets;
+import dev.rappel.engine.secret.KnownSecrets;
 import dev.rappel.engine.text.SourceSpan;
 import dev.rappel.engine.text.SourceText;
 import dev.rappel.engine.value.DefaultFromVariable;

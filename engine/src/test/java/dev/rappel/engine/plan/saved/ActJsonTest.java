@@ -11,7 +11,7 @@ import dev.rappel.engine.module.Step;
 import dev.rappel.engine.module.Undo;
 import dev.rappel.engine.module.Upload;
 import dev.rappel.engine.plan.ValueJson;
-import dev.rappel.engine.text.KnownSecrets;
+import dev.rappel.engine.secret.KnownSecrets;
 import dev.rappel.engine.value.DataSize;
 import dev.rappel.engine.value.FileMode;
 import dev.rappel.engine.value.Value;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rappel.engine.plan.Plan;
 import dev.rappel.engine.plan.PlanRequest;
-import dev.rappel.engine.text.KnownSecrets;
+import dev.rappel.engine.secret.KnownSecrets;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;

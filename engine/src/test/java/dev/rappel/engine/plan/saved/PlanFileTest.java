@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import dev.rappel.engine.plan.Plan;
 import dev.rappel.engine.plan.PlanRequest;
+import dev.rappel.engine.secret.KnownSecrets;
 import dev.rappel.engine.text.Failure;
-import dev.rappel.engine.text.KnownSecrets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;

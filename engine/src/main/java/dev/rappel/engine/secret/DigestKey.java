@@ -1,4 +1,4 @@
-package dev.rappel.engine.text;
+package dev.rappel.engine.secret;
 
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;

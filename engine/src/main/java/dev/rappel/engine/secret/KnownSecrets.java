@@ -1,5 +1,7 @@
-package dev.rappel.engine.text;
+package dev.rappel.engine.secret;
 
+import dev.rappel.engine.text.Failure;
+import dev.rappel.engine.text.SecretAssignments;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;

@@ -1,4 +1,4 @@
-package dev.rappel.engine.text;
+package dev.rappel.engine.secret;
 
 /** Receives secrets as they are resolved. */
 public interface SecretSink {

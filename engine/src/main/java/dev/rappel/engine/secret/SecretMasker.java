@@ -1,6 +1,7 @@
-package dev.rappel.engine.text;
+package dev.rappel.engine.secret;
 
 import dev.rappel.engine.text.SecretAssignments.Range;
+import dev.rappel.engine.text.SecretNames;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;

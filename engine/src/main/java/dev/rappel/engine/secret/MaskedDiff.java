@@ -1,5 +1,6 @@
-package dev.rappel.engine.text;
+package dev.rappel.engine.secret;
 
+import dev.rappel.engine.text.UnifiedDiff;
 import java.util.List;
 
 /** Formats a {@link UnifiedDiff} with secrets masked. */

@@ -1,4 +1,4 @@
-package dev.rappel.engine.text;
+package dev.rappel.engine.secret;
 
 import java.util.Collection;
 import java.util.HashMap;
