@@ -29,6 +29,8 @@ final class EngineArchitectureTest {
             .definedBy("dev.rappel.engine.secret..")
             .layer("value")
             .definedBy("dev.rappel.engine.value..")
+            .layer("json")
+            .definedBy("dev.rappel.engine.json..")
             .layer("expr")
             .definedBy("dev.rappel.engine.expr..")
             .layer("template")
@@ -71,6 +73,8 @@ final class EngineArchitectureTest {
             .mayOnlyAccessLayers("text")
             .whereLayer("value")
             .mayOnlyAccessLayers("secret", "text")
+            .whereLayer("json")
+            .mayOnlyAccessLayers("secret", "value", "text")
             .whereLayer("expr")
             .mayOnlyAccessLayers("value", "text")
             .whereLayer("template")
@@ -94,19 +98,19 @@ final class EngineArchitectureTest {
             .whereLayer("ledger")
             .mayOnlyAccessLayers("command", "host", "module", "secret", "value", "text")
             .whereLayer("plan")
-            .mayOnlyAccessLayers("command", "host", "platform", "registry", "settings", "ledger", "playbook", "module", "inventory", "expr", "template", "secret", "value", "text")
+            .mayOnlyAccessLayers("command", "host", "platform", "registry", "settings", "ledger", "playbook", "module", "inventory", "expr", "template", "secret", "json", "value", "text")
             .whereLayer("undo")
             .mayOnlyAccessLayers("command", "host", "ledger", "plan", "playbook", "module", "inventory", "secret", "value", "text")
             .whereLayer("event")
-            .mayOnlyAccessLayers("host", "platform", "ledger", "plan", "module", "secret", "value", "text")
+            .mayOnlyAccessLayers("host", "platform", "ledger", "plan", "module", "secret", "json", "value", "text")
             .whereLayer("run")
-            .mayOnlyAccessLayers("command", "host", "platform", "registry", "settings", "ledger", "plan", "undo", "event", "playbook", "module", "inventory", "expr", "template", "secret", "value", "text")
+            .mayOnlyAccessLayers("command", "host", "platform", "registry", "settings", "ledger", "plan", "undo", "event", "playbook", "module", "inventory", "expr", "template", "secret", "json", "value", "text")
             .whereLayer("fleet")
-            .mayOnlyAccessLayers("command", "host", "platform", "ledger", "run", "event", "plan", "playbook", "module", "inventory", "secret", "value", "text")
+            .mayOnlyAccessLayers("command", "host", "platform", "ledger", "run", "event", "plan", "playbook", "module", "inventory", "secret", "json", "value", "text")
             .whereLayer("ssh")
             .mayOnlyAccessLayers("host", "platform", "module", "value", "text")
             .whereLayer("report")
-            .mayOnlyAccessLayers("ledger", "fleet", "event", "plan", "module", "inventory", "secret", "value", "text");
+            .mayOnlyAccessLayers("ledger", "fleet", "event", "plan", "module", "inventory", "secret", "json", "value", "text");
 
     @ArchTest
     static final ArchRule packages_are_free_of_cycles =

@@ -1,12 +1,12 @@
 package dev.rappel.ansible.fallback;
 
+import dev.rappel.engine.json.ValueJson;
 import dev.rappel.engine.module.Act;
 import dev.rappel.engine.module.Approval;
 import dev.rappel.engine.module.Disruption;
 import dev.rappel.engine.module.Effect;
 import dev.rappel.engine.module.Step;
 import dev.rappel.engine.module.UndeclaredDisruption;
-import dev.rappel.engine.plan.ValueJson;
 import dev.rappel.engine.secret.KnownSecrets;
 import dev.rappel.engine.value.JsonValues;
 import dev.rappel.engine.value.NamedSecrets;

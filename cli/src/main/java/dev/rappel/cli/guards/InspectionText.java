@@ -2,8 +2,8 @@ package dev.rappel.cli.guards;
 
 import dev.rappel.cli.guards.ClusterStatus.MemberStatus;
 import dev.rappel.cli.guards.ClusterStatus.Opinion;
+import dev.rappel.engine.json.ValueJson;
 import dev.rappel.engine.module.GuardVerdict;
-import dev.rappel.engine.plan.ValueJson;
 import dev.rappel.engine.registry.GuardReport;
 import dev.rappel.engine.report.FailureText;
 import dev.rappel.engine.report.HostNameRanges;

@@ -1,21 +1,21 @@
 package dev.rappel.engine.event;
 
-import static dev.rappel.engine.plan.saved.StoredField.derived;
-import static dev.rappel.engine.plan.saved.StoredField.field;
-import static dev.rappel.engine.plan.saved.StoredField.inline;
-import static dev.rappel.engine.plan.saved.StoredField.omitEmpty;
-import static dev.rappel.engine.plan.saved.StoredField.unmasked;
-import static dev.rappel.engine.plan.saved.StoredField.unstored;
+import static dev.rappel.engine.json.StoredField.derived;
+import static dev.rappel.engine.json.StoredField.field;
+import static dev.rappel.engine.json.StoredField.inline;
+import static dev.rappel.engine.json.StoredField.omitEmpty;
+import static dev.rappel.engine.json.StoredField.unmasked;
+import static dev.rappel.engine.json.StoredField.unstored;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.rappel.engine.json.Codec;
+import dev.rappel.engine.json.Encoding;
+import dev.rappel.engine.json.Schema;
+import dev.rappel.engine.json.StoredField;
 import dev.rappel.engine.module.GuardVerdict;
 import dev.rappel.engine.module.SummaryTable;
 import dev.rappel.engine.plan.saved.ActJson;
-import dev.rappel.engine.plan.saved.Codec;
-import dev.rappel.engine.plan.saved.Encoding;
-import dev.rappel.engine.plan.saved.Schema;
-import dev.rappel.engine.plan.saved.StoredField;
 import dev.rappel.engine.secret.KnownSecrets;
 import dev.rappel.engine.text.Failure;
 import java.util.List;

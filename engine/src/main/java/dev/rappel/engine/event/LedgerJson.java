@@ -1,13 +1,18 @@
 package dev.rappel.engine.event;
 
-import static dev.rappel.engine.plan.saved.StoredField.field;
-import static dev.rappel.engine.plan.saved.StoredField.inline;
-import static dev.rappel.engine.plan.saved.StoredField.omitEmpty;
-import static dev.rappel.engine.plan.saved.StoredField.unmasked;
+import static dev.rappel.engine.json.StoredField.field;
+import static dev.rappel.engine.json.StoredField.inline;
+import static dev.rappel.engine.json.StoredField.omitEmpty;
+import static dev.rappel.engine.json.StoredField.unmasked;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.rappel.engine.host.RunAs;
+import dev.rappel.engine.json.Codec;
+import dev.rappel.engine.json.Encoding;
+import dev.rappel.engine.json.Schema;
+import dev.rappel.engine.json.StoredField;
+import dev.rappel.engine.json.ValueJson;
 import dev.rappel.engine.ledger.BatchFailure;
 import dev.rappel.engine.ledger.Entry;
 import dev.rappel.engine.ledger.Entry.State;
@@ -25,13 +30,8 @@ import dev.rappel.engine.module.RollbackRecipe;
 import dev.rappel.engine.module.ServiceInstance;
 import dev.rappel.engine.module.WaitCondition;
 import dev.rappel.engine.plan.Plan;
-import dev.rappel.engine.plan.ValueJson;
 import dev.rappel.engine.plan.saved.ActJson;
-import dev.rappel.engine.plan.saved.Codec;
-import dev.rappel.engine.plan.saved.Encoding;
 import dev.rappel.engine.plan.saved.PlanJson;
-import dev.rappel.engine.plan.saved.Schema;
-import dev.rappel.engine.plan.saved.StoredField;
 import dev.rappel.engine.secret.KnownSecrets;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.value.Value;

@@ -1,6 +1,7 @@
 package dev.rappel.engine.event;
 
 import dev.rappel.engine.event.Event.HostSummary;
+import dev.rappel.engine.json.ValueJson;
 import dev.rappel.engine.ledger.Entry;
 import dev.rappel.engine.ledger.HostRecord;
 import dev.rappel.engine.ledger.Ledger;
@@ -13,7 +14,6 @@ import dev.rappel.engine.module.UndoInspection;
 import dev.rappel.engine.plan.HostIdentity;
 import dev.rappel.engine.plan.Plan;
 import dev.rappel.engine.plan.PlayPlan;
-import dev.rappel.engine.plan.ValueJson;
 import dev.rappel.engine.plan.resolve.Outlines;
 import dev.rappel.engine.secret.KnownSecrets;
 import dev.rappel.engine.secret.SecretsFile;

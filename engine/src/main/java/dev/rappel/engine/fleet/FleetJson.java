@@ -1,21 +1,21 @@
 package dev.rappel.engine.fleet;
 
-import static dev.rappel.engine.plan.saved.StoredField.derived;
-import static dev.rappel.engine.plan.saved.StoredField.field;
-import static dev.rappel.engine.plan.saved.StoredField.inline;
-import static dev.rappel.engine.plan.saved.StoredField.omitEmpty;
-import static dev.rappel.engine.plan.saved.StoredField.unmasked;
+import static dev.rappel.engine.json.StoredField.derived;
+import static dev.rappel.engine.json.StoredField.field;
+import static dev.rappel.engine.json.StoredField.inline;
+import static dev.rappel.engine.json.StoredField.omitEmpty;
+import static dev.rappel.engine.json.StoredField.unmasked;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.rappel.engine.event.EventJson;
+import dev.rappel.engine.json.Codec;
+import dev.rappel.engine.json.Encoding;
+import dev.rappel.engine.json.Schema;
+import dev.rappel.engine.json.StoredField;
 import dev.rappel.engine.module.ServiceInstance;
 import dev.rappel.engine.plan.Plan;
-import dev.rappel.engine.plan.saved.Codec;
-import dev.rappel.engine.plan.saved.Encoding;
 import dev.rappel.engine.plan.saved.PlanJson;
-import dev.rappel.engine.plan.saved.Schema;
-import dev.rappel.engine.plan.saved.StoredField;
 import dev.rappel.engine.secret.KnownSecrets;
 import java.time.Duration;
 import java.util.LinkedHashMap;

@@ -2,8 +2,8 @@ package dev.rappel.engine.plan.check;
 
 import dev.rappel.engine.inventory.Inventory;
 import dev.rappel.engine.inventory.InventoryVariable;
+import dev.rappel.engine.json.ValueJson;
 import dev.rappel.engine.plan.Plan;
-import dev.rappel.engine.plan.ValueJson;
 import dev.rappel.engine.plan.resolve.CallBuilder;
 import dev.rappel.engine.plan.resolve.LocalFileDigestCache;
 import dev.rappel.engine.plan.resolve.TaskEvaluation;

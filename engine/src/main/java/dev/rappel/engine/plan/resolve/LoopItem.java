@@ -1,6 +1,6 @@
 package dev.rappel.engine.plan.resolve;
 
-import dev.rappel.engine.plan.ValueJson;
+import dev.rappel.engine.json.ValueJson;
 import dev.rappel.engine.secret.DigestKey;
 import dev.rappel.engine.value.Value;
 import java.util.ArrayList;

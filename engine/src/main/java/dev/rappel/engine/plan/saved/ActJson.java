@@ -1,16 +1,20 @@
 package dev.rappel.engine.plan.saved;
 
-import static dev.rappel.engine.plan.saved.StoredField.derived;
-import static dev.rappel.engine.plan.saved.StoredField.field;
-import static dev.rappel.engine.plan.saved.StoredField.inline;
-import static dev.rappel.engine.plan.saved.StoredField.omitEmpty;
-import static dev.rappel.engine.plan.saved.StoredField.unmasked;
-import static dev.rappel.engine.plan.saved.StoredField.unstored;
+import static dev.rappel.engine.json.StoredField.derived;
+import static dev.rappel.engine.json.StoredField.field;
+import static dev.rappel.engine.json.StoredField.inline;
+import static dev.rappel.engine.json.StoredField.omitEmpty;
+import static dev.rappel.engine.json.StoredField.unmasked;
+import static dev.rappel.engine.json.StoredField.unstored;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.rappel.engine.command.InferredEffects;
 import dev.rappel.engine.command.InferredReload;
+import dev.rappel.engine.json.Codec;
+import dev.rappel.engine.json.Encoding;
+import dev.rappel.engine.json.Schema;
+import dev.rappel.engine.json.ValueJson;
 import dev.rappel.engine.ledger.HadProcesses;
 import dev.rappel.engine.ledger.HiddenContent;
 import dev.rappel.engine.ledger.PackageChange;
@@ -28,7 +32,6 @@ import dev.rappel.engine.module.ServiceStart;
 import dev.rappel.engine.module.Step;
 import dev.rappel.engine.module.Undo;
 import dev.rappel.engine.module.Upload;
-import dev.rappel.engine.plan.ValueJson;
 import dev.rappel.engine.secret.KnownSecrets;
 import dev.rappel.engine.secret.SecretMasker;
 import dev.rappel.engine.value.Value;

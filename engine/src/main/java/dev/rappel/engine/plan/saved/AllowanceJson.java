@@ -1,8 +1,10 @@
 package dev.rappel.engine.plan.saved;
 
-import static dev.rappel.engine.plan.saved.StoredField.inline;
-import static dev.rappel.engine.plan.saved.StoredField.omitEmpty;
+import static dev.rappel.engine.json.StoredField.inline;
+import static dev.rappel.engine.json.StoredField.omitEmpty;
 
+import dev.rappel.engine.json.Codec;
+import dev.rappel.engine.json.Schema;
 import dev.rappel.engine.module.Act;
 import dev.rappel.engine.plan.PlannedOutcome;
 import dev.rappel.engine.plan.TaskPlan;

@@ -2,6 +2,7 @@ package dev.rappel.engine.plan.saved;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.rappel.engine.host.LocalFileDigest;
+import dev.rappel.engine.json.ValueJson;
 import dev.rappel.engine.module.Act;
 import dev.rappel.engine.module.ServiceIdentity;
 import dev.rappel.engine.plan.AllowancePlanner;
@@ -11,7 +12,6 @@ import dev.rappel.engine.plan.Plan;
 import dev.rappel.engine.plan.PlannedOutcome;
 import dev.rappel.engine.plan.PlayPlan;
 import dev.rappel.engine.plan.TaskPlan;
-import dev.rappel.engine.plan.ValueJson;
 import dev.rappel.engine.plan.allowance.Allowance;
 import dev.rappel.engine.plan.allowance.Evidence;
 import dev.rappel.engine.plan.allowance.PermitScope;

@@ -1,14 +1,18 @@
 package dev.rappel.engine.plan.saved;
 
-import static dev.rappel.engine.plan.saved.StoredField.field;
-import static dev.rappel.engine.plan.saved.StoredField.inline;
-import static dev.rappel.engine.plan.saved.StoredField.omitEmpty;
-import static dev.rappel.engine.plan.saved.StoredField.unmasked;
-import static dev.rappel.engine.plan.saved.StoredField.unstored;
+import static dev.rappel.engine.json.StoredField.field;
+import static dev.rappel.engine.json.StoredField.inline;
+import static dev.rappel.engine.json.StoredField.omitEmpty;
+import static dev.rappel.engine.json.StoredField.unmasked;
+import static dev.rappel.engine.json.StoredField.unstored;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.rappel.engine.inventory.config.AnsibleConfig;
+import dev.rappel.engine.json.Codec;
+import dev.rappel.engine.json.Encoding;
+import dev.rappel.engine.json.Schema;
+import dev.rappel.engine.json.StoredField;
 import dev.rappel.engine.ledger.Interruption;
 import dev.rappel.engine.ledger.Ledger;
 import dev.rappel.engine.ledger.TaskIndex;

@@ -1,12 +1,16 @@
 package dev.rappel.engine.plan.saved;
 
-import static dev.rappel.engine.plan.saved.StoredField.field;
-import static dev.rappel.engine.plan.saved.StoredField.unmasked;
-import static dev.rappel.engine.plan.saved.StoredField.unstored;
+import static dev.rappel.engine.json.StoredField.field;
+import static dev.rappel.engine.json.StoredField.unmasked;
+import static dev.rappel.engine.json.StoredField.unstored;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.rappel.engine.host.RunAs;
+import dev.rappel.engine.json.Codec;
+import dev.rappel.engine.json.Encoding;
+import dev.rappel.engine.json.Schema;
+import dev.rappel.engine.json.StoredField;
 import dev.rappel.engine.ledger.Entry;
 import dev.rappel.engine.ledger.Invocation;
 import dev.rappel.engine.ledger.Ledger;

@@ -2,6 +2,7 @@ package dev.rappel.engine.run.task;
 
 import dev.rappel.engine.event.Event;
 import dev.rappel.engine.host.ChangeId;
+import dev.rappel.engine.json.ValueJson;
 import dev.rappel.engine.ledger.Entry;
 import dev.rappel.engine.ledger.Invocation;
 import dev.rappel.engine.ledger.Place;
@@ -11,7 +12,6 @@ import dev.rappel.engine.module.Module;
 import dev.rappel.engine.module.ModuleCall;
 import dev.rappel.engine.plan.Plan;
 import dev.rappel.engine.plan.PlannedOutcome;
-import dev.rappel.engine.plan.ValueJson;
 import dev.rappel.engine.plan.resolve.CallResolution;
 import dev.rappel.engine.plan.resolve.CallResolver;
 import dev.rappel.engine.plan.resolve.FollowUps;

@@ -4,13 +4,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.rappel.engine.json.Codec;
+import dev.rappel.engine.json.Encoding;
+import dev.rappel.engine.json.ValueJson;
 import dev.rappel.engine.module.Act;
 import dev.rappel.engine.module.FileContent;
 import dev.rappel.engine.module.Script;
 import dev.rappel.engine.module.Step;
 import dev.rappel.engine.module.Undo;
 import dev.rappel.engine.module.Upload;
-import dev.rappel.engine.plan.ValueJson;
 import dev.rappel.engine.secret.KnownSecrets;
 import dev.rappel.engine.value.DataSize;
 import dev.rappel.engine.value.FileMode;

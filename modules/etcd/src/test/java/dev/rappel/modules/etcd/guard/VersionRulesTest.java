@@ -2,8 +2,8 @@ package dev.rappel.modules.etcd.guard;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.rappel.engine.json.ValueJson;
 import dev.rappel.engine.module.GuardVerdict;
-import dev.rappel.engine.plan.ValueJson;
 import dev.rappel.engine.secret.KnownSecrets;
 import dev.rappel.engine.value.Value;
 import dev.rappel.engine.value.VersionNumber;

@@ -1,4 +1,4 @@
-package dev.rappel.engine.plan;
+package dev.rappel.engine.json;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;

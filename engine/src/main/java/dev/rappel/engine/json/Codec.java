@@ -1,4 +1,4 @@
-package dev.rappel.engine.plan.saved;
+package dev.rappel.engine.json;
 
 import static java.util.function.Predicate.not;
 
@@ -6,7 +6,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.rappel.engine.plan.ValueJson;
 import dev.rappel.engine.value.Value;
 import java.time.Duration;
 import java.util.Comparator;

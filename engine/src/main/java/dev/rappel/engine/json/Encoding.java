@@ -1,7 +1,6 @@
-package dev.rappel.engine.plan.saved;
+package dev.rappel.engine.json;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.rappel.engine.plan.ValueJson;
 import dev.rappel.engine.secret.KnownSecrets;
 import dev.rappel.engine.value.Value;
 import java.util.function.Function;
