@@ -3,7 +3,7 @@ package dev.rappel.engine.run.task;
 import dev.rappel.engine.ledger.Entry;
 import dev.rappel.engine.module.Act;
 import dev.rappel.engine.module.Change;
-import dev.rappel.engine.plan.resolve.ResumeDecision;
+import dev.rappel.engine.plan.resume.ResumeDecision;
 import dev.rappel.engine.registry.Plugin;
 import dev.rappel.engine.run.access.RunHosts;
 import dev.rappel.engine.run.access.TaskHostAccess;

@@ -14,7 +14,7 @@ import dev.rappel.engine.module.FailedResult;
 import dev.rappel.engine.module.Module;
 import dev.rappel.engine.module.UnitController;
 import dev.rappel.engine.plan.resolve.RegisteredResultBuilder;
-import dev.rappel.engine.plan.resolve.ResumeDecision;
+import dev.rappel.engine.plan.resume.ResumeDecision;
 import dev.rappel.engine.run.access.RunHosts;
 import dev.rappel.engine.run.guard.Guards;
 import dev.rappel.engine.run.state.Attempt;

@@ -1,10 +1,15 @@
-package dev.rappel.engine.plan.resolve;
+package dev.rappel.engine.plan.resume;
 
 import dev.rappel.engine.inventory.Host;
 import dev.rappel.engine.inventory.Inventory;
 import dev.rappel.engine.ledger.Ledger;
 import dev.rappel.engine.ledger.StoredValues;
 import dev.rappel.engine.ledger.TaskOutcome;
+import dev.rappel.engine.plan.resolve.CallResolution;
+import dev.rappel.engine.plan.resolve.IncludeConditionEvaluator;
+import dev.rappel.engine.plan.resolve.LearnedValues;
+import dev.rappel.engine.plan.resolve.RegisteredResultBuilder;
+import dev.rappel.engine.plan.resolve.TaskEvaluation;
 import dev.rappel.engine.playbook.model.Play;
 import dev.rappel.engine.playbook.model.Task;
 import dev.rappel.engine.value.Value;

@@ -1,6 +1,7 @@
-package dev.rappel.engine.plan.resolve;
+package dev.rappel.engine.plan.resume;
 
 import dev.rappel.engine.plan.PlannedOutcome;
+import dev.rappel.engine.plan.resolve.CallResolver;
 import dev.rappel.engine.playbook.model.Task;
 
 /** Warns in a plan that a task which is known only later may repeat a command of the resumed run. */

@@ -1,4 +1,4 @@
-package dev.rappel.engine.plan.resolve;
+package dev.rappel.engine.plan.resume;
 
 import dev.rappel.engine.ledger.Entry;
 import dev.rappel.engine.ledger.TaskOutcome;

@@ -1,4 +1,4 @@
-package dev.rappel.engine.plan.resolve;
+package dev.rappel.engine.plan.resume;
 
 import dev.rappel.engine.ledger.Entry;
 import dev.rappel.engine.ledger.Ledger;
@@ -8,8 +8,10 @@ import dev.rappel.engine.module.Act;
 import dev.rappel.engine.module.Change;
 import dev.rappel.engine.module.ObservationMethod;
 import dev.rappel.engine.module.ServiceClient;
+import dev.rappel.engine.plan.resolve.CallHistory;
 import dev.rappel.engine.plan.resolve.CallHistory.Fact;
-import dev.rappel.engine.plan.resolve.ResumeDecision.Reason;
+import dev.rappel.engine.plan.resolve.CallResolution;
+import dev.rappel.engine.plan.resume.ResumeDecision.Reason;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;

@@ -1,4 +1,4 @@
-package dev.rappel.engine.plan.resolve;
+package dev.rappel.engine.plan.resume;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -20,12 +20,15 @@ import dev.rappel.engine.module.ObservationMethod;
 import dev.rappel.engine.module.Script;
 import dev.rappel.engine.module.Step;
 import dev.rappel.engine.module.Undo;
+import dev.rappel.engine.plan.resolve.CallHistory;
 import dev.rappel.engine.plan.resolve.CallHistory.Fact;
-import dev.rappel.engine.plan.resolve.ResumeDecision.Confirm;
-import dev.rappel.engine.plan.resolve.ResumeDecision.Reason;
-import dev.rappel.engine.plan.resolve.ResumeDecision.Repeat;
-import dev.rappel.engine.plan.resolve.ResumeDecision.Replay;
-import dev.rappel.engine.plan.resolve.ResumeDecision.Run;
+import dev.rappel.engine.plan.resolve.CallIdentity;
+import dev.rappel.engine.plan.resolve.CallResolution;
+import dev.rappel.engine.plan.resume.ResumeDecision.Confirm;
+import dev.rappel.engine.plan.resume.ResumeDecision.Reason;
+import dev.rappel.engine.plan.resume.ResumeDecision.Repeat;
+import dev.rappel.engine.plan.resume.ResumeDecision.Replay;
+import dev.rappel.engine.plan.resume.ResumeDecision.Run;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.value.Value;
 import java.time.Duration;

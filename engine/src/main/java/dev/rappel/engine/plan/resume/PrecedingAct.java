@@ -1,4 +1,4 @@
-package dev.rappel.engine.plan.resolve;
+package dev.rappel.engine.plan.resume;
 
 import dev.rappel.engine.ledger.Place;
 import dev.rappel.engine.module.Act;
