@@ -1,9 +1,9 @@
 package dev.rappel.engine;
 
 import dev.rappel.engine.event.EventListener;
-import dev.rappel.engine.event.Journal;
 import dev.rappel.engine.host.Hosts;
 import dev.rappel.engine.inventory.Inventory;
+import dev.rappel.engine.journal.Journal;
 import dev.rappel.engine.ledger.Place;
 import dev.rappel.engine.module.Parallel;
 import dev.rappel.engine.plan.PlayPlan;

@@ -59,6 +59,8 @@ final class EngineArchitectureTest {
             .definedBy("dev.rappel.engine.undo..")
             .layer("event")
             .definedBy("dev.rappel.engine.event..")
+            .layer("journal")
+            .definedBy("dev.rappel.engine.journal..")
             .layer("run")
             .definedBy("dev.rappel.engine.run..")
             .layer("fleet")
@@ -102,15 +104,17 @@ final class EngineArchitectureTest {
             .whereLayer("undo")
             .mayOnlyAccessLayers("command", "host", "ledger", "plan", "playbook", "module", "inventory", "secret", "value", "text")
             .whereLayer("event")
-            .mayOnlyAccessLayers("host", "platform", "ledger", "plan", "module", "secret", "json", "value", "text")
+            .mayOnlyAccessLayers("host", "ledger", "plan", "module", "value", "text")
+            .whereLayer("journal")
+            .mayOnlyAccessLayers("host", "platform", "ledger", "plan", "event", "module", "json", "secret", "value", "text")
             .whereLayer("run")
-            .mayOnlyAccessLayers("command", "host", "platform", "registry", "settings", "ledger", "plan", "undo", "event", "playbook", "module", "inventory", "expr", "template", "secret", "json", "value", "text")
+            .mayOnlyAccessLayers("command", "host", "platform", "registry", "settings", "ledger", "plan", "undo", "journal", "event", "playbook", "module", "inventory", "expr", "template", "secret", "json", "value", "text")
             .whereLayer("fleet")
-            .mayOnlyAccessLayers("command", "host", "platform", "ledger", "run", "event", "plan", "playbook", "module", "inventory", "secret", "json", "value", "text")
+            .mayOnlyAccessLayers("command", "host", "platform", "ledger", "run", "journal", "event", "plan", "playbook", "module", "inventory", "secret", "json", "value", "text")
             .whereLayer("ssh")
             .mayOnlyAccessLayers("host", "platform", "module", "value", "text")
             .whereLayer("report")
-            .mayOnlyAccessLayers("ledger", "fleet", "event", "plan", "module", "inventory", "secret", "json", "value", "text");
+            .mayOnlyAccessLayers("ledger", "fleet", "journal", "event", "plan", "module", "inventory", "secret", "json", "value", "text");
 
     @ArchTest
     static final ArchRule packages_are_free_of_cycles =

@@ -2,7 +2,6 @@ package dev.rappel.testkit;
 
 import dev.rappel.engine.Session;
 import dev.rappel.engine.event.Event;
-import dev.rappel.engine.event.Journal;
 import dev.rappel.engine.host.BackupIndex;
 import dev.rappel.engine.host.HostClaim;
 import dev.rappel.engine.host.Hosts;
@@ -11,6 +10,7 @@ import dev.rappel.engine.inventory.Host;
 import dev.rappel.engine.inventory.Inventory;
 import dev.rappel.engine.inventory.connection.ConnectionSettings;
 import dev.rappel.engine.inventory.read.InventoryReader;
+import dev.rappel.engine.journal.Journal;
 import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.module.ModuleSource;
 import dev.rappel.engine.module.Script;

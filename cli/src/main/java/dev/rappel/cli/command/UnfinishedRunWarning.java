@@ -2,7 +2,7 @@ package dev.rappel.cli.command;
 
 import dev.rappel.cli.session.RunHistory;
 import dev.rappel.cli.terminal.CommandOutput;
-import dev.rappel.engine.event.RecordedRun;
+import dev.rappel.engine.journal.RecordedRun;
 import dev.rappel.engine.plan.Plan;
 import dev.rappel.engine.report.NextCommandText;
 import dev.rappel.engine.text.Failure;

@@ -1,7 +1,6 @@
 package dev.rappel.cli.fleet;
 
 import dev.rappel.cli.session.PlanCreation;
-import dev.rappel.engine.event.RecordedRun;
 import dev.rappel.engine.fleet.ChangeShape;
 import dev.rappel.engine.fleet.ClusterPlans;
 import dev.rappel.engine.fleet.ClusterRecord;
@@ -11,6 +10,7 @@ import dev.rappel.engine.fleet.FleetPlan;
 import dev.rappel.engine.fleet.FleetRequest;
 import dev.rappel.engine.fleet.HostMembersProbe;
 import dev.rappel.engine.fleet.HostMembersProbe.Share;
+import dev.rappel.engine.journal.RecordedRun;
 import dev.rappel.engine.plan.Plan;
 import dev.rappel.engine.plan.check.LocalInputs;
 import dev.rappel.engine.plan.planner.ObservedResult;

@@ -3,7 +3,7 @@ package dev.rappel.cli.guards;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.rappel.engine.event.EventJson;
+import dev.rappel.engine.journal.EventJson;
 import dev.rappel.engine.json.ValueJson;
 import dev.rappel.engine.module.GuardVerdict;
 import dev.rappel.engine.registry.GuardReport;

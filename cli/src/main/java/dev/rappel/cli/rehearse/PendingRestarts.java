@@ -1,7 +1,7 @@
 package dev.rappel.cli.rehearse;
 
 import dev.rappel.engine.event.Event;
-import dev.rappel.engine.event.RecordedRun;
+import dev.rappel.engine.journal.RecordedRun;
 import dev.rappel.engine.module.Act;
 import dev.rappel.engine.playbook.model.Task;
 import dev.rappel.engine.playbook.model.TemplatedValue;

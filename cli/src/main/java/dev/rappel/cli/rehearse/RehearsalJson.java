@@ -3,7 +3,7 @@ package dev.rappel.cli.rehearse;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.rappel.engine.event.EventJson;
+import dev.rappel.engine.journal.EventJson;
 import dev.rappel.engine.report.RehearsalSummary;
 import dev.rappel.modules.etcd.snapshot.SnapshotComparison;
 import java.util.Locale;

@@ -1,8 +1,8 @@
 package dev.rappel.cli.rehearse;
 
 import dev.rappel.engine.event.Event;
-import dev.rappel.engine.event.RecordedRun;
-import dev.rappel.engine.event.RunState;
+import dev.rappel.engine.journal.RecordedRun;
+import dev.rappel.engine.journal.RunState;
 import dev.rappel.engine.ledger.Entry;
 import dev.rappel.engine.plan.PlayPlan;
 import dev.rappel.engine.plan.resolve.Confinement;

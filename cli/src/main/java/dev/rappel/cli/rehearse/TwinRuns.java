@@ -9,7 +9,7 @@ import dev.rappel.cli.terminal.CommandOutput;
 import dev.rappel.cli.terminal.OutputCapabilities;
 import dev.rappel.cli.terminal.SignalHandling;
 import dev.rappel.engine.event.Event;
-import dev.rappel.engine.event.RecordedRun;
+import dev.rappel.engine.journal.RecordedRun;
 import dev.rappel.engine.plan.Plan;
 import dev.rappel.engine.plan.PlannedOutcome;
 import dev.rappel.engine.report.BlockedPlanText;

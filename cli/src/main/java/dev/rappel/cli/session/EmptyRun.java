@@ -1,7 +1,7 @@
 package dev.rappel.cli.session;
 
 import dev.rappel.engine.event.Event;
-import dev.rappel.engine.event.EventLog;
+import dev.rappel.engine.journal.EventLog;
 import dev.rappel.engine.ledger.Ledger;
 import dev.rappel.engine.plan.Plan;
 import dev.rappel.engine.secret.KnownSecrets;

@@ -1,11 +1,11 @@
 package dev.rappel.cli.session;
 
 import dev.rappel.engine.event.NextCommand;
-import dev.rappel.engine.event.NextCommands;
-import dev.rappel.engine.event.RecordedRun;
 import dev.rappel.engine.fleet.ClusterRecord;
 import dev.rappel.engine.fleet.FleetLog;
 import dev.rappel.engine.fleet.RecordedFleet;
+import dev.rappel.engine.journal.NextCommands;
+import dev.rappel.engine.journal.RecordedRun;
 import dev.rappel.engine.secret.KnownSecrets;
 import dev.rappel.engine.text.Failure;
 import java.nio.file.Path;

@@ -1,6 +1,6 @@
 package dev.rappel.cli.session;
 
-import dev.rappel.engine.event.Journal;
+import dev.rappel.engine.journal.Journal;
 import dev.rappel.engine.plan.Plan;
 import dev.rappel.engine.plan.resolve.WriteScope;
 import dev.rappel.engine.secret.KnownSecrets;

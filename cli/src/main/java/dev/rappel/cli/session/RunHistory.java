@@ -1,8 +1,8 @@
 package dev.rappel.cli.session;
 
-import dev.rappel.engine.event.JournalReader;
 import dev.rappel.engine.event.NextCommand;
-import dev.rappel.engine.event.RecordedRun;
+import dev.rappel.engine.journal.JournalReader;
+import dev.rappel.engine.journal.RecordedRun;
 import dev.rappel.engine.plan.Plan;
 import dev.rappel.engine.plan.PlanRequest;
 import dev.rappel.engine.plan.resolve.WriteScope;

@@ -1,6 +1,6 @@
 package dev.rappel.cli.session;
 
-import dev.rappel.engine.event.RecordedRun;
+import dev.rappel.engine.journal.RecordedRun;
 import dev.rappel.engine.plan.resolve.WriteScope;
 import dev.rappel.engine.text.Failure;
 import java.io.IOException;

@@ -3,14 +3,14 @@ package dev.rappel.cli.ansible;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rappel.engine.Session;
-import dev.rappel.engine.event.Journal;
-import dev.rappel.engine.event.RecordedRun;
 import dev.rappel.engine.host.Hosts;
 import dev.rappel.engine.host.RunAs;
 import dev.rappel.engine.inventory.Host;
 import dev.rappel.engine.inventory.Inventory;
 import dev.rappel.engine.inventory.connection.ConnectionSettings;
 import dev.rappel.engine.inventory.read.InventoryReader;
+import dev.rappel.engine.journal.Journal;
+import dev.rappel.engine.journal.RecordedRun;
 import dev.rappel.engine.ledger.Ledger;
 import dev.rappel.engine.module.Act;
 import dev.rappel.engine.module.ConnectionCache;

@@ -9,7 +9,7 @@ import dev.rappel.cli.session.PlaybookOptions;
 import dev.rappel.cli.session.RunExecution;
 import dev.rappel.cli.terminal.CommandOutput;
 import dev.rappel.cli.terminal.SignalHandling;
-import dev.rappel.engine.event.RecordedRun;
+import dev.rappel.engine.journal.RecordedRun;
 import dev.rappel.engine.plan.Plan;
 import dev.rappel.engine.plan.resolve.Confinement;
 import dev.rappel.engine.run.control.RunSettings;

@@ -3,8 +3,8 @@ package dev.rappel.cli.session;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.rappel.engine.event.NextCommands;
 import dev.rappel.engine.inventory.connection.ConnectionSettings;
+import dev.rappel.engine.journal.NextCommands;
 import dev.rappel.engine.plan.Plan;
 import dev.rappel.engine.plan.PlanRequest;
 import dev.rappel.engine.plan.saved.PlanFile;

@@ -3,7 +3,7 @@ package dev.rappel.e2e.commands;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rappel.engine.event.Event;
-import dev.rappel.engine.event.JournalReader;
+import dev.rappel.engine.journal.JournalReader;
 import dev.rappel.engine.platform.LocalCommand;
 import dev.rappel.lab.host.HostFault;
 import dev.rappel.lab.host.HostFaults;

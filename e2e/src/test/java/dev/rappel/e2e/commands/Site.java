@@ -2,7 +2,7 @@ package dev.rappel.e2e.commands;
 
 import dev.rappel.e2e.Launcher;
 import dev.rappel.engine.event.Event;
-import dev.rappel.engine.event.JournalReader;
+import dev.rappel.engine.journal.JournalReader;
 import dev.rappel.engine.platform.LocalCommand;
 import dev.rappel.lab.host.DockerCli;
 import dev.rappel.lab.host.HostOptions;

@@ -1,7 +1,7 @@
 package dev.rappel.e2e.etcd;
 
 import dev.rappel.engine.event.Event;
-import dev.rappel.engine.event.JournalReader;
+import dev.rappel.engine.journal.JournalReader;
 import dev.rappel.engine.text.Failure;
 import java.io.IOException;
 import java.nio.file.Files;

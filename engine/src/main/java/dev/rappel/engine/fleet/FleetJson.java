@@ -8,7 +8,7 @@ import static dev.rappel.engine.json.StoredField.unmasked;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.rappel.engine.event.EventJson;
+import dev.rappel.engine.journal.EventJson;
 import dev.rappel.engine.json.Codec;
 import dev.rappel.engine.json.Encoding;
 import dev.rappel.engine.json.Schema;

@@ -1,7 +1,7 @@
 package dev.rappel.engine.fleet;
 
 import dev.rappel.engine.event.NextCommand;
-import dev.rappel.engine.event.NextCommands;
+import dev.rappel.engine.journal.NextCommands;
 import dev.rappel.engine.secret.KnownSecrets;
 import java.nio.file.Path;
 import java.util.List;

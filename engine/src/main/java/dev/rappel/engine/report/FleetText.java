@@ -1,12 +1,12 @@
 package dev.rappel.engine.report;
 
-import dev.rappel.engine.event.RecordedRun;
 import dev.rappel.engine.fleet.ClusterRecord;
 import dev.rappel.engine.fleet.ClusterRecord.State;
 import dev.rappel.engine.fleet.FleetEntry;
 import dev.rappel.engine.fleet.FleetLog;
 import dev.rappel.engine.fleet.FleetState;
 import dev.rappel.engine.fleet.RecordedFleet;
+import dev.rappel.engine.journal.RecordedRun;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.text.QuantityText;
 import dev.rappel.engine.text.TerminalCapabilities.TextStyle;

@@ -3,7 +3,7 @@ package dev.rappel.engine.report;
 import dev.rappel.engine.event.Event;
 import dev.rappel.engine.event.Event.HostStatus;
 import dev.rappel.engine.event.Event.HostSummary;
-import dev.rappel.engine.event.RecordedRun;
+import dev.rappel.engine.journal.RecordedRun;
 import dev.rappel.engine.module.GuardVerdict;
 import dev.rappel.engine.report.HtmlTemplate.FailurePanel;
 import dev.rappel.engine.secret.KnownSecrets;

@@ -1,6 +1,6 @@
 package dev.rappel.engine.report;
 
-import dev.rappel.engine.event.RecordedRun;
+import dev.rappel.engine.journal.RecordedRun;
 import dev.rappel.engine.module.Act;
 import dev.rappel.engine.plan.CommandTurns;
 import dev.rappel.engine.plan.GuardedCluster;

@@ -2,13 +2,13 @@ package dev.rappel.engine.run;
 
 import dev.rappel.engine.event.Event;
 import dev.rappel.engine.event.EventListener;
-import dev.rappel.engine.event.EventLog;
-import dev.rappel.engine.event.Journal;
 import dev.rappel.engine.event.NextCommand;
-import dev.rappel.engine.event.RecordedRun;
-import dev.rappel.engine.event.WaysOn;
 import dev.rappel.engine.host.Hosts;
 import dev.rappel.engine.inventory.Inventory;
+import dev.rappel.engine.journal.EventLog;
+import dev.rappel.engine.journal.Journal;
+import dev.rappel.engine.journal.RecordedRun;
+import dev.rappel.engine.journal.WaysOn;
 import dev.rappel.engine.ledger.BatchFailure;
 import dev.rappel.engine.ledger.Ledger;
 import dev.rappel.engine.ledger.Place;

@@ -1,7 +1,7 @@
 package dev.rappel.engine.run;
 
 import dev.rappel.engine.event.Event;
-import dev.rappel.engine.event.RunState;
+import dev.rappel.engine.journal.RunState;
 import dev.rappel.engine.playbook.model.Play;
 import dev.rappel.engine.run.rollback.HostFailure;
 import dev.rappel.engine.run.state.RunLog;

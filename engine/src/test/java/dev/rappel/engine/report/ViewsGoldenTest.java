@@ -3,7 +3,7 @@ package dev.rappel.engine.report;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rappel.engine.Golden;
-import dev.rappel.engine.event.EventJson;
+import dev.rappel.engine.journal.EventJson;
 import dev.rappel.engine.text.Failure;
 import java.io.IOException;
 import java.io.PrintWriter;

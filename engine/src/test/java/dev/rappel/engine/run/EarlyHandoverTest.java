@@ -4,8 +4,8 @@ import static dev.rappel.engine.run.RewritingService.HOSTS;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rappel.engine.event.Event;
-import dev.rappel.engine.event.JournalReader;
-import dev.rappel.engine.event.RecordedRun;
+import dev.rappel.engine.journal.JournalReader;
+import dev.rappel.engine.journal.RecordedRun;
 import dev.rappel.engine.plan.PlannedOutcome;
 import dev.rappel.engine.plan.PlayPlan;
 import dev.rappel.engine.plan.RewritingMember;

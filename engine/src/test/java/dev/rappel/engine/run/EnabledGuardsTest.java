@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.rappel.engine.event.Event;
-import dev.rappel.engine.event.RecordedRun;
+import dev.rappel.engine.journal.RecordedRun;
 import dev.rappel.engine.module.GuardSettings;
 import dev.rappel.engine.plan.GuardedCluster;
 import dev.rappel.engine.plan.PlayPlan;

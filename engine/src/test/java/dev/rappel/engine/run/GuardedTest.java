@@ -3,8 +3,8 @@ package dev.rappel.engine.run;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rappel.engine.event.Event;
-import dev.rappel.engine.event.JournalReader;
-import dev.rappel.engine.event.RecordedRun;
+import dev.rappel.engine.journal.JournalReader;
+import dev.rappel.engine.journal.RecordedRun;
 import dev.rappel.engine.run.guard.DisruptionMutex;
 import dev.rappel.engine.text.Failure;
 import java.nio.file.Path;

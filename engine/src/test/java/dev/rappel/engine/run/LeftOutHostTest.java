@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rappel.engine.event.Event;
 import dev.rappel.engine.event.NextCommand;
-import dev.rappel.engine.event.RecordedRun;
+import dev.rappel.engine.journal.RecordedRun;
 import dev.rappel.engine.module.OnlyModule;
 import dev.rappel.engine.registry.Modules;
 import java.nio.file.Files;

@@ -3,9 +3,9 @@ package dev.rappel.engine.run;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rappel.engine.event.Event;
-import dev.rappel.engine.event.JournalReader;
 import dev.rappel.engine.event.NextCommand;
-import dev.rappel.engine.event.RecordedRun;
+import dev.rappel.engine.journal.JournalReader;
+import dev.rappel.engine.journal.RecordedRun;
 import dev.rappel.engine.plan.PlannedOutcome;
 import dev.rappel.engine.text.Failure;
 import java.nio.file.Files;

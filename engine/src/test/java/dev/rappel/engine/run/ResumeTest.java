@@ -7,8 +7,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.rappel.engine.event.Event;
-import dev.rappel.engine.event.RecordedRun;
 import dev.rappel.engine.host.RunAs;
+import dev.rappel.engine.journal.RecordedRun;
 import dev.rappel.engine.ledger.Entry;
 import dev.rappel.engine.ledger.Invocation;
 import dev.rappel.engine.ledger.Place;

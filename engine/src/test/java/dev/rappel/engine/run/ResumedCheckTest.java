@@ -4,7 +4,7 @@ import static dev.rappel.engine.run.PlayYaml.roll;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rappel.engine.event.Event;
-import dev.rappel.engine.event.RecordedRun;
+import dev.rappel.engine.journal.RecordedRun;
 import dev.rappel.engine.module.Change;
 import dev.rappel.engine.module.Module;
 import dev.rappel.engine.module.ModuleCall;

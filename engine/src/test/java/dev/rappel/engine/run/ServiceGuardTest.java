@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
 import dev.rappel.engine.event.Event;
-import dev.rappel.engine.event.JournalReader;
 import dev.rappel.engine.host.HostClaim;
+import dev.rappel.engine.journal.JournalReader;
 import dev.rappel.engine.module.Disruption;
 import dev.rappel.engine.module.Handover;
 import dev.rappel.engine.module.ServiceCluster;

@@ -40,6 +40,7 @@ final class ModulesArchitectureTest {
                     "dev.rappel.engine.event..",
                     "dev.rappel.engine.expr..",
                     "dev.rappel.engine.inventory..",
+                    "dev.rappel.engine.journal..",
                     "dev.rappel.engine.json..",
                     "dev.rappel.engine.plan..",
                     "dev.rappel.engine.playbook..",

@@ -1,7 +1,7 @@
 package dev.rappel.engine.run.state;
 
-import dev.rappel.engine.event.LedgerFold;
 import dev.rappel.engine.host.ChangeId;
+import dev.rappel.engine.journal.LedgerFold;
 import dev.rappel.engine.ledger.Entry;
 import dev.rappel.engine.ledger.Place;
 import dev.rappel.engine.module.Module;

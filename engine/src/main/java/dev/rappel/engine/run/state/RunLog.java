@@ -1,8 +1,8 @@
 package dev.rappel.engine.run.state;
 
 import dev.rappel.engine.event.Event;
-import dev.rappel.engine.event.EventLog;
-import dev.rappel.engine.event.LedgerFold;
+import dev.rappel.engine.journal.EventLog;
+import dev.rappel.engine.journal.LedgerFold;
 import dev.rappel.engine.ledger.Entry;
 import dev.rappel.engine.ledger.Place;
 import dev.rappel.engine.plan.Plan;

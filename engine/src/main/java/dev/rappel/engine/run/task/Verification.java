@@ -1,8 +1,8 @@
 package dev.rappel.engine.run.task;
 
-import dev.rappel.engine.event.LedgerFold;
 import dev.rappel.engine.host.Liveness;
 import dev.rappel.engine.host.UnitStatus;
+import dev.rappel.engine.journal.LedgerFold;
 import dev.rappel.engine.ledger.Entry;
 import dev.rappel.engine.ledger.Interruption;
 import dev.rappel.engine.ledger.Place;

@@ -1,5 +1,6 @@
-package dev.rappel.engine.event;
+package dev.rappel.engine.journal;
 
+import dev.rappel.engine.event.Event;
 import dev.rappel.engine.event.Event.HostStatus;
 import dev.rappel.engine.event.Event.HostSummary;
 import dev.rappel.engine.event.Event.TaskEnd;

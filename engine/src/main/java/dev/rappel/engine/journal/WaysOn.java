@@ -1,5 +1,6 @@
-package dev.rappel.engine.event;
+package dev.rappel.engine.journal;
 
+import dev.rappel.engine.event.NextCommand;
 import dev.rappel.engine.ledger.HostRecord;
 import dev.rappel.engine.ledger.Ledger;
 import dev.rappel.engine.module.RollbackRecipe;

@@ -1,4 +1,4 @@
-package dev.rappel.engine.event;
+package dev.rappel.engine.journal;
 
 import dev.rappel.engine.ledger.Entry;
 import dev.rappel.engine.ledger.Invocation;

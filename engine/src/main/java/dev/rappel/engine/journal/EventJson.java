@@ -1,4 +1,4 @@
-package dev.rappel.engine.event;
+package dev.rappel.engine.journal;
 
 import static dev.rappel.engine.json.StoredField.derived;
 import static dev.rappel.engine.json.StoredField.field;
@@ -9,6 +9,8 @@ import static dev.rappel.engine.json.StoredField.unstored;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.rappel.engine.event.Event;
+import dev.rappel.engine.event.NextCommand;
 import dev.rappel.engine.json.Codec;
 import dev.rappel.engine.json.Encoding;
 import dev.rappel.engine.json.Schema;

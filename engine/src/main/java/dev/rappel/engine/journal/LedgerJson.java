@@ -1,4 +1,4 @@
-package dev.rappel.engine.event;
+package dev.rappel.engine.journal;
 
 import static dev.rappel.engine.json.StoredField.field;
 import static dev.rappel.engine.json.StoredField.inline;

@@ -1,7 +1,9 @@
-package dev.rappel.engine.event;
+package dev.rappel.engine.journal;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.rappel.engine.event.Event;
+import dev.rappel.engine.event.NextCommand;
 import dev.rappel.engine.ledger.Place;
 import dev.rappel.engine.module.Act;
 import dev.rappel.engine.module.RollbackRecipe;

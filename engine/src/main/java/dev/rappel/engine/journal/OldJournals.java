@@ -1,5 +1,6 @@
-package dev.rappel.engine.event;
+package dev.rappel.engine.journal;
 
+import dev.rappel.engine.event.Event;
 import dev.rappel.engine.ledger.Entry;
 import dev.rappel.engine.ledger.Entry.Mark;
 import dev.rappel.engine.ledger.Entry.State;

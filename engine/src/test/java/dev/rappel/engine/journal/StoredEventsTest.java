@@ -1,9 +1,10 @@
-package dev.rappel.engine.event;
+package dev.rappel.engine.journal;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.rappel.engine.Golden;
+import dev.rappel.engine.event.Event;
 import dev.rappel.engine.secret.KnownSecrets;
 import dev.rappel.engine.secret.SecretMasker;
 import java.io.IOException;

@@ -1,9 +1,10 @@
-package dev.rappel.engine.event;
+package dev.rappel.engine.journal;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rappel.engine.event.Event.HostStatus;
 import dev.rappel.engine.event.Event.HostSummary;
+import dev.rappel.engine.event.NextCommand;
 import dev.rappel.engine.secret.KnownSecrets;
 import dev.rappel.engine.text.Failure;
 import java.io.InputStream;

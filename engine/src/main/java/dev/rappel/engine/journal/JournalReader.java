@@ -1,8 +1,9 @@
-package dev.rappel.engine.event;
+package dev.rappel.engine.journal;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.rappel.engine.event.Event;
 import dev.rappel.engine.text.Failure;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

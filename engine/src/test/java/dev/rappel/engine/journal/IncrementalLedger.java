@@ -1,5 +1,6 @@
-package dev.rappel.engine.event;
+package dev.rappel.engine.journal;
 
+import dev.rappel.engine.event.Event;
 import dev.rappel.engine.ledger.Ledger;
 
 /** Gives tests in other packages the ledger after each event of a run, without folding every prefix again. */

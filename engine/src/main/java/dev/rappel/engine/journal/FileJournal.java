@@ -1,7 +1,8 @@
-package dev.rappel.engine.event;
+package dev.rappel.engine.journal;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.rappel.engine.event.Event;
 import dev.rappel.engine.secret.KnownSecrets;
 import dev.rappel.engine.secret.SecretsFile;
 import dev.rappel.engine.text.Failure;

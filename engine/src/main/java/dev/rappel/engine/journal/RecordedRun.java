@@ -1,6 +1,8 @@
-package dev.rappel.engine.event;
+package dev.rappel.engine.journal;
 
+import dev.rappel.engine.event.Event;
 import dev.rappel.engine.event.Event.HostSummary;
+import dev.rappel.engine.event.NextCommand;
 import dev.rappel.engine.json.ValueJson;
 import dev.rappel.engine.ledger.Entry;
 import dev.rappel.engine.ledger.HostRecord;

@@ -1,5 +1,6 @@
-package dev.rappel.engine.event;
+package dev.rappel.engine.journal;
 
+import dev.rappel.engine.event.Event;
 import dev.rappel.engine.host.RunAs;
 import dev.rappel.engine.ledger.BatchFailure;
 import dev.rappel.engine.ledger.Entry;

@@ -1,4 +1,4 @@
-package dev.rappel.engine.event;
+package dev.rappel.engine.journal;
 
 import java.util.List;
 import java.util.function.UnaryOperator;

@@ -1,5 +1,6 @@
-package dev.rappel.engine.event;
+package dev.rappel.engine.journal;
 
+import dev.rappel.engine.event.Event;
 import dev.rappel.engine.ledger.Place;
 import dev.rappel.engine.module.Act;
 import java.util.ArrayList;

@@ -1,6 +1,7 @@
-package dev.rappel.engine.event;
+package dev.rappel.engine.journal;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.rappel.engine.event.Event;
 import dev.rappel.engine.event.Event.HostStatus;
 import dev.rappel.engine.event.Event.HostSummary;
 import dev.rappel.engine.event.Event.TaskEnd;

@@ -1,5 +1,7 @@
-package dev.rappel.engine.event;
+package dev.rappel.engine.journal;
 
+import dev.rappel.engine.event.Event;
+import dev.rappel.engine.event.EventListener;
 import dev.rappel.engine.ledger.Place;
 import dev.rappel.engine.text.Failure;
 import java.time.Instant;
