@@ -96,25 +96,88 @@ final class EngineArchitectureTest {
             .whereLayer("registry")
             .mayOnlyAccessLayers("module", "settings", "value", "text")
             .whereLayer("playbook")
-            .mayOnlyAccessLayers("command", "registry", "expr", "template", "inventory", "module", "secret", "value", "text")
+            .mayOnlyAccessLayers(
+                    "command", "registry", "expr", "template", "inventory", "module", "secret", "value", "text")
             .whereLayer("ledger")
             .mayOnlyAccessLayers("command", "host", "module", "secret", "value", "text")
             .whereLayer("plan")
-            .mayOnlyAccessLayers("command", "host", "platform", "registry", "settings", "ledger", "playbook", "module", "inventory", "expr", "template", "secret", "json", "value", "text")
+            .mayOnlyAccessLayers(
+                    "command",
+                    "host",
+                    "platform",
+                    "registry",
+                    "settings",
+                    "ledger",
+                    "playbook",
+                    "module",
+                    "inventory",
+                    "expr",
+                    "template",
+                    "secret",
+                    "json",
+                    "value",
+                    "text")
             .whereLayer("undo")
-            .mayOnlyAccessLayers("command", "host", "ledger", "plan", "playbook", "module", "inventory", "secret", "value", "text")
+            .mayOnlyAccessLayers(
+                    "command", "host", "ledger", "plan", "playbook", "module", "inventory", "secret", "value", "text")
             .whereLayer("event")
             .mayOnlyAccessLayers("host", "ledger", "plan", "module", "value", "text")
             .whereLayer("journal")
-            .mayOnlyAccessLayers("host", "platform", "ledger", "plan", "event", "module", "json", "secret", "value", "text")
+            .mayOnlyAccessLayers(
+                    "host", "platform", "ledger", "plan", "event", "module", "json", "secret", "value", "text")
             .whereLayer("run")
-            .mayOnlyAccessLayers("command", "host", "platform", "registry", "settings", "ledger", "plan", "undo", "journal", "event", "playbook", "module", "inventory", "expr", "template", "secret", "json", "value", "text")
+            .mayOnlyAccessLayers(
+                    "command",
+                    "host",
+                    "platform",
+                    "registry",
+                    "settings",
+                    "ledger",
+                    "plan",
+                    "undo",
+                    "journal",
+                    "event",
+                    "playbook",
+                    "module",
+                    "inventory",
+                    "expr",
+                    "template",
+                    "secret",
+                    "json",
+                    "value",
+                    "text")
             .whereLayer("fleet")
-            .mayOnlyAccessLayers("command", "host", "platform", "ledger", "run", "journal", "event", "plan", "playbook", "module", "inventory", "secret", "json", "value", "text")
+            .mayOnlyAccessLayers(
+                    "command",
+                    "host",
+                    "platform",
+                    "ledger",
+                    "run",
+                    "journal",
+                    "event",
+                    "plan",
+                    "playbook",
+                    "module",
+                    "inventory",
+                    "secret",
+                    "json",
+                    "value",
+                    "text")
             .whereLayer("ssh")
             .mayOnlyAccessLayers("host", "platform", "module", "value", "text")
             .whereLayer("report")
-            .mayOnlyAccessLayers("ledger", "fleet", "journal", "event", "plan", "module", "inventory", "secret", "json", "value", "text");
+            .mayOnlyAccessLayers(
+                    "ledger",
+                    "fleet",
+                    "journal",
+                    "event",
+                    "plan",
+                    "module",
+                    "inventory",
+                    "secret",
+                    "json",
+                    "value",
+                    "text");
 
     @ArchTest
     static final ArchRule packages_are_free_of_cycles =
