@@ -16,7 +16,7 @@ import dev.rappel.modules.ReadOnlyModule;
 import dev.rappel.modules.etcd.cluster.ClusterProblem;
 import dev.rappel.modules.etcd.cluster.MemberAccess;
 import dev.rappel.modules.etcd.cluster.MemberConnector;
-import dev.rappel.modules.etcd.health.Poller;
+import dev.rappel.modules.etcd.cluster.Poller;
 import dev.rappel.modules.etcd.rpc.EtcdClient;
 import java.time.Duration;
 import java.util.List;

@@ -1,9 +1,8 @@
-package dev.rappel.modules.etcd.health;
+package dev.rappel.modules.etcd.cluster;
 
 import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.modules.Countdown;
-import dev.rappel.modules.etcd.cluster.ClusterProblem;
 import java.time.Duration;
 import java.util.List;
 
