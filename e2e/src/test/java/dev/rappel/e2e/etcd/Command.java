@@ -44,7 +44,7 @@ public record Command(Path directory) {
         return result;
     }
 
-    LocalCommand of(List<String> arguments) {
+    public LocalCommand of(List<String> arguments) {
         return LocalCommand.of(Launcher.commandLine(arguments.toArray(String[]::new)))
                 .in(directory)
                 .with("RAPPEL_STATE", directory.resolve("state").toString())
@@ -74,7 +74,7 @@ public record Command(Path directory) {
     }
 
     /** The journal of the latest run. */
-    RunNotes notes() {
+    public RunNotes notes() {
         return new RunNotes(directory.resolve("state/runs"));
     }
 }

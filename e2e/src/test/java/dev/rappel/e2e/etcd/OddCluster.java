@@ -2,6 +2,7 @@ package dev.rappel.e2e.etcd;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.rappel.e2e.etcd.restore.RecoveryIT;
 import dev.rappel.engine.module.ShellResource;
 import dev.rappel.engine.platform.LocalCommand;
 import dev.rappel.engine.text.Failure;
@@ -14,16 +15,16 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /** A lab whose members get the oddities of {@code oddities.sh}, and are examined without Rappel. */
-record OddCluster(TestRoll roll) implements AutoCloseable {
+public record OddCluster(TestRoll roll) implements AutoCloseable {
     private static final String SCRIPT = ShellResource.text(OddCluster.class, "oddities.sh");
 
-    static OddCluster up(String name, ClusterSpec spec, boolean withNextVersion) throws Exception {
+    public static OddCluster up(String name, ClusterSpec spec, boolean withNextVersion) throws Exception {
         LabSpec lab = LabSpec.of(LabName.of(name), HostOptions.standard(), spec);
         return new OddCluster(TestSite.up(withNextVersion ? lab.next(TestSite.NEW) : lab));
     }
 
     /** Calls a function of the script, and returns its output. */
-    String on(String host, String... call) throws Exception {
+    public String on(String host, String... call) throws Exception {
         LocalCommand.Result result = roll.host(host).exec(SCRIPT, call);
         assertThat(result.ok())
                 .as("%s on %s: %s%s", List.of(call), host, result.out(), result.err())
@@ -31,24 +32,24 @@ record OddCluster(TestRoll roll) implements AutoCloseable {
         return result.out().strip();
     }
 
-    void onEach(String... call) throws Exception {
+    public void onEach(String... call) throws Exception {
         for (String host : roll.hosts()) {
             var _ = on(host, call);
         }
     }
 
-    void put(String key) throws Exception {
+    public void put(String key) throws Exception {
         var _ = on("etcd1", "retry", "ctl", "put", "key/" + key, "yes");
     }
 
     /** Takes a backup, and returns the variable that names it. */
-    String backUp() throws Exception {
+    public String backUp() throws Exception {
         var _ = Operator.run(roll, 0, Command.PLAYBOOKS.resolve("etcd-backup.yml"));
         return "etcd_snapshot=" + RecoveryIT.snapshot(roll.directory());
     }
 
     /** Gives each member a second address or, as its certificate names only the first, another port. */
-    void moveMembers() throws Exception {
+    public void moveMembers() throws Exception {
         for (LabMember member : roll.cluster().members()) {
             int dot = member.address().lastIndexOf('.') + 1;
             String second = member.address().substring(0, dot)
@@ -61,7 +62,7 @@ record OddCluster(TestRoll roll) implements AutoCloseable {
     }
 
     /** Asserts that these hosts form a healthy cluster with exactly these keys. */
-    void assertServes(List<String> hosts, String... keys) throws Exception {
+    public void assertServes(List<String> hosts, String... keys) throws Exception {
         String expected = "voters: %1$d of %1$d\nalarms: 0\nkeys: key/%2$s"
                 .formatted(
                         hosts.size(),

@@ -48,7 +48,7 @@ public record Outage(String host, double from, double to) {
     }
 
     /** Asserts that no two outages overlap, and returns their hosts in chronological order. */
-    static List<String> assertOneAtATime(TestRoll roll) throws Failure, InterruptedException {
+    public static List<String> assertOneAtATime(TestRoll roll) throws Failure, InterruptedException {
         List<Outage> outages = of(roll);
         for (int i = 1; i < outages.size(); i++) {
             assertThat(outages.get(i).from())

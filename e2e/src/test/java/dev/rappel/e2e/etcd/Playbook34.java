@@ -15,9 +15,9 @@ import java.util.List;
 
 /** The playbook that downgrades 3.5 to 3.4, and variants of it for a 3.4 that is too old. */
 public final class Playbook34 {
-    static final Path SHIPPED = Command.PLAYBOOKS.resolve("etcd-downgrade-3.5-to-3.4.yml");
-    static final Path BACK = Command.PLAYBOOKS.resolve("etcd-back-to-3.5.yml");
-    static final EtcdVersion OLD = new EtcdVersion(3, 5, 33);
+    public static final Path SHIPPED = Command.PLAYBOOKS.resolve("etcd-downgrade-3.5-to-3.4.yml");
+    public static final Path BACK = Command.PLAYBOOKS.resolve("etcd-back-to-3.5.yml");
+    public static final EtcdVersion OLD = new EtcdVersion(3, 5, 33);
 
     /** The newest 3.4 that is always available. */
     public static final EtcdVersion TOO_OLD = new EtcdVersion(3, 4, 23);
@@ -32,12 +32,12 @@ public final class Playbook34 {
 
     private Playbook34() {}
 
-    static Release release(EtcdVersion version) throws Exception {
+    public static Release release(EtcdVersion version) throws Exception {
         return ReleaseStore.ofThisUser().get(version, ReleaseArch.current(), ProgressListener.NO_OP);
     }
 
     /** Returns the arguments that select this release, followed by {@code more}. */
-    static String[] to(Release release, String... more) {
+    public static String[] to(Release release, String... more) {
         List<String> arguments = new ArrayList<>(
                 List.of("-e", "etcd_archive=" + release.archive(), "-e", "etcd_target=" + release.version()));
         arguments.addAll(Arrays.asList(more));
@@ -45,7 +45,7 @@ public final class Playbook34 {
     }
 
     /** Omits the configuration task, whose required option does not exist before 3.4.31. */
-    static String withoutConfiguration() throws IOException {
+    public static String withoutConfiguration() throws IOException {
         return replaced(StandalonePlaybook.of("3.5", "3.4"), TASK, "");
     }
 
@@ -53,7 +53,7 @@ public final class Playbook34 {
      * Like {@link #withoutConfiguration}, but host variables choose between replacing the binary
      * and only restarting.
      */
-    static String turnByTurn() throws IOException {
+    public static String turnByTurn() throws IOException {
         String text = replaced(withoutConfiguration(), """
                 - name: Replace the binary
                   etcd.binary:

@@ -17,7 +17,7 @@ import java.util.stream.Stream;
  *
  * @param runs the directory that holds all runs
  */
-record RunNotes(Path runs) {
+public record RunNotes(Path runs) {
     /** The events so far; empty if there is no journal yet. */
     private List<Event> journal() throws Failure, IOException {
         Optional<Path> file = latest("journal.jsonl");
@@ -33,12 +33,12 @@ record RunNotes(Path runs) {
         }
     }
 
-    List<String> debugLog() throws IOException {
+    public List<String> debugLog() throws IOException {
         return Files.readAllLines(latest("debug.log").orElseThrow());
     }
 
     /** The start and the end of each batch of the given play. */
-    List<List<Instant>> batches(int play) throws Exception {
+    public List<List<Instant>> batches(int play) throws Exception {
         return journal().stream()
                 .flatMap(event -> event instanceof Event.BatchEnded batch && batch.play() == play
                         ? Stream.of(List.of(batch.at().minus(batch.took()), batch.at()))
@@ -47,12 +47,12 @@ record RunNotes(Path runs) {
     }
 
     /** Whether the second play, the roll, has begun with its first batch. */
-    boolean isRolling() throws Exception {
+    public boolean isRolling() throws Exception {
         return journal().stream().anyMatch(e -> e instanceof Event.BatchStarted batch && batch.play() == 1);
     }
 
     /** The hosts of the successful batches of the given play, in order. */
-    List<String> rolled(int play) throws Exception {
+    public List<String> rolled(int play) throws Exception {
         List<String> hosts = new ArrayList<>();
         for (Event event : journal()) {
             if (event instanceof Event.BatchEnded batch && batch.play() == play && batch.succeeded()) {

@@ -63,7 +63,7 @@ public final class TestRoll {
     private final Path inventory;
     private final Instant made = Instant.now();
 
-    TestRoll(LabCluster cluster, TestSite site, Path directory, Path inventory) {
+    public TestRoll(LabCluster cluster, TestSite site, Path directory, Path inventory) {
         this.cluster = cluster;
         this.site = site;
         this.directory = directory;
@@ -74,12 +74,12 @@ public final class TestRoll {
         return cluster;
     }
 
-    TestSite site() {
+    public TestSite site() {
         return site;
     }
 
     /** When the cluster became ready; the hosts' journals go further back. */
-    Instant made() {
+    public Instant made() {
         return made;
     }
 
@@ -97,7 +97,7 @@ public final class TestRoll {
     }
 
     /** A fingerprint of the processes, binaries and files of all hosts. */
-    String untouched() throws Failure, InterruptedException {
+    public String untouched() throws Failure, InterruptedException {
         return Untouched.of(known(hosts()));
     }
 
@@ -156,15 +156,15 @@ public final class TestRoll {
     }
 
     /** {@code rappel run PLAN}, of a plan that was saved in {@link #directory}. */
-    LocalCommand.Result runSaved(String plan) throws Failure, InterruptedException {
+    public LocalCommand.Result runSaved(String plan) throws Failure, InterruptedException {
         return new Command(directory).run(List.of("run", "-y", plan));
     }
 
-    LocalCommand.Result plan(String... arguments) throws Failure, InterruptedException {
+    public LocalCommand.Result plan(String... arguments) throws Failure, InterruptedException {
         return rappel("plan", Command.PLAYBOOKS.resolve(DOWN), arguments);
     }
 
-    LocalCommand.Result run() throws Failure, InterruptedException {
+    public LocalCommand.Result run() throws Failure, InterruptedException {
         return rappel("run", Command.PLAYBOOKS.resolve(DOWN), "-y");
     }
 
@@ -182,7 +182,7 @@ public final class TestRoll {
     }
 
     /** Writes a copy of the downgrade from 3.7 in which {@code text} is replaced. */
-    Path changed(String text, String by) throws IOException {
+    public Path changed(String text, String by) throws IOException {
         return written("changed.yml", StandalonePlaybook.replaced(StandalonePlaybook.of("3.7", "3.6"), text, by));
     }
 
@@ -192,7 +192,7 @@ public final class TestRoll {
     }
 
     /** Waits for the condition, and fails if the run ends first. */
-    void until(FutureTask<LocalCommand.Result> run, Callable<Boolean> condition) throws Exception {
+    public void until(FutureTask<LocalCommand.Result> run, Callable<Boolean> condition) throws Exception {
         while (!condition.call()) {
             if (run.isDone()) {
                 throw new AssertionError("the run ended early: " + run.get().err());
@@ -202,7 +202,7 @@ public final class TestRoll {
     }
 
     /** Waits until every member reports this storage version. */
-    void storageIs(String version) throws Failure, InterruptedException {
+    public void storageIs(String version) throws Failure, InterruptedException {
         long end = System.nanoTime() + Duration.ofSeconds(60).toNanos();
         while (!cluster.status().members().stream()
                 .flatMap(m -> m.answer().stream())
@@ -213,12 +213,12 @@ public final class TestRoll {
     }
 
     /** Whether the second play, the roll, has begun with its first batch. */
-    boolean isRolling() throws Exception {
+    public boolean isRolling() throws Exception {
         return new Command(directory).notes().isRolling();
     }
 
     /** The hosts of the successful batches of the given play, in order. */
-    List<String> rolled(int play) throws Exception {
+    public List<String> rolled(int play) throws Exception {
         return new Command(directory).notes().rolled(play);
     }
 
@@ -277,7 +277,7 @@ public final class TestRoll {
         assertThat(moved.ok()).as(moved.err()).isTrue();
     }
 
-    long keys(String prefix) throws Failure, InterruptedException {
+    public long keys(String prefix) throws Failure, InterruptedException {
         String out = cluster.etcdctl("get", prefix, "--prefix", "--count-only", "-w", "fields")
                 .out();
         return out.lines()

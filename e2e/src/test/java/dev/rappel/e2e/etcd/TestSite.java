@@ -55,7 +55,7 @@ public final class TestSite {
     }
 
     /** Starts a lab as {@code rappel lab up} does, and returns its cluster with the lab's own inventory. */
-    static TestRoll up(LabSpec spec) throws Failure, InterruptedException, IOException {
+    public static TestRoll up(LabSpec spec) throws Failure, InterruptedException, IOException {
         DockerCli docker = removeLeftovers(spec.name());
         RunningLab lab = LabLifecycle.ofThisUser().up(spec, ProgressListener.NO_OP);
         Path directory = Files.createDirectories(lab.hosts().directory().path().resolve("cluster"));

@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /** Forwards a local port through the jump host to a member that is otherwise unreachable. */
-final class Tunnel implements AutoCloseable {
+public final class Tunnel implements AutoCloseable {
     private static final long TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(20);
     private static final int CLIENT_PORT = 2379;
 
@@ -24,7 +24,7 @@ final class Tunnel implements AutoCloseable {
         this.port = port;
     }
 
-    static Tunnel to(LabHost host) throws IOException, InterruptedException {
+    public static Tunnel to(LabHost host) throws IOException, InterruptedException {
         int port;
         try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             port = free.getLocalPort();
@@ -66,7 +66,7 @@ final class Tunnel implements AutoCloseable {
     }
 
     /** The forwarded client URL; the member's certificate also covers this address. */
-    URI url() {
+    public URI url() {
         return URI.create("https://127.0.0.1:" + port);
     }
 

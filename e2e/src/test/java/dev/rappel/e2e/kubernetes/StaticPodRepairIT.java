@@ -6,8 +6,8 @@ import static dev.rappel.e2e.etcd.Operator.run;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rappel.e2e.etcd.Command;
-import dev.rappel.e2e.etcd.RecoveryIT;
 import dev.rappel.e2e.etcd.TestRoll;
+import dev.rappel.e2e.etcd.restore.RecoveryIT;
 import dev.rappel.testkit.LabName;
 import dev.rappel.testkit.LabTest;
 import java.nio.file.Path;

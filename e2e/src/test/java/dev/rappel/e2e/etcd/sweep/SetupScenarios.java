@@ -2,9 +2,9 @@ package dev.rappel.e2e.etcd.sweep;
 
 import static dev.rappel.e2e.etcd.Operator.run;
 
-import dev.rappel.e2e.etcd.ClusterUrls;
 import dev.rappel.e2e.etcd.TestRoll;
 import dev.rappel.e2e.etcd.TestSite;
+import dev.rappel.e2e.etcd.setup.ClusterUrls;
 import dev.rappel.e2e.etcd.sweep.SweepScenario.Stage;
 import dev.rappel.lab.cluster.ClusterSpec;
 import java.util.List;

@@ -10,14 +10,14 @@ import static dev.rappel.e2e.etcd.sweep.SweepScenario.Trait.RESTORES_BINARY;
 import static dev.rappel.e2e.etcd.sweep.SweepScenario.Trait.ROLLS_BACK;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.rappel.e2e.etcd.BackupIT;
 import dev.rappel.e2e.etcd.Command;
-import dev.rappel.e2e.etcd.DefragIT;
-import dev.rappel.e2e.etcd.HostRebootsIT;
 import dev.rappel.e2e.etcd.Playbook34;
-import dev.rappel.e2e.etcd.RecoveryIT;
 import dev.rappel.e2e.etcd.TestRoll;
 import dev.rappel.e2e.etcd.TestSite;
+import dev.rappel.e2e.etcd.maintenance.DefragIT;
+import dev.rappel.e2e.etcd.maintenance.HostRebootsIT;
+import dev.rappel.e2e.etcd.restore.BackupIT;
+import dev.rappel.e2e.etcd.restore.RecoveryIT;
 import dev.rappel.e2e.etcd.sweep.SweepScenario.Preparation;
 import dev.rappel.e2e.etcd.sweep.SweepScenario.Stage;
 import dev.rappel.e2e.patroni.TestPatroni;

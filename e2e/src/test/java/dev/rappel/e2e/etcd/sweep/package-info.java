@@ -5,7 +5,7 @@
  * each {@code act_started} and {@code act_ended}, on the first and the last host, and continues with the commands in
  * {@code next} in turn. Every scenario has new hosts. Every trial has a new cluster and a counting client, and checks
  * for lost writes, overlapping stops, disruptions that {@code resume} repeats, the end state, an empty second plan, and
- * leftovers after {@code etcd-clean-up}. {@code RecoverySweepIT}, {@code VersionSweepIT} and {@code MaintenanceSweepIT}
+ * leftovers after {@code etcd-clean-up}. The subclasses of {@code SweepSuite}
  * divide the scenarios. The shards run two seeded trials of each, and CI one trial of the downgrade.
  */
 package dev.rappel.e2e.etcd.sweep;

@@ -1,0 +1,2 @@
+/** Adding, replacing and repairing members. */
+package dev.rappel.e2e.etcd.members;

@@ -1,0 +1,2 @@
+/** Rehearsals on a copy of a cluster. */
+package dev.rappel.e2e.etcd.rehearsal;

@@ -1,0 +1,189 @@
+package dev.rappel.e2e.etcd.setup;
+
+import static dev.rappel.e2e.etcd.Operator.exec;
+import static dev.rappel.e2e.etcd.Operator.run;
+import static dev.rappel.e2e.etcd.setup.ClusterUrls.CREATE;
+import static dev.rappel.e2e.etcd.setup.ClusterUrls.ISSUE;
+import static dev.rappel.e2e.etcd.setup.ClusterUrls.RENEW;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.rappel.e2e.etcd.Command;
+import dev.rappel.e2e.etcd.TestRoll;
+import dev.rappel.e2e.etcd.TestSite;
+import dev.rappel.e2e.etcd.restore.RecoveryIT;
+import dev.rappel.engine.platform.LocalCommand;
+import dev.rappel.lab.host.HostFault;
+import dev.rappel.lab.host.HostFaults;
+import dev.rappel.lab.host.HostOptions;
+import dev.rappel.testkit.LabName;
+import dev.rappel.testkit.LabTest;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.FutureTask;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Creates clusters on empty hosts, and never over or beside one. */
+@LabTest
+@Tag("maintenance")
+@Tag("slow")
+final class CreateIT {
+    private static final int BLOCKED = 4;
+
+    private static TestSite site;
+
+    @BeforeAll
+    static void up() throws Exception {
+        site = TestSite.up(LabName.of("create"), 5, HostOptions.standard());
+    }
+
+    @AfterAll
+    static void down() throws Exception {
+        site.down();
+    }
+
+    private static TestRoll withCertificates(int members) throws Exception {
+        TestRoll roll = site.emptyHosts(members);
+        run(roll, 0, ISSUE);
+        return roll;
+    }
+
+    private static Path shipped(String name) {
+        return Command.PLAYBOOKS.resolve(name + ".yml");
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 5})
+    void two_commands_give_a_cluster_with_mutual_tls(int members) throws Exception {
+        TestRoll roll = withCertificates(members);
+        ClusterUrls urls = new ClusterUrls(roll);
+        run(roll, 0, CREATE);
+        urls.assertIssuedFor(0);
+        urls.assertPeersAt("https", 0);
+        urls.assertClientsNeedCertificates();
+        for (Path playbook : List.of(ISSUE, CREATE, shipped("etcd-rolling-restart"))) {
+            assertThat(run(roll, 0, playbook)).as("%s afterwards", playbook).contains("No changes");
+        }
+
+        Path caKey = roll.directory().resolve("certificates-ca/ca-key.pem");
+        for (Path key : List.of(caKey, urls.certificates().resolve("etcd1/peer-key.pem"))) {
+            assertThat(Files.getPosixFilePermissions(key)).isEqualTo(PosixFilePermissions.fromString("rw-------"));
+            String secret = Files.readAllLines(key).get(2);
+            try (Stream<Path> files = Files.walk(roll.directory().resolve("state"))) {
+                assertThat(files.filter(Files::isRegularFile))
+                        .isNotEmpty()
+                        .allSatisfy(file -> assertThat(Files.readString(file, StandardCharsets.ISO_8859_1))
+                                .doesNotContain("PRIVATE KEY", secret));
+            }
+        }
+    }
+
+    @Test
+    void the_other_playbooks_need_no_connection_variables() throws Exception {
+        TestRoll roll = withCertificates(3);
+        ClusterUrls urls = new ClusterUrls(roll);
+        run(roll, 0, CREATE, "-e", "etcd_archive=" + site.release(TestSite.OLD).archive());
+        urls.etcdctl("etcd1", "put k kept");
+        run(roll, 0, Command.PLAYBOOKS.resolve(TestRoll.DOWN));
+        roll.assertAllOn(TestSite.NEW.toString());
+        run(roll, 0, shipped("etcd-tune"), "-e", "{etcd_options: {snapshot-count: 5000}}");
+
+        String renewAll = "{etcd_certificate_warning: 800d, etcd_certificate_validity: 900d}";
+        assertThat(run(roll, 0, ISSUE, "-e", renewAll)).contains("expires");
+        run(roll, 0, RENEW, "-e", "etcd_certificates=certificates");
+        assertThat(exec(roll, "etcd2", "cat /etc/etcd/pki/peer.pem"))
+                .isEqualTo(Files.readString(urls.certificates().resolve("etcd2/peer.pem"))
+                        .strip());
+
+        run(roll, 0, shipped("etcd-backup"), "-e", "etcd_backups=hourly");
+        exec(roll, "etcd3", RecoveryIT.DESTROY);
+        assertThat(run(roll, BLOCKED, CREATE)).contains("etcd-replace-member.yml");
+        run(roll, 0, shipped("etcd-replace-member"), "-e", "etcd_remove=etcd3");
+        run(roll, 0, shipped("etcd-replace-member"));
+        urls.assertPeersAt("https", 0);
+
+        for (String host : roll.hosts()) {
+            exec(roll, host, "systemctl kill -s KILL etcd; systemctl stop etcd; rm -rf /var/lib/etcd/member");
+        }
+        for (String host : roll.hosts()) {
+            exec(roll, host, "systemctl start --no-block etcd; sleep 2; systemctl stop etcd");
+            assertThat(exec(roll, host, "find /var/lib/etcd -path '*/member/wal/*.wal'"))
+                    .as("what a wiped member has bootstrapped")
+                    .isEmpty();
+        }
+        assertThat(run(roll, BLOCKED, CREATE)).contains("etcd-restore.yml");
+        try (Stream<Path> files = Files.list(roll.directory().resolve("hourly"))) {
+            Path snapshot = files.filter(file -> file.toString().endsWith(".db"))
+                    .findFirst()
+                    .orElseThrow();
+            run(roll, 0, shipped("etcd-restore"), "-e", "etcd_snapshot=" + snapshot);
+        }
+        assertThat(urls.etcdctl("etcd3", "get k --print-value-only")).isEqualTo("kept");
+
+        TestRoll moved = roll.withInventoryOf("etcd1", "etcd2", "etcd3", "etcd4");
+        run(moved, 0, ISSUE);
+        assertThat(run(moved, BLOCKED, CREATE)).contains("etcd-replace-member.yml");
+        run(
+                moved,
+                0,
+                shipped("etcd-replace-member"),
+                "-e",
+                "etcd_remove=etcd1",
+                "-e",
+                "etcd_certificates=certificates");
+        assertThat(urls.listed("etcd4")).containsOnlyKeys("etcd2", "etcd3", "etcd4");
+    }
+
+    @Test
+    void two_runs_at_once_create_one_cluster_whose_data_no_undo_deletes() throws Exception {
+        TestRoll roll = site.emptyHosts(3);
+        ClusterUrls urls = new ClusterUrls(roll);
+        FutureTask<LocalCommand.Result> first = roll.begin(CREATE, "-e", "etcd_tls=false");
+        FutureTask<LocalCommand.Result> second = roll.begin(CREATE, "-e", "etcd_tls=false");
+        if (first.get().status() * second.get().status() != 0) {
+            // Each may have taken the lock of another host.
+            run(roll, 0, CREATE, "-e", "etcd_tls=false");
+        }
+        urls.assertPeersAt("http", 0);
+        String token = exec(roll, "etcd1", "cat /etc/etcd/bootstrap.env");
+        assertThat(exec(roll, "etcd3", "cat /etc/etcd/bootstrap.env")).isEqualTo(token);
+
+        Map<String, String> before = roll.processes();
+        LocalCommand.Result _ = new Command(roll.directory()).run(List.of("undo", "-y"));
+        assertThat(roll.processes()).isEqualTo(before);
+        assertThat(urls.etcdctl("etcd1", "get probe --print-value-only")).isEqualTo("etcd3");
+    }
+
+    @Test
+    void a_plan_that_could_not_form_a_cluster_is_blocked() throws Exception {
+        TestRoll roll = withCertificates(3);
+        ClusterUrls urls = new ClusterUrls(roll);
+        assertThat(run(roll, BLOCKED, CREATE, "-l", "etcd1")).contains("without -l");
+        assertThat(run(roll, BLOCKED, CREATE, "-e", "{etcd_options: {no-such-option: 1}}"))
+                .contains("no-such-option");
+        HostFault closed = new HostFault.CutPorts(List.of(2380));
+        HostFaults.inject(site.host("etcd3"), closed);
+        try {
+            assertThat(run(roll, BLOCKED, CREATE)).contains("cannot reach etcd3");
+        } finally {
+            HostFaults.undo(site.host("etcd3"), closed);
+        }
+        urls.assign(1, List.of("etcd2"));
+        assertThat(run(roll, BLOCKED, CREATE)).contains("etcd-issue-certificates.yml", urls.address("etcd2", 1));
+        for (String host : roll.hosts()) {
+            exec(roll, host, "test ! -e /etc/etcd && test ! -e /usr/local/bin/etcd");
+        }
+
+        exec(roll, "etcd3", "mkdir -p /var/lib/etcd/member/snap");
+        assertThat(run(roll, BLOCKED, CREATE)).contains("etcd data in /var/lib/etcd");
+    }
+}
