@@ -265,6 +265,8 @@ final class AnsiblePlayReader {
     /** As in Ansible, a pattern that matches nothing is only a warning. */
     private List<Host> select(HostPattern pattern, Inventory inventory) {
         List<Host> all = pattern.selectAny(inventory, playbook.problems());
+        // A limit may leave a play without hosts, so only its unknown names are reported.
+        playbook.context().limit().ifPresent(limit -> limit.pattern().selectAny(inventory, playbook.problems()));
         return playbook.context()
                 .limit()
                 .map(limit -> pattern.select(inventory, limit, new DiagnosticCollector()))

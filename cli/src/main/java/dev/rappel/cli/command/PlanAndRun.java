@@ -34,6 +34,7 @@ import dev.rappel.engine.report.PlanText;
 import dev.rappel.engine.report.ResultText;
 import dev.rappel.engine.report.RunSummaryText;
 import dev.rappel.engine.secret.KnownSecrets;
+import dev.rappel.engine.report.UnknownHostsText;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.value.Value;
 import java.nio.file.Path;
@@ -252,6 +253,7 @@ final class PlanAndRun {
                         : plan.isReadOnly() && (plan.blocked() || !needsApproval(plan)));
         if (!output.json() && !resultsOnly) {
             output.text(text.lines(plan, made.took()));
+            output.text(UnknownHostsText.lines(style, made.warnings()));
             output.text(List.of(text.end(plan, Optional.empty())));
         } else if (plan.isReadOnly()) {
             output.warnings(plan.plays().stream()

@@ -18,8 +18,10 @@ import dev.rappel.engine.plan.Plan;
 import dev.rappel.engine.plan.saved.PlanFile;
 import dev.rappel.engine.plan.saved.PlanJson;
 import dev.rappel.engine.platform.OutputFile;
+import dev.rappel.engine.report.OutputSanitizer;
 import dev.rappel.engine.report.PlanText;
 import dev.rappel.engine.secret.KnownSecrets;
+import dev.rappel.engine.report.UnknownHostsText;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.text.syntax.ShellWords;
 import java.io.IOException;
@@ -178,9 +180,10 @@ public final class PlanCommand implements Callable<Integer> {
             output.line(new PlanJson(output.secrets()).write(made.plan()));
             return;
         }
-        PlanText text = new PlanText(
-                OutputCapabilities.out(output.secrets()), connectionOptions.verbose(), ZoneId.systemDefault());
+        OutputSanitizer style = OutputCapabilities.out(output.secrets());
+        PlanText text = new PlanText(style, connectionOptions.verbose(), ZoneId.systemDefault());
         output.text(text.lines(made.plan(), made.took()));
+        output.text(UnknownHostsText.lines(style, made.warnings()));
         output.text(List.of(text.end(made.plan(), saved.map(Path::toString))));
     }
 

@@ -18,6 +18,7 @@ import dev.rappel.engine.plan.ClusterSelection;
 import dev.rappel.engine.plan.Plan;
 import dev.rappel.engine.plan.check.LocalInputs;
 import dev.rappel.engine.playbook.model.Play;
+import dev.rappel.engine.text.Diagnostic;
 import dev.rappel.engine.text.DiagnosticCollector;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.text.syntax.ShellWords;
@@ -37,9 +38,12 @@ final class FleetInventory {
     private final Fleet fleet;
     private final Optional<Set<Host>> limit;
     private final Map<String, String> neighborhoods;
+    private final List<Diagnostic> warnings;
 
-    private FleetInventory(FleetInput input, Inventory whole, Optional<Set<Host>> limit) throws Failure {
+    private FleetInventory(FleetInput input, Inventory whole, Optional<Set<Host>> limit, List<Diagnostic> warnings)
+            throws Failure {
         this.input = input;
+        this.warnings = List.copyOf(warnings);
         this.whole = whole;
         this.fleet = Fleet.of(whole, input.each());
         this.limit = limit;
@@ -61,7 +65,7 @@ final class FleetInventory {
         Inventory whole = inventory.orElseThrow(
                 () -> Failure.of(Failure.Kind.USAGE, "no inventory was given, so there are no clusters")
                         .help("pass one with -i INVENTORY"));
-        FleetInventory selected = new FleetInventory(input, whole, limit);
+        FleetInventory selected = new FleetInventory(input, whole, limit, problems.sorted());
         if (selected.names().isEmpty()) {
             throw Failure.of(Failure.Kind.USAGE, "the limit excludes all clusters")
                     .help("`rappel inventory -i INVENTORY --graph` shows the hosts of each group");
@@ -78,6 +82,11 @@ final class FleetInventory {
         return fleet.names().stream()
                 .filter(cluster -> fleet.hosts(cluster).stream().anyMatch(this::isSelected))
                 .toList();
+    }
+
+    /** Returns the warnings about the inventory and the limit, which have been printed. */
+    List<Diagnostic> warnings() {
+        return warnings;
     }
 
     private boolean isSelected(Host host) {

@@ -34,7 +34,8 @@ public record FleetPlanCommand(
         if (inventory.isEmpty()) {
             return ExitCode.INVALID;
         }
-        try (FleetView view = FleetView.of(output, connectionOptions.verbose());
+        try (FleetView view = FleetView.of(
+                        output, connectionOptions.verbose(), inventory.get().warnings());
                 ClusterSessions sessions =
                         new ClusterSessions(inventory.get(), connectionOptions, output, view::problems);
                 ClusterPlans plans = ClusterPlans.temporary(output.secrets())) {

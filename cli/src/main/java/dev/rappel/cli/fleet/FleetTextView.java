@@ -16,7 +16,9 @@ import dev.rappel.engine.report.EventText;
 import dev.rappel.engine.report.FleetPlanText;
 import dev.rappel.engine.report.FleetText;
 import dev.rappel.engine.report.OutputSanitizer;
+import dev.rappel.engine.report.UnknownHostsText;
 import dev.rappel.engine.run.control.TimeSource;
+import dev.rappel.engine.text.Diagnostic;
 import dev.rappel.engine.text.DiagnosticCollector;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.text.syntax.ShellWords;
@@ -31,6 +33,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedSet;
 import java.util.Set;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Supplier;
 
 /** Logs each cluster's start and end. A terminal also gets a progress bar below the log. */
@@ -47,13 +50,15 @@ final class FleetTextView implements FleetView {
     private final SequencedSet<String> running = new LinkedHashSet<>();
     private final Map<String, EventText> logs = new HashMap<>();
     private final Set<String> finished = new HashSet<>();
+    private final List<Diagnostic> printedProblems;
 
     /** The caption of the progress bar; empty while no bar is shown. */
     private Optional<Supplier<String>> caption = Optional.empty();
 
     private int total;
 
-    FleetTextView(CommandOutput output, boolean verbose) {
+    FleetTextView(CommandOutput output, boolean verbose, List<Diagnostic> warnings) {
+        this.printedProblems = new CopyOnWriteArrayList<>(warnings);
         this.output = output;
         this.verbose = verbose;
         this.style = OutputCapabilities.out(output.secrets());
@@ -95,6 +100,7 @@ final class FleetTextView implements FleetView {
     public synchronized void problems(DiagnosticCollector problems) {
         eraseBar();
         output.problems(problems);
+        printedProblems.addAll(problems.sorted());
     }
 
     @Override
@@ -119,6 +125,7 @@ final class FleetTextView implements FleetView {
             print(planText.group(group, plans.get(group.getFirst()).orElseThrow()));
         }
         print(planText.results(plan));
+        print(UnknownHostsText.lines(style, printedProblems));
         print(planText.end(plan, policy, firstRun));
     }
 

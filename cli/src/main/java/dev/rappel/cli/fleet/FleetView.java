@@ -10,6 +10,7 @@ import dev.rappel.engine.fleet.Rollout;
 import dev.rappel.engine.fleet.RolloutPolicy;
 import dev.rappel.engine.plan.Plan;
 import dev.rappel.engine.plan.planner.ObservedResult;
+import dev.rappel.engine.text.Diagnostic;
 import dev.rappel.engine.text.DiagnosticCollector;
 import dev.rappel.engine.text.Failure;
 import java.nio.file.Path;
@@ -18,8 +19,9 @@ import java.util.Optional;
 
 /** Displays a fleet command. Its methods are called from the threads of several clusters. */
 interface FleetView extends Rollout.Listener, AutoCloseable {
-    static FleetView of(CommandOutput output, boolean verbose) {
-        return output.json() ? new FleetJsonView(output) : new FleetTextView(output, verbose);
+    /** @param warnings those that the command has printed so far */
+    static FleetView of(CommandOutput output, boolean verbose, List<Diagnostic> warnings) {
+        return output.json() ? new FleetJsonView(output) : new FleetTextView(output, verbose, warnings);
     }
 
     void problems(DiagnosticCollector problems);

@@ -20,6 +20,7 @@ import dev.rappel.engine.plan.resolve.LearnedValues;
 import dev.rappel.engine.plan.resolve.WriteScope;
 import dev.rappel.engine.secret.KnownSecrets;
 import dev.rappel.engine.ssh.HostConnections;
+import dev.rappel.engine.text.Diagnostic;
 import dev.rappel.engine.text.DiagnosticCollector;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.text.QuantityText;
@@ -98,6 +99,11 @@ public final class PlanCreation implements AutoCloseable {
 
             public WriteScope scope() {
                 return WriteScope.of(plan, session.plays(), session.calls().modules());
+            }
+
+            /** Returns the warnings about the input files. */
+            public List<Diagnostic> warnings() {
+                return session.loaded().problems().sorted();
             }
 
             /** Passes what planning has observed to the command's metrics. */

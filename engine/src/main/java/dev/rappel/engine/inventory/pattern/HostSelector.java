@@ -190,7 +190,8 @@ final class HostSelector {
 
     private Diagnostic unknown(Part part) {
         boolean isExact = part.names() instanceof Names.Exactly;
-        String title = (isExact ? "unknown host or group `" : "no host or group matches `") + part.text() + "`";
+        String title = (isExact ? "unknown host or group `" : "no host or group matches `") + part.text() + "`"
+                + (part.sign() == Sign.NOT_IN ? ", so it excludes nothing" : "");
         List<String> questions = isExact
                 ? nearMisses(part.text()).stream()
                         .map(name -> "did you mean `" + name + "`?")
