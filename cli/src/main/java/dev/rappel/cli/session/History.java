@@ -96,10 +96,11 @@ public record History(StateDirectory state) {
         List<Run> recent = recent();
         if (recent.isEmpty()
                 || !(recent.getFirst() instanceof Single(RunHistory.Entry entry)
-                        && entry.run().isIncidental())) {
+                        && (entry.run().isIncidental() || entry.run().isAdHoc()))) {
             return recent;
         }
-        Optional<Run> current = latest(run -> !run.isIncidental());
+        Optional<Run> stopped = latestStopped(run -> !run.isAdHoc() && !run.wasRefused());
+        Optional<Run> current = stopped.isPresent() ? stopped : latest(run -> !run.isIncidental());
         return Stream.concat(
                         current.stream(),
                         recent.stream()
@@ -119,13 +120,24 @@ public record History(StateDirectory state) {
                 .max(Comparator.comparing(Run::time));
     }
 
-    /** Returns the run that a bare {@code resume} means. One that a guard has refused counts only if it hides none. */
+    /**
+     * Returns the run that a bare {@code resume} means. An operator diagnoses a stopped playbook with {@code exec}, and
+     * such commands often fail, so an {@code exec} counts only if the latest playbook has finished.
+     */
     public Optional<Run> resumable() throws Failure {
-        Optional<Run> current =
-                latest(run -> run.hasChanges() && !run.isIncidental()).filter(run -> !run.isDone());
-        return current.isPresent()
-                ? current
-                : latest(run -> run.hasChanges() && !run.wasLockedOut()).filter(run -> !run.isDone());
+        Optional<Run> playbook = resumable(run -> !run.isAdHoc());
+        return playbook.isPresent() ? playbook : resumable(_ -> true);
+    }
+
+    /** A run that a guard has refused counts only if it hides none. */
+    private Optional<Run> resumable(Predicate<RecordedRun> among) throws Failure {
+        Optional<Run> current = latestStopped(among.and(run -> run.hasChanges() && !run.isIncidental()));
+        return current.isPresent() ? current : latestStopped(among.and(run -> run.hasChanges() && !run.wasLockedOut()));
+    }
+
+    /** Returns the latest run that meets the condition, unless that run has finished. */
+    private Optional<Run> latestStopped(Predicate<RecordedRun> condition) throws Failure {
+        return latest(condition).filter(run -> !run.isDone());
     }
 
     /** Returns the recent runs that are unfinished, other than this one. */

@@ -142,7 +142,7 @@ public record RunHistory(Path directory, Optional<Path> former) {
             } else if (!run.isDone()
                     && run.hasChanges()
                     && !run.wasRefused()
-                    && run.plan().request().task().isEmpty()
+                    && !run.isAdHoc()
                     && !repeated.contains(work(run))
                     && rollbacks(run).noneMatch(finished::contains)
                     && withSuccessors(entry).size() == 1) {

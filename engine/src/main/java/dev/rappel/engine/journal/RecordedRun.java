@@ -243,7 +243,12 @@ public final class RecordedRun {
 
     /** Whether it must not be taken for the latest run, because it would hide the one that the operator is dealing with. */
     public boolean isIncidental() {
-        return wasRefused() || (isDone() && plan().request().task().isPresent());
+        return wasRefused() || (isDone() && isAdHoc());
+    }
+
+    /** Whether it is an {@code exec}, or resumes or undoes one. */
+    public boolean isAdHoc() {
+        return plan().request().task().isPresent();
     }
 
     /** Whether an {@code undo} would do anything: revert a change that is still in place, or finish a block. */
