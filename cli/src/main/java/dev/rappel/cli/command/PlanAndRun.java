@@ -26,6 +26,7 @@ import dev.rappel.engine.ledger.Ledger;
 import dev.rappel.engine.ledger.Place;
 import dev.rappel.engine.plan.Plan;
 import dev.rappel.engine.plan.planner.ObservedResult;
+import dev.rappel.engine.report.AdHocEnds;
 import dev.rappel.engine.report.BlockedPlanText;
 import dev.rappel.engine.report.LocalWriters;
 import dev.rappel.engine.report.NextCommandText;
@@ -119,7 +120,8 @@ final class PlanAndRun {
             output.line(new EventJson(secrets()).write(ended));
         } else {
             output.text(List.of("None of its hosts remains, so nothing was touched."));
-            output.text(new RunSummaryText(OutputCapabilities.out(secrets()), ledger.isUndo(), new LocalWriters())
+            output.text(new RunSummaryText(
+                            OutputCapabilities.out(secrets()), ledger.isUndo(), new LocalWriters(), new AdHocEnds())
                     .lines(ended));
         }
     }

@@ -7,6 +7,7 @@ import dev.rappel.engine.event.Event;
 import dev.rappel.engine.event.NextCommand;
 import dev.rappel.engine.fleet.RecordedFleet;
 import dev.rappel.engine.journal.RecordedRun;
+import dev.rappel.engine.report.AdHocEnds;
 import dev.rappel.engine.report.FleetText;
 import dev.rappel.engine.report.LocalWriters;
 import dev.rappel.engine.report.OutputSanitizer;
@@ -54,7 +55,8 @@ record RecordedRunText(OutputSanitizer style, ZoneId zone) {
                 "  ",
                 style.line("started " + RecordedRun.time(run.began(), zone) + " by "
                         + run.start().by())));
-        RunSummaryText summary = new RunSummaryText(style, run.isUndo(), LocalWriters.of(run.events()));
+        RunSummaryText summary =
+                new RunSummaryText(style, run.isUndo(), LocalWriters.of(run.events()), AdHocEnds.of(run.events()));
         if (run.state() instanceof RecordedRun.State.Running) {
             lines.add("");
             lines.addAll(summary.hosts(run.hosts()));

@@ -46,6 +46,7 @@ public final class EventText implements RunText {
 
     private final PrintedFailures reported = new PrintedFailures();
     private final LocalWriters localWriters = new LocalWriters();
+    private final AdHocEnds adHocEnds = new AdHocEnds();
 
     /** Maps each host to the number of the first play that changed it. */
     private final Map<String, Integer> changed = new HashMap<>();
@@ -81,6 +82,7 @@ public final class EventText implements RunText {
     @Override
     public List<String> lines(Event event) {
         localWriters.on(event);
+        adHocEnds.on(event);
         List<String> lines = render(event);
         if (event instanceof Event.PlayStarted started) {
             heading = verbose || !idlePlays.contains(started.play()) ? List.of() : lines;
@@ -141,7 +143,7 @@ public final class EventText implements RunText {
             case Event.HostLost(var _, String host, Failure failure) -> lost(host, failure);
             case Event.BackgroundEnded background -> backgroundEnded(background);
             case Event.RunEnded ended ->
-                new RunSummaryText(style, isUndo, localWriters).lines(ended, reported::withoutRepeats);
+                new RunSummaryText(style, isUndo, localWriters, adHocEnds).lines(ended, reported::withoutRepeats);
             case Event.TaskStarted started -> remember(started);
             case Event.Progress _,
                     Event.ChangeStarted _,

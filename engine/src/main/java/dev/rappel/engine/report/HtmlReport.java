@@ -121,10 +121,13 @@ public final class HtmlReport {
     private Page page(Optional<Failure> failure) {
         Map<String, TimeAxis.Row> rows = timeline.rows(allEvents());
         LocalWriters localWriters = LocalWriters.of(run.events());
+        AdHocEnds adHocEnds = AdHocEnds.of(run.events());
         return new Page(
                 checks(),
                 failure.map(FailurePanel::of).stream().toList(),
-                run.hosts().stream().map(host -> host(host, rows, localWriters)).toList(),
+                run.hosts().stream()
+                        .map(host -> host(host, rows, localWriters, adHocEnds))
+                        .toList(),
                 timeline.ticks(),
                 rows.values().stream()
                         .flatMap(row -> row.bars().stream())
@@ -140,11 +143,12 @@ public final class HtmlReport {
         return Optional.of(list).filter(l -> !l.isEmpty());
     }
 
-    private HostRow host(HostSummary host, Map<String, TimeAxis.Row> rows, LocalWriters localWriters) {
-        boolean ok = host.standing() == HostStatus.DONE || host.standing() == HostStatus.UNTOUCHED;
+    private HostRow host(
+            HostSummary host, Map<String, TimeAxis.Row> rows, LocalWriters localWriters, AdHocEnds adHocEnds) {
+        boolean ok = adHocEnds.standing(host) == HostStatus.DONE || host.standing() == HostStatus.UNTOUCHED;
         return new HostRow(
                 host.host(),
-                RunSummaryText.statusLabel(host.standing(), run.isUndo()),
+                RunSummaryText.statusLabel(host, run.isUndo(), adHocEnds),
                 ok ? "" : "bad",
                 RunSummaryText.counts(host, localWriters),
                 Optional.ofNullable(rows.get(host.host())).stream().toList());

@@ -15,12 +15,12 @@ import java.util.function.UnaryOperator;
  *
  * @param isUndo whether the run is an {@code undo}, whose hosts are "undone" instead of "rolled back"
  */
-public record RunSummaryText(OutputSanitizer style, boolean isUndo, LocalWriters localWriters) {
+public record RunSummaryText(OutputSanitizer style, boolean isUndo, LocalWriters localWriters, AdHocEnds adHocEnds) {
     private static final int MAX_HOSTS_WIDTH = 40;
     private static final int MAX_UNGROUPED_HOSTS = 12;
 
     /** A result that several hosts can share. */
-    private record HostResult(HostStatus standing, String counts) {}
+    private record HostResult(String mark, String label, String counts) {}
 
     private record Line(HostResult alike, List<String> hosts) {}
 
@@ -61,7 +61,7 @@ public record RunSummaryText(OutputSanitizer style, boolean isUndo, LocalWriters
         for (Line line : shown) {
             String names = OutputSanitizer.pad(style.line(HostNameRanges.brief(line.hosts())), width);
             HostResult alike = line.alike();
-            lines.add(" " + mark(alike.standing()) + " " + names + "  " + what(alike));
+            lines.add(" " + alike.mark() + " " + names + "  " + what(alike));
         }
         return lines;
     }
@@ -72,7 +72,7 @@ public record RunSummaryText(OutputSanitizer style, boolean isUndo, LocalWriters
     private List<Line> inLines(List<HostSummary> hosts) {
         List<Line> lines = new ArrayList<>();
         for (HostSummary host : hosts) {
-            HostResult alike = new HostResult(host.standing(), counts(host, localWriters));
+            HostResult alike = result(host);
             if (hosts.size() <= MAX_UNGROUPED_HOSTS
                     || lines.isEmpty()
                     || !lines.getLast().alike().equals(alike)) {
@@ -83,9 +83,15 @@ public record RunSummaryText(OutputSanitizer style, boolean isUndo, LocalWriters
         return lines;
     }
 
+    private HostResult result(HostSummary host) {
+        return new HostResult(
+                adHocEnds.hasFailed(host) ? style.paint(TextStyle.ERROR, "✗") : mark(adHocEnds.standing(host)),
+                statusLabel(host, isUndo, adHocEnds),
+                host.standing() == HostStatus.PUT_BACK ? "" : counts(host, localWriters));
+    }
+
     private String what(HostResult alike) {
-        String counts = alike.standing() == HostStatus.PUT_BACK ? "" : alike.counts();
-        return style.text(statusLabel(alike.standing(), isUndo) + (counts.isEmpty() ? "" : "   " + counts));
+        return style.text(alike.label() + (alike.counts().isEmpty() ? "" : "   " + alike.counts()));
     }
 
     /** Formats task counts like {@code 3 changed, 4 unchanged}; empty if no task ran. */
@@ -107,11 +113,11 @@ public record RunSummaryText(OutputSanitizer style, boolean isUndo, LocalWriters
         return isUndo ? "undone" : "rolled back";
     }
 
-    static String statusLabel(HostStatus standing, boolean isUndo) {
-        return switch (standing) {
+    static String statusLabel(HostSummary host, boolean isUndo, AdHocEnds adHocEnds) {
+        return switch (adHocEnds.standing(host)) {
             case DONE -> "done";
             case UNTOUCHED -> "untouched";
-            case PARTLY -> "started, not finished";
+            case PARTLY -> adHocEnds.hasFailed(host) ? "failed" : "started, not finished";
             case PUT_BACK -> reverted(isUndo);
             case PARTLY_PUT_BACK -> reverted(isUndo) + " in part";
             case STUCK -> "NEEDS ATTENTION";
@@ -132,7 +138,7 @@ public record RunSummaryText(OutputSanitizer style, boolean isUndo, LocalWriters
 
     private String last(Event.RunEnded ended) {
         long changed = ended.hosts().stream()
-                .filter(h -> !localWriters.contains(h.host()))
+                .filter(h -> !localWriters.contains(h.host()) && !adHocEnds.hasFailed(h))
                 .filter(h -> ended.failure().isEmpty()
                         ? h.changed() > 0 || h.standing().isRolledBack()
                         : isLeftChanged(h))
@@ -140,6 +146,7 @@ public record RunSummaryText(OutputSanitizer style, boolean isUndo, LocalWriters
         long rolledBack = ended.hosts().stream()
                 .filter(h -> ended.failure().isPresent() && h.standing() == HostStatus.PUT_BACK)
                 .count();
+        long failed = ended.hosts().stream().filter(adHocEnds::hasFailed).count();
         List<String> leftOut = ended.hosts().stream()
                 .filter(h -> h.standing() == HostStatus.LEFT_OUT)
                 .map(HostSummary::host)
@@ -147,7 +154,8 @@ public record RunSummaryText(OutputSanitizer style, boolean isUndo, LocalWriters
         String numbers = QuantityText.count(ended.hosts().size() - leftOut.size(), "host")
                 + ", "
                 + changed
-                + " changed, " + (rolledBack == 0 ? "" : rolledBack + " " + reverted(isUndo) + ", ")
+                + " changed, " + (failed == 0 ? "" : failed + " failed, ")
+                + (rolledBack == 0 ? "" : rolledBack + " " + reverted(isUndo) + ", ")
                 + OutputSanitizer.time(ended.took())
                 + (leftOut.isEmpty() ? "" : ". Left out: " + style.line(HostNameRanges.brief(leftOut)));
         if (ended.failure().isEmpty()) {
