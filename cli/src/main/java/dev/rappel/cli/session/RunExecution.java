@@ -107,11 +107,14 @@ public record RunExecution(
                         .orElse(Prompter.NON_INTERACTIVE);
         EventListener view = live.<EventListener>map(l -> l).orElse(plain);
         boolean printsResults = made.plan().request().task().isPresent() && !output.json();
+        // The result of a read-only task, such as `stat`, is what the operator has asked for.
+        boolean inFull = verbose || made.plan().isReadOnly();
         return session.engine()
                 .runner(
                         files.journal(),
                         metrics.recording(
-                                made.plan(), printsResults ? new AdHocResultView(view, output.secrets()) : view),
+                                made.plan(),
+                                printsResults ? new AdHocResultView(view, output.secrets(), inFull) : view),
                         settings(session, files.name(), prompter, reconnect, rollsBack));
     }
 
