@@ -52,6 +52,9 @@ final class AnsibleCommandResult {
     private static ResultBuilder finished(Ran ran, ModuleCall<? extends AnsibleCommand> call) {
         boolean usesPython = call.args().style().usesPython();
         ResultBuilder result = finished(ran, call.args().streams().stripEmptyEnds(), usesPython);
+        if (ran.status() != 0 && call.args() instanceof AnsibleCommandArguments command) {
+            command.cmd().flatMap(ShellOperatorHint::of).ifPresent(hint -> result.put("help", hint));
+        }
         return usesPython && hasTimes(ran) ? result.put("cmd", command(call)) : result;
     }
 
