@@ -258,11 +258,10 @@ final class HostTroubleIT {
         assertThat(none.status()).as(none.err()).isEqualTo(7);
         assertThat(none.err())
                 .contains("3 hosts: host1 host2 host3")
-                .contains("host2: sudo does not allow ops to run as root")
+                .contains("host2: sudo needs a password")
                 .contains("-K or ansible_become_password")
                 .contains("rappel: 3 of 3 hosts cannot be used; nothing was changed");
-        assertThat(count(none.err(), "sudo requires a password, but none was given"))
-                .isEqualTo(1);
+        assertThat(count(none.err(), "none was given, and no rule")).isEqualTo(1);
         assertThat(wrong.status()).as(wrong.err()).isEqualTo(7);
         assertThat(wrong.err()).contains("sudo rejected the password").doesNotContain("falsch99");
         nothingWasTouched();
@@ -280,7 +279,7 @@ final class HostTroubleIT {
 
         assertThat(result.status()).as(result.err()).isEqualTo(7);
         assertThat(result.err())
-                .contains("host2: sudo does not allow ops to run as root")
+                .contains("host2: sudo needs a password")
                 .contains("rappel: 1 of 3 hosts cannot be used; nothing was changed");
         nothingWasTouched();
     }

@@ -644,10 +644,10 @@ final class HostConnectionsIT {
                 HostConnections wrong = open(Optional.of("nope"))) {
             Failure asked = failure(() -> none.to("asks", ROOT));
             assertThat(asked.kind()).isEqualTo(Failure.Kind.UNREACHABLE);
-            assertThat(asked.what()).isEqualTo("asks: sudo does not allow eva to run as root");
-            assertThat(asked.why()).isEqualTo("sudo requires a password, but none was given");
+            assertThat(asked.what()).isEqualTo("asks: sudo needs a password");
+            assertThat(asked.why()).startsWith("none was given");
             assertThat(asked.help()).contains("-K").contains("ansible_become_password");
-            assertThat(failure(() -> wrong.to("asks", ROOT)).why()).startsWith("sudo rejected the password");
+            assertThat(failure(() -> wrong.to("asks", ROOT)).what()).isEqualTo("asks: sudo rejected the password");
             Failure nobody = failure(() -> none.to("plain", RunAs.of("nobodyhere")));
             assertThat(nobody.why()).isEqualTo("user nobodyhere does not exist on the host");
             assertThat(nobody.help()).contains("become_user");

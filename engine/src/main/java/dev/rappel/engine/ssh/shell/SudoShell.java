@@ -23,23 +23,6 @@ public final class SudoShell {
     private static final Duration TIMEOUT = Duration.ofSeconds(45);
     private static final Pattern USER = Pattern.compile("[A-Za-z0-9_][A-Za-z0-9_.@-]*\\$?");
 
-    /** The messages of sudo and sudo-rs for an unknown user. */
-    private static final Pattern NO_USER = Pattern.compile("unknown user|user '.*' not found");
-
-    /**
-     * Matches sudo's messages for a wrong password, but not "reset your password and try again", which indicates an
-     * expired account.
-     */
-    private static final Pattern WRONG_PASSWORD =
-            Pattern.compile("(?<!password and )try again|incorrect (password|authentication attempt)");
-
-    /** How sudo, and then sudo-rs, say that no rule allows the command. */
-    private static final Pattern NOT_ALLOWED =
-            Pattern.compile("not in the sudoers|not allowed to|may not run|I'm afraid I can't do that");
-
-    /** The error that {@code env} prints when sudo is missing, in any language. */
-    private static final Pattern NO_SUDO = Pattern.compile("^env: \\W*sudo\\W*: ", Pattern.MULTILINE);
-
     private SudoShell() {}
 
     /**
@@ -122,14 +105,15 @@ public final class SudoShell {
             throws Failure, InterruptedException {
         byte[] ok = ("ok-" + nonce + "\n").getBytes(StandardCharsets.US_ASCII);
         byte[] ask = ("ask-" + nonce).getBytes(StandardCharsets.US_ASCII);
+        SudoFailures failures =
+                new SudoFailures(connection.target().name(), connection.user(), user, connection.commandPrefix());
         StringBuilder stderr = new StringBuilder();
         boolean answered = false;
         long end = System.nanoTime() + TIMEOUT.toNanos();
         while (true) {
             State state = exec.await((out, err) -> parseState(err, ok, ask, stderr), end);
             if (state == null) {
-                throw refused(connection, user, stderr + exec.rest(true))
-                        .why("sudo did not respond within " + TIMEOUT.toSeconds() + " s");
+                throw failures.timedOut(TIMEOUT, stderr + exec.rest(true));
             }
             switch (state) {
                 case IN -> {
@@ -143,28 +127,18 @@ public final class SudoShell {
                                                 .formatted(connection.target().name()))
                                 .why("the connection dropped while sudo was starting a shell for " + user);
                     }
-                    String output = stderr + exec.rest(true);
-                    if (NO_USER.matcher(output).find()) {
-                        // Not UNREACHABLE: the host is fine, and an earlier task may create the
-                        // user.
-                        throw Failure.of(Failure.Kind.FAILED, "cannot become " + user)
-                                .why("user " + user + " does not exist on the host")
-                                .help("check `become_user`, or create the user first");
-                    }
-                    throw refused(connection, user, output).why(reason(output, answered));
+                    throw failures.exited(stderr + exec.rest(true), answered);
                 }
                 case ASKED -> {
                     Value.Secret password = connection.target().becomePassword().orElse(null);
                     if (password == null) {
-                        throw refused(connection, user, "").why("sudo requires a password, but none was given");
+                        throw failures.noPassword();
                     }
                     if (connection.hasChangedHostKey()) {
-                        throw refused(connection, user, "")
-                                .why("sudo requires a password, which is not sent to a host whose key has changed");
+                        throw failures.passwordWithheld();
                     }
                     if (answered) {
-                        throw refused(connection, user, "")
-                                .why("sudo rejected the password, or the login user has no sudoers entry");
+                        throw failures.wrongPassword();
                     }
                     byte[] line = (ShellQuoting.word(password) + "\n").getBytes(StandardCharsets.UTF_8);
                     int _ = exec.send(line, line.length, TIMEOUT);
@@ -190,52 +164,5 @@ public final class SudoShell {
             return State.IN;
         }
         return err.ended() ? State.ENDED : null;
-    }
-
-    static String reason(String output, boolean answered) {
-        List<String> lines = ShellQuoting.lastLines(output, 20).stream()
-                .filter(line -> !line.contains("unable to resolve host"))
-                .toList();
-        if (WRONG_PASSWORD.matcher(output).find()) {
-            return "sudo rejected the password";
-        }
-        if (NO_SUDO.matcher(output).find()) {
-            return "sudo is not installed";
-        }
-        return lines.isEmpty()
-                ? "sudo exited without a message" + (answered ? " after the password" : "")
-                : "sudo reported: " + lines.getFirst();
-    }
-
-    private static Failure refused(Connection connection, String user, String stderr) {
-        return Failure.of(
-                        Failure.Kind.UNREACHABLE,
-                        "%s: sudo does not allow %s to run as %s"
-                                .formatted(connection.target().name(), connection.user(), user))
-                .help(help(connection.user(), user, connection.commandPrefix(), stderr))
-                .evidence(ShellQuoting.lastLines(stderr, 5));
-    }
-
-    /**
-     * Suggests a fix based on sudo's output.
-     *
-     * @param login the login user
-     * @param commandPrefix makes a command run on the host
-     * @param stderr sudo's output; empty if it only prompted for a password
-     */
-    static String help(String login, String user, String commandPrefix, String stderr) {
-        if (stderr.contains("tty to run sudo")) {
-            return "sudo requires a terminal; add this to the host's sudoers: Defaults:" + login + " !requiretty";
-        }
-        if (NO_SUDO.matcher(stderr).find()) {
-            return "install sudo on the host, or log in as " + user + " (ansible_user)";
-        }
-        String test = "%ssudo -n -u %s /bin/sh -c id".formatted(commandPrefix, user);
-        if (NOT_ALLOWED.matcher(stderr).find()) {
-            return "allow %s to run /bin/sh as %s in the host's sudoers; verify with: %s".formatted(login, user, test);
-        }
-        return stderr.isBlank() || WRONG_PASSWORD.matcher(stderr).find()
-                ? "give the sudo password with -K or ansible_become_password; to check passwordless sudo: " + test
-                : "try: " + test;
     }
 }
