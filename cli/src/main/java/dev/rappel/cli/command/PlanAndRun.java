@@ -3,6 +3,7 @@ package dev.rappel.cli.command;
 import dev.rappel.cli.fleet.FleetRun;
 import dev.rappel.cli.fleet.RolloutOptions;
 import dev.rappel.cli.metrics.CommandMetrics;
+import dev.rappel.cli.session.AppliedPlanMarker;
 import dev.rappel.cli.session.ConnectingCommandOptions;
 import dev.rappel.cli.session.EmptyRun;
 import dev.rappel.cli.session.History;
@@ -70,6 +71,9 @@ final class PlanAndRun {
     /** When the run has begun, if it locks its hosts before it is planned. */
     private Optional<Instant> lockedAt = Optional.empty();
 
+    /** The saved plan that the command runs. */
+    private Optional<Plan> savedPlan = Optional.empty();
+
     /**
      * Creates an instance for one invocation of a command.
      *
@@ -127,10 +131,11 @@ final class PlanAndRun {
     }
 
     /**
-     * Lets the run of an approved plan start with what is observed to check that plan. Only a plan that interrupts a
-     * member is certain to need the locks.
+     * Declares that the command runs a saved plan. If that is approved, the run starts with what is observed to check
+     * it, and so locks first. Only a plan that interrupts a member is certain to need the locks.
      */
-    void lockFirst(Plan saved) {
+    void applies(Plan saved) {
+        savedPlan = Optional.of(saved);
         if (runOptions.yes()
                 && saved.plays().stream().anyMatch(play -> !play.clusters().isEmpty())) {
             lockedAt = Optional.of(Instant.now());
@@ -281,6 +286,7 @@ final class PlanAndRun {
         Event.RunEnded ended;
         try (RunFiles files =
                 RunFiles.create(StateDirectory.ofThisUser(), lockedAt.orElseGet(Instant::now), made, resumed)) {
+            savedPlan.ifPresent(saved -> files.directory().ifPresent(run -> AppliedPlanMarker.write(run, saved)));
             if (plan.hasPendingWork()) {
                 interruption().resumeWith(new NextCommands(plan, secrets()).resume(files.name()));
             }

@@ -134,7 +134,7 @@ public final class RunCommand implements Callable<Integer> {
                     .why("--each and --cluster apply when the plan is created")
                     .help(SavedPlan.runCommand(plan.file()) + ", or plan again");
         }
-        run.lockFirst(plan.plan());
+        run.applies(plan.plan());
         return run.execute(
                 plan.playbooks(),
                 plan.options(options, run.secrets()),

@@ -181,6 +181,18 @@ public record RunHistory(Path directory, Optional<Path> former) {
                 .findFirst();
     }
 
+    /** Returns the run that has finished applying a saved plan, unless it has been undone. */
+    Optional<RecordedRun> thatApplied(Plan saved) throws Failure {
+        List<Path> marked = newestFirst().stream()
+                .filter(run -> AppliedPlanMarker.exists(run, saved))
+                .toList();
+        List<Entry> latest = recent(marked, 1);
+        return latest.isEmpty()
+                ? Optional.empty()
+                : Optional.of(withSuccessors(latest.getFirst()).getLast().run())
+                        .filter(run -> run.isDone() && !run.isUndo());
+    }
+
     /** Returns those of the named runs that have begun. */
     List<RecordedRun> begun(List<String> names) throws Failure {
         List<RecordedRun> begun = new ArrayList<>();

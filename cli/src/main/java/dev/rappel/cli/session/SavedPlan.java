@@ -1,6 +1,7 @@
 package dev.rappel.cli.session;
 
 import dev.rappel.cli.terminal.CommandOutput;
+import dev.rappel.engine.event.RecordedRun;
 import dev.rappel.engine.fleet.ClusterPlans;
 import dev.rappel.engine.inventory.InventoryVariable;
 import dev.rappel.engine.module.ServiceGuard;
@@ -340,6 +341,7 @@ public record SavedPlan(Path file, Plan plan) {
         KnownSecrets secrets = output.secrets();
         List<String> differences = PlanDifference.of(plan, now, secrets);
         if (!differences.isEmpty()) {
+            rejectRepeat();
             List<String> shown =
                     new ArrayList<>(differences.stream().limit(MAX_LINES).toList());
             if (differences.size() > MAX_LINES) {
@@ -350,6 +352,20 @@ public record SavedPlan(Path file, Plan plan) {
                     .evidence(shown);
         }
         warnOfUncompared(SecretDigests.uncomparable(plan, secrets.key()), output);
+    }
+
+    /** The differences from a plan that has been applied are its own changes, so they are not listed. */
+    private void rejectRepeat() throws Failure {
+        Optional<RecordedRun> applied;
+        try {
+            applied = RunHistory.ofThisUser().thatApplied(plan);
+        } catch (Failure unreadable) {
+            return; // The plan is stale whatever the history says.
+        }
+        if (applied.isPresent()) {
+            throw Failure.of(Failure.Kind.STALE, file + " was already applied")
+                    .why("run " + applied.get().name() + " finished it; nothing was touched");
+        }
     }
 
     /** Warns of the files whose secrets a saved plan cannot vouch for, if there are any. */
