@@ -21,6 +21,7 @@ import java.util.stream.Stream;
 /**
  * The timeline of one host. A member counts as interrupted until a guard has seen it serve. Any other service does
  * until it has been restarted, started or rolled back. A deliberate outage lasts until its task has succeeded.
+ * A service may run and still not serve, so the checks that do not pass at once are marked too.
  */
 final class HostTimeline {
     /** An ongoing interruption. */
@@ -39,6 +40,13 @@ final class HostTimeline {
     /** The titles of the tasks whose outage is not over. A resumed run may number them differently. */
     private final Set<String> outages = new HashSet<>();
 
+    /** The running tasks that check a service. */
+    private final Set<Place> checks = new HashSet<>();
+
+    /** Those of them that have had to wait or to retry. */
+    private final Set<Place> waitingChecks = new HashSet<>();
+
+    private Duration notPassing = Duration.ZERO;
     private Optional<Interruption> down = Optional.empty();
     private Duration interrupted = Duration.ZERO;
     private Instant undoing;
@@ -48,7 +56,25 @@ final class HostTimeline {
         this.undoing = axis.start();
     }
 
+    void checkStarted(Place place) {
+        checks.add(place);
+        waitingChecks.remove(place); // left by a run that was killed
+    }
+
+    /** A check reports progress only while it has not passed. */
+    void progressed(Place place) {
+        if (checks.contains(place)) {
+            waitingChecks.add(place);
+        }
+    }
+
     void ended(Event.TaskEnded e) {
+        boolean waited = waitingChecks.remove(e.place());
+        if (checks.remove(e.place()) && (waited || e.end() == Event.TaskEnd.FAILED)) {
+            overlays.add(
+                    axis.bar("check", e.at().minus(e.took()), e.at(), e.place().title() + ": not passing"));
+            notPassing = notPassing.plus(e.took());
+        }
         tasks.add(axis.bar("task", e.at().minus(e.took()), e.at(), e.place().title()));
         if (e.end() != Event.TaskEnd.FAILED && outages.remove(e.place().title())) {
             settle(e.at());
@@ -139,6 +165,9 @@ final class HostTimeline {
     TimeAxis.Row row() {
         String note = down.map(d -> "interrupted since " + axis.clock(d.since()))
                 .orElse(interrupted.isZero() ? "" : "interrupted for " + OutputSanitizer.time(interrupted));
+        if (!notPassing.isZero()) {
+            note += (note.isEmpty() ? "" : ", ") + "checks not passing for " + OutputSanitizer.time(notPassing);
+        }
         back(axis.end());
         // Later bars are drawn on top.
         return new TimeAxis.Row(

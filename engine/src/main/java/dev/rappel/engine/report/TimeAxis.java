@@ -1,6 +1,7 @@
 package dev.rappel.engine.report;
 
 import dev.rappel.engine.event.Event;
+import dev.rappel.engine.ledger.Invocation;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneId;
@@ -19,7 +20,7 @@ record TimeAxis(Instant start, Instant end, ZoneId zone) {
     /**
      * The timeline of a host.
      *
-     * @param note how long the host's service was interrupted; empty if there was no interruption
+     * @param note how long the host's service was interrupted and its checks did not pass; empty if neither happened
      */
     record Row(String note, List<Bar> bars) {}
 
@@ -63,6 +64,11 @@ record TimeAxis(Instant start, Instant end, ZoneId zone) {
         Map<String, HostTimeline> all = new HashMap<>();
         for (Event event : events) {
             switch (event) {
+                case Event.TaskStarted e
+                when isCheck(e) -> of(all, e.place().host()).checkStarted(e.place());
+                case Event.Progress e
+                when all.containsKey(e.place().host()) ->
+                    of(all, e.place().host()).progressed(e.place());
                 case Event.TaskEnded e
                 when e.end() != Event.TaskEnd.SKIPPED ->
                     of(all, e.place().host()).ended(e);
@@ -80,6 +86,14 @@ record TimeAxis(Instant start, Instant end, ZoneId zone) {
         Map<String, Row> rows = new HashMap<>();
         all.forEach((host, timeline) -> rows.put(host, timeline.row()));
         return rows;
+    }
+
+    /** A task with {@code until} may also change the host, as a download that is retried does. That says nothing of a service. */
+    private static boolean isCheck(Event.TaskStarted started) {
+        return started.invocation()
+                .filter(call -> call.has(Invocation.Trait.PROBE)
+                        && (call.has(Invocation.Trait.READ_ONLY) || call.has(Invocation.Trait.NEVER_REPORTS_CHANGE)))
+                .isPresent();
     }
 
     private HostTimeline of(Map<String, HostTimeline> all, String host) {
