@@ -46,7 +46,6 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
-import picocli.CommandLine.UnmatchedArgumentException;
 
 /** The {@code rappel} command. */
 @Command(
@@ -190,7 +189,7 @@ public final class Main implements Callable<Integer>, SignalHandling.Source {
         // picocli applies a model transformer only to a command that is created this way.
         (all ? COMMANDS : named).forEach(command -> commandLine.addSubcommand(new CommandLine(command)));
         commandLine
-                .setParameterExceptionHandler((e, arguments) -> reportUsageError(e))
+                .setParameterExceptionHandler((e, arguments) -> UsageError.report(e))
                 .setExecutionExceptionHandler((e, command, parsed) -> reportFailure(e, command.getErr()))
                 // `-e @FILE` and `-l @FILE` are handled by the options themselves.
                 .setExpandAtFiles(false)
@@ -210,22 +209,6 @@ public final class Main implements Callable<Integer>, SignalHandling.Source {
         command.getCommandSpec().versionProvider(new Version());
         command.setStopAtPositional(command.getCommand() instanceof PassThroughCommand);
         command.getSubcommands().values().forEach(Main::configureRecursively);
-    }
-
-    private static int reportUsageError(ParameterException e) {
-        CommandLine command = e.getCommandLine();
-        PrintWriter err = command.getErr();
-        String what = Optional.ofNullable(e.getMessage()).orElse("invalid arguments");
-        err.println("rappel: " + what.replaceFirst("^Error: ", ""));
-        Optional<String> hint = e instanceof UnmatchedArgumentException unmatched
-                ? AnsibleOptionHints.hintFor(unmatched.getUnmatched())
-                : Optional.empty();
-        if (hint.isEmpty()) {
-            UnmatchedArgumentException.printSuggestions(e, err);
-        }
-        err.println("  help: " + hint.orElse(command.getCommandSpec().qualifiedName() + " --help"));
-        err.flush();
-        return ExitCode.USAGE.number();
     }
 
     private static int reportFailure(Throwable e, PrintWriter err) {

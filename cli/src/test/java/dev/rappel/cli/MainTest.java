@@ -28,6 +28,19 @@ final class MainTest {
     }
 
     @Test
+    void a_misspelled_command_gets_its_near_miss() {
+        for (String line : List.of("paln site.yml -i hosts", "help paln")) {
+            err.getBuffer().setLength(0);
+            assertThat(run(line.split(" ", -1))).isEqualTo(64);
+            assertThat(err.toString()).isEqualTo("rappel: unknown command `paln`\n  help: did you mean `plan`?\n");
+        }
+        assertThat(run("lab", "stauts")).isEqualTo(64);
+        assertThat(err.toString()).endsWith("unknown command `stauts`\n  help: did you mean `status`?\n");
+        assertThat(run("status", "4GD", "7K3")).isEqualTo(64);
+        assertThat(err.toString()).endsWith("unexpected argument `7K3`\n  help: rappel status --help\n");
+    }
+
+    @Test
     void ansible_playbook_options_get_a_hint() {
         assertThat(run("run", "--check", "p.yml")).isEqualTo(64);
         assertThat(err.toString()).isEqualTo("""
