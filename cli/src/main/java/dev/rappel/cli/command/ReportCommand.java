@@ -72,7 +72,7 @@ public final class ReportCommand implements Callable<Integer> {
             OutputFile.of(file).overwrite(page.getBytes(StandardCharsets.UTF_8), AtomicFile.PRIVATE);
         } catch (IOException e) {
             throw Failure.of(Failure.Kind.REFUSED, "cannot write the report to " + file)
-                    .why(OutputFile.reason(e))
+                    .why(OutputFile.reason(file, e))
                     .cause(e)
                     .help("choose another path with --out FILE");
         }

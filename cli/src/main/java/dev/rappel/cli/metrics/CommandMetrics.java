@@ -106,7 +106,7 @@ public final class CommandMetrics {
             return true;
         } catch (IOException e) {
             Failure failure = Failure.of(Failure.Kind.FAILED, "cannot write the metrics to " + textfile.file())
-                    .why(OutputFile.reason(e))
+                    .why(OutputFile.reason(textfile.file(), e))
                     .help("name a file in a directory that exists, is writable and has free space");
             new FailureText(OutputCapabilities.err(output.secrets()))
                     .lines("rappel: ", failure)

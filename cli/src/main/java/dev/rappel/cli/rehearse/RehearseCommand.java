@@ -155,7 +155,7 @@ public final class RehearseCommand implements Callable<Integer> {
             return Files.isSymbolicLink(named) ? file : named;
         } catch (IOException e) {
             throw Failure.of(Failure.Kind.USAGE, "cannot write the bundle to " + named)
-                    .why(OutputFile.reason(e))
+                    .why(OutputFile.reason(named, e))
                     .help("choose another path with --capture FILE")
                     .cause(e);
         }

@@ -51,9 +51,8 @@ public record RunHistory(Path directory, Optional<Path> former) {
                         StandardOpenOption.SYNC);
             } catch (IOException e) {
                 throw Failure.of(Failure.Kind.REFUSED, "cannot write " + marker)
-                        .why(e.getClass().getSimpleName() + " " + e.getMessage() + "; nothing was touched")
-                        .help("check free space and permissions")
-                        .cause(e);
+                        .because(e)
+                        .help("nothing was touched; check free space and permissions");
             }
         }
 

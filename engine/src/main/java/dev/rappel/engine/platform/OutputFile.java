@@ -176,9 +176,13 @@ public final class OutputFile {
     }
 
     /** Explains a failed write. The exception's own message is often just a path. */
-    public static String reason(IOException e) {
+    public static String reason(Path named, IOException e) {
+        Path directory = named.getParent();
         return switch (e) {
             case AccessDeniedException _ -> "permission denied";
+            case NoSuchFileException _
+            when directory != null && !Files.exists(directory) -> directory + " does not exist";
+            // The path is a link into a directory that is missing.
             case NoSuchFileException _ -> "its directory does not exist";
             case FileSystemException refused when refused.getReason() != null -> String.valueOf(refused.getReason());
             default -> String.valueOf(e.getMessage());

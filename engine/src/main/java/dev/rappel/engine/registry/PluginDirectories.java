@@ -58,9 +58,8 @@ public record PluginDirectories(List<Path> directories) {
                 }
             } catch (IOException e) {
                 throw Failure.of(Failure.Kind.INVALID, "cannot read the plug-in directory " + directory)
-                        .why(e.getClass().getSimpleName() + " " + e.getMessage())
-                        .help("fix the directory, or set " + VARIABLE + " to directories that contain jars")
-                        .cause(e);
+                        .because(e)
+                        .help("fix the directory, or set " + VARIABLE + " to directories that contain jars");
             }
         }
         List<Plugin> plugins = new ArrayList<>();

@@ -1,9 +1,18 @@
 package dev.rappel.engine.text;
 
+import java.io.FileNotFoundException;
 import java.io.IOException;
 import java.io.Serializable;
+import java.nio.charset.CharacterCodingException;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.DirectoryNotEmptyException;
+import java.nio.file.FileAlreadyExistsException;
+import java.nio.file.FileSystemException;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.NotDirectoryException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -154,8 +163,27 @@ public final class Failure extends Exception {
         return List.copyOf(evidence);
     }
 
-    /** Returns a copy that is caused by an I/O error and gives its type and message as the explanation. */
+    /** Returns a copy that is caused by an I/O error and describes it as the explanation. */
     public Failure because(IOException cause) {
-        return why(cause.getClass().getSimpleName() + " " + cause.getMessage()).cause(cause);
+        return why(describe(cause)).cause(cause);
+    }
+
+    /** For the most common errors, the JDK's message is only the path, and the reason is the exception's type. */
+    private static String describe(IOException error) {
+        String message = Objects.requireNonNullElse(error.getMessage(), "input/output error");
+        return switch (error) {
+            case NoSuchFileException _ -> message + " does not exist";
+            case AccessDeniedException _ -> message + ": permission denied";
+            case FileAlreadyExistsException _ -> message + " already exists";
+            case NotDirectoryException _ -> message + " is not a directory";
+            case DirectoryNotEmptyException _ -> message + " is not empty";
+            case CharacterCodingException _ -> "the text is not valid UTF-8";
+            case FileSystemException _, FileNotFoundException _ -> message;
+            // Any other message may mean nothing without its type, as the bare name of an unknown host does.
+            default ->
+                error.getClass() == IOException.class
+                        ? message
+                        : error.getClass().getSimpleName() + " " + message;
+        };
     }
 }

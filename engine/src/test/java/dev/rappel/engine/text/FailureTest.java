@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rappel.engine.secret.KnownSecrets;
 import java.io.IOException;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.NoSuchFileException;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -38,5 +40,14 @@ final class FailureTest {
         Failure outer = Failure.of(Failure.Kind.REFUSED, "no restart");
         assertThat(outer.cause(inner).reason()).isEqualTo(Sample.INNER);
         assertThat(outer.reason(Sample.OUTER).cause(inner).reason()).isEqualTo(Sample.OUTER);
+    }
+
+    @Test
+    void a_file_error_is_explained_without_its_java_type() {
+        Failure failure = Failure.of(Failure.Kind.REFUSED, "cannot read a");
+
+        assertThat(failure.because(new NoSuchFileException("a")).why()).isEqualTo("a does not exist");
+        assertThat(failure.because(new AccessDeniedException("a")).why()).isEqualTo("a: permission denied");
+        assertThat(failure.because(new IOException("Broken pipe")).why()).isEqualTo("Broken pipe");
     }
 }

@@ -129,8 +129,9 @@ public final class PlanFile {
         } else if (directory != null && !Files.isDirectory(directory)) {
             return failure.why("no such directory: " + directory).help("create it: mkdir -p " + directory);
         }
-        String why =
-                e instanceof AccessDeniedException ? "no permission to write to " + directory : OutputFile.reason(e);
+        String why = e instanceof AccessDeniedException
+                ? "no permission to write to " + directory
+                : OutputFile.reason(file, e);
         return failure.why(why).help("choose another path with --out FILE");
     }
 
