@@ -12,6 +12,7 @@ import dev.rappel.engine.text.SourceText;
 import dev.rappel.engine.text.syntax.ShellWords;
 import dev.rappel.engine.value.Value;
 import dev.rappel.engine.value.YamlNode;
+import java.io.File;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -68,7 +69,11 @@ public final class ExtraVariables {
         if (equals <= 0) {
             problems.add(Diagnostic.error(
                             PlaybookErrorCode.EXTRA_VARIABLE, "`-e` takes name=value, @FILE or a mapping", word)
-                    .help("write `-e NAME=VALUE`"));
+                    .help(
+                            namesFile(unquoted(text))
+                                    ? "to read variables from this file, write `-e "
+                                            + ShellWords.quote("@" + unquoted(text)) + "`"
+                                    : "write `-e NAME=VALUE`"));
             return;
         }
         SourceSpan name = word.part(0, equals);
@@ -78,6 +83,10 @@ public final class ExtraVariables {
                     new InventoryVariable(name.text(), new Value.Text(unquoted(text.substring(equals + 1))), name));
             ConnectionVariables.checkSpelling(variables.getLast(), problems);
         }
+    }
+
+    private static boolean namesFile(String word) {
+        return word.matches(".+\\.(ya?ml|json)") || new File(word).isFile();
     }
 
     /** Strips quotes only if they enclose the whole value, so {@code {"a": 1}} is unchanged. */

@@ -203,7 +203,7 @@ final class TaskReader {
         // `until` can use the task's own result.
         TemplatedValueReader after =
                 new TemplatedValueReader(localNames.scope(ownResult(node, given, local)), problems);
-        Optional<RetrySettings> retry = retry(node, after, new NameUses.From(number + 1, guards, layers));
+        Optional<RetrySettings> retry = retry(node, given, after, new NameUses.From(number + 1, guards, layers));
         List<TemplatedValue> notified = KeywordValueReader.elements(node, "notify").stream()
                 .flatMap(topic -> topic(topic, inputs).stream())
                 .toList();
@@ -464,7 +464,8 @@ final class TaskReader {
         return host;
     }
 
-    private Optional<RetrySettings> retry(YamlNode.Mapping task, TemplatedValueReader inputs, NameUses.From from) {
+    private Optional<RetrySettings> retry(
+            YamlNode.Mapping task, Given given, TemplatedValueReader inputs, NameUses.From from) {
         Optional<YamlNode.Entry> until = task.entry("until");
         Optional<YamlNode.Entry> retries = task.entry("retries");
         Optional<YamlNode.Entry> delay = task.entry("delay");
@@ -478,9 +479,9 @@ final class TaskReader {
                                     PlaybookErrorCode.UNTIL_MISSING,
                                     "`" + e.key() + "` has no effect without `until`",
                                     e.key().span())
-                            .help("add the condition to wait for:"
-                                    + " `register: NAME` and `until: NAME.rc =="
-                                    + " 0`")));
+                            .help(UntilHint.of(
+                                    given.module().map(m -> m.spec().result()).orElse(List.of()),
+                                    task.entry("register").flatMap(name -> registered(name.value()))))));
             return Optional.empty();
         }
         Optional<List<Expression>> conditions = inputs.conditions(until.get().value());

@@ -1,0 +1,144 @@
+package dev.rappel.cli.command;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.rappel.cli.ansible.LocalRuns;
+import dev.rappel.cli.ansible.LocalRuns.Outcome;
+import dev.rappel.engine.text.syntax.ShellWords;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The messages for the mistakes of a new user, and the remedies that they name. */
+@Tag("full")
+@Tag("shell")
+final class CommonMistakesTest {
+    @TempDir
+    private Path directory;
+
+    @BeforeEach
+    void createInventory() throws IOException {
+        write("hosts", "[web]\nweb1 cluster=a\nweb2 cluster=b\n[web:vars]\nansible_connection=local\n");
+    }
+
+    private void write(String file, String text) throws IOException {
+        Files.writeString(directory.resolve(file), text.replace("%/", directory + "/"));
+    }
+
+    /** Runs a command line in which {@code %/} is the test's directory. */
+    private Outcome rappel(String line) throws InterruptedException {
+        List<String> words = ShellWords.split(line.replace("%/", directory + "/"), ShellWords.Dialect.POSIX)
+                .texts();
+        return LocalRuns.rappel(directory, words.toArray(String[]::new));
+    }
+
+    private void writePlaybook(String hosts) throws IOException {
+        write(
+                "site.yml",
+                "- {hosts: '" + hosts + "', tasks: [{copy: {dest: '%/{{inventory_hostname}}', content: a}}]}");
+    }
+
+    private static String find(String regex, String output) {
+        return Pattern.compile(regex)
+                .matcher(output)
+                .results()
+                .map(match -> match.group(1))
+                .findFirst()
+                .orElseThrow(() -> new AssertionError(output));
+    }
+
+    @Test
+    void a_misspelled_exclusion_is_repeated_beside_the_summary() throws Exception {
+        String warning = "warning: unknown host or group `wbe2`, so it excludes nothing; did you mean `web2`?\n";
+        writePlaybook("web");
+        for (String command : List.of(
+                "plan --no-save %/site.yml", "run %/site.yml", "run --ansible %/site.yml", "exec web -a true")) {
+            assertThat(rappel(command + " -i %/hosts -l 'web:!wbe2'").out()).contains(warning + "Plan: 2 hosts");
+        }
+        assertThat(rappel("run %/site.yml -i %/hosts -l 'web:!wbe2' --each cluster")
+                        .out())
+                .containsOnlyOnce(warning);
+        assertThat(rappel("exec 'web:!wbe2' -a true -i %/hosts").out()).contains(warning + "Plan: 2 hosts");
+        writePlaybook("web:!wbe2");
+        assertThat(rappel("run %/site.yml -i %/hosts").out()).contains(warning + "Plan: 2 hosts");
+    }
+
+    @Test
+    void a_repeated_plan_was_already_applied() throws Exception {
+        writePlaybook("web1");
+        rappel("plan %/site.yml -i %/hosts --out %/plan.json").expect(0);
+        rappel("plan %/site.yml -i %/hosts --out %/other.json").expect(0);
+        String run = find("run  (\\S+)", rappel("run -y %/plan.json").expect(0).out());
+
+        String repeated = rappel("run -y %/plan.json").expect(5).err();
+        assertThat(repeated).contains("plan.json was already applied", run).doesNotContain("different changes");
+        assertThat(rappel(find("plan again: rappel (.*)", repeated)).expect(0).out())
+                .contains("No changes.");
+        assertThat(rappel("run -y %/other.json").expect(5).err()).contains("out of date");
+
+        rappel("undo -y").expect(0);
+        write("web1", "edited");
+        assertThat(rappel("run -y %/plan.json").expect(5).err()).contains("out of date");
+    }
+
+    @Test
+    void the_suggested_until_fits_the_module() throws Exception {
+        String check = "check %/site.yml -i %/hosts";
+        for (String task : List.of("uri: {url: 'http://localhost/'}", "command: id, register: who")) {
+            String play = "- {hosts: web, tasks: [{" + task + ", retries: 3KEYWORDS}]}";
+            write("site.yml", play.replace("KEYWORDS", ""));
+            String keywords =
+                    find("to wait for: `(.*)`", rappel(check).expect(65).text());
+
+            write("site.yml", play.replace("KEYWORDS", ", " + keywords.replace("` and `", ", ")));
+            rappel(check).expect(0);
+        }
+        write("site.yml", "- {hosts: web, tasks: [{stat: {path: /etc}, retries: 3}]}");
+        assertThat(rappel(check).expect(65).text())
+                .contains("which can test `result.")
+                .doesNotContain(".rc");
+    }
+
+    @Test
+    void a_variable_file_without_its_at_sign_gets_one() throws Exception {
+        write("site.yml", "- {hosts: web1, tasks: [{debug: {msg: '{{colour}}'}}]}");
+        write("prod", "colour: teal");
+        String plan = "plan %/site.yml -i %/hosts ";
+
+        String option =
+                find("write `(-e .*)`", rappel(plan + "-e %/prod").expect(65).err());
+        assertThat(rappel(plan + option).expect(0).out()).contains("teal");
+        assertThat(rappel(plan + "-e vars/prod.yml").expect(65).err()).contains("`-e @vars/prod.yml`");
+        assertThat(rappel(plan + "-e colour").expect(65).err()).contains("`-e NAME=VALUE`");
+    }
+
+    @Test
+    void a_missing_output_directory_is_named() throws Exception {
+        writePlaybook("web1");
+        for (String command : List.of("run -y %/site.yml -i %/hosts --metrics", "report --out")) {
+            assertThat(rappel(command + " %/nodir/file").err()).containsPattern("nodir\\s+does\\s+not\\s+exist");
+        }
+    }
+
+    @Test
+    void a_report_marks_the_checks_that_did_not_pass_at_once() throws Exception {
+        String check = "{name: Healthy, shell: 'test -e %/up || ! touch %/up', changed_when: false, register: r,"
+                + " until: r.rc == 0, retries: 2, delay: 1}";
+        write("site.yml", "- {hosts: web1, gather_facts: false, tasks: [{shell: 'true'}, " + check + "]}");
+        Path report = directory.resolve("report.html");
+
+        rappel("run -y --ansible %/site.yml -i %/hosts").expect(0);
+        rappel("report --out " + report).expect(0);
+        assertThat(report).content().contains("checks not passing for", "title=\"Healthy: not passing");
+
+        rappel("run -y --ansible %/site.yml -i %/hosts").expect(0);
+        rappel("report --out " + report).expect(0);
+        assertThat(report).content().doesNotContain("checks not passing for");
+    }
+}
