@@ -35,8 +35,8 @@ import dev.rappel.engine.report.OutputSanitizer;
 import dev.rappel.engine.report.PlanText;
 import dev.rappel.engine.report.ResultText;
 import dev.rappel.engine.report.RunSummaryText;
-import dev.rappel.engine.secret.KnownSecrets;
 import dev.rappel.engine.report.UnknownHostsText;
+import dev.rappel.engine.secret.KnownSecrets;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.value.Value;
 import java.nio.file.Path;
@@ -155,7 +155,7 @@ final class PlanAndRun {
     Optional<History.Run> announceOthers(History history, Optional<History.Run> chosen) throws Failure {
         if (!output.json()) {
             output.text(RecordedRunText.forStandardOutput(secrets())
-                    .list("other unfinished runs:", history.unfinishedBesides(chosen), history));
+                    .list("other unfinished runs:", history.otherUnfinishedRuns(chosen), history));
         }
         return chosen;
     }

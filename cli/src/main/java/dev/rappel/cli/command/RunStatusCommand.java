@@ -118,7 +118,7 @@ public final class RunStatusCommand implements Callable<Integer> {
                         history)
                 .forEach(out::println);
         List<History.Run> unfinished =
-                name == null ? history.unfinishedBesides(Optional.of(recent.getFirst())) : List.of();
+                name == null ? history.otherUnfinishedRuns(Optional.of(recent.getFirst())) : List.of();
         List<History.Run> others = recent.stream()
                 .skip(1)
                 .filter(run -> unfinished.stream().noneMatch(run::isSame))

@@ -141,7 +141,7 @@ public record History(StateDirectory state) {
     }
 
     /** Returns the recent runs that are unfinished, other than this one. */
-    public List<Run> unfinishedBesides(Optional<Run> chosen) throws Failure {
+    public List<Run> otherUnfinishedRuns(Optional<Run> chosen) throws Failure {
         return Stream.<Run>concat(
                         runs().unfinished().stream().map(Single::new),
                         recentFleets().stream().filter(fleet -> !fleet.isDone()))

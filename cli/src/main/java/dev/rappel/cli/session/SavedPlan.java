@@ -1,9 +1,9 @@
 package dev.rappel.cli.session;
 
 import dev.rappel.cli.terminal.CommandOutput;
-import dev.rappel.engine.event.RecordedRun;
 import dev.rappel.engine.fleet.ClusterPlans;
 import dev.rappel.engine.inventory.InventoryVariable;
+import dev.rappel.engine.journal.RecordedRun;
 import dev.rappel.engine.module.ServiceGuard;
 import dev.rappel.engine.plan.AdHocTask;
 import dev.rappel.engine.plan.Plan;
