@@ -51,9 +51,9 @@ final class PackageBoundariesTest {
                     + " ConfigValidator ContainerDataCheck CrashLoopWatch ImageName MemberContainer"
                     + " DataMountCheck DirectoryProblem DiscoveredMember FileRevert HostProblem LocalReleaseCache MemberDiscovery MemberModules"
                     + " MemberRebootArguments MemberRestartArguments MemberRestartModule MemberScripts MemberTimeouts"
-                    + " OutageRestart PackagedBinary PeerConnections PeerHandshake PeerMemberList PeerReachability PeerUrlCheck KeepsStartConditions RestartBlockers"
+                    + " OptionConflicts OutageRestart PackagedBinary PeerConnections PeerHandshake PeerMemberList PeerReachability PeerUrlCheck PeerUrlUpdate KeepsStartConditions RestartBlockers"
                     + " RestartGuard RestartNeed RevocationListCheck RollbackVersion StartupFilesCheck"
-                    + " StartupPlacesCheck Supervisor UnreadableWalEntries V2KeysCheck VersionChangeCheck");
+                    + " StartupPlacesCheck Supervisor SystemdUnit UnreadableWalEntries V2KeysCheck VersionChangeCheck");
 
     @ArchTest
     static final ArchRule jinja = boundary(
