@@ -8,6 +8,7 @@ import static dev.rappel.e2e.etcd.setup.ClusterUrls.ISSUE;
 import static dev.rappel.e2e.etcd.setup.ClusterUrls.RENEW;
 import static dev.rappel.e2e.etcd.setup.ClusterUrls.REQUIRE_TLS;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.rappel.e2e.etcd.Outage;
 import dev.rappel.e2e.etcd.Playbook34;
@@ -19,12 +20,16 @@ import dev.rappel.lab.cluster.ConfigStyle;
 import dev.rappel.lab.load.LoadClient;
 import dev.rappel.lab.load.LoadReport;
 import dev.rappel.lab.load.LoadSpec;
+import dev.rappel.lab.process.ProgressListener;
 import dev.rappel.lab.release.EtcdVersion;
+import dev.rappel.lab.release.ReleaseArch;
+import dev.rappel.lab.release.ReleaseStore;
 import dev.rappel.testkit.LabTest;
 import java.nio.file.Path;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -47,7 +52,8 @@ final class ClusterUrlsIT {
         EtcdVersion v35 = new EtcdVersion(3, 5, 36);
         return Stream.of(
                 Arguments.of(TestSite.NEW, ConfigStyle.FILE),
-                Arguments.of(Playbook34.TOO_OLD, ConfigStyle.DEBIAN),
+                Arguments.of(ReleaseStore.LAST_34, ConfigStyle.FLAGS),
+                Arguments.of(TestSite.NEW, ConfigStyle.DEBIAN),
                 Arguments.of(v35, ConfigStyle.ENV),
                 Arguments.of(TestSite.OLD, ConfigStyle.WRAPPER),
                 Arguments.of(v35, ConfigStyle.DROPIN),
@@ -57,6 +63,12 @@ final class ClusterUrlsIT {
     @ParameterizedTest
     @MethodSource("clusters")
     void no_write_is_lost_and_members_restart_one_at_a_time(EtcdVersion version, ConfigStyle style) throws Exception {
+        assumeTrue(
+                !version.equals(ReleaseStore.LAST_34)
+                        || ReleaseStore.ofThisUser()
+                                .obtain(version, ReleaseArch.current(), ProgressListener.NO_OP)
+                                .isPresent(),
+                "etcd 3.4.45 is not available; see docs/lab.md");
         TestRoll roll = site.cluster(ClusterSpec.of(3, version).style(style));
         ClusterUrls urls = new ClusterUrls(roll);
         run(roll, 0, ISSUE);
@@ -91,6 +103,19 @@ final class ClusterUrlsIT {
                 .as("without the variable, nothing is reopened")
                 .contains("No changes");
         assertThat(run(roll, 0, CHANGE_ADDRESS)).contains("No changes");
+    }
+
+    @Test
+    void an_old_release_moves_but_does_not_share_its_port_with_tls() throws Exception {
+        TestRoll roll = site.cluster(ClusterSpec.of(3, Playbook34.TOO_OLD).style(ConfigStyle.DEBIAN));
+        ClusterUrls urls = new ClusterUrls(roll);
+        run(roll, 0, ISSUE);
+        assertThat(run(roll, 4, ENABLE_TLS)).contains("may lock plain clients out", "etcd-patch.yml");
+
+        urls.assign(1, roll.hosts());
+        runUnder(urls.load("moved/", "http", 0, 1), roll, CHANGE_ADDRESS);
+        urls.assertPeersAt("http", 1);
+        assertThat(Outage.assertOneAtATime(roll)).hasSameSizeAs(roll.hosts());
     }
 
     private static String runUnder(LoadSpec load, TestRoll roll, Path playbook, String... arguments) throws Exception {
