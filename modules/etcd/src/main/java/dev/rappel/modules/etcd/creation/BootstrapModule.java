@@ -74,8 +74,12 @@ public record BootstrapModule(MemberDiscovery discovery)
             return new State(
                     ConfigFileInstaller.found(member, BootstrapFile.PATH)
                             .flatMap(found -> BootstrapFile.parse(found.text())),
-                    member.option("wal-dir").orElse(member.option("data-dir").orElse("") + "/member/wal"));
+                    walDirectory(member));
         });
+    }
+
+    static String walDirectory(DiscoveredMember member) {
+        return member.option("wal-dir").orElse(member.option("data-dir").orElse("") + "/member/wal");
     }
 
     @Override

@@ -20,6 +20,7 @@ import java.util.stream.Stream;
  * What a host has of etcd, before or during a creation.
  *
  * @param data the directories that hold a member's data
+ * @param hasLog whether the installed member has a WAL
  * @param files the SHA-256 of the files that exist among those that a creation writes, by path
  * @param freeBytes the free space for the data directory and for the binaries, by directory
  * @param isPrepared whether the account and the directories exist
@@ -28,6 +29,7 @@ import java.util.stream.Stream;
 record HostTraces(
         DiscoveredMember member,
         List<String> data,
+        boolean hasLog,
         Map<String, String> files,
         Map<String, Long> freeBytes,
         boolean isPrepared,
@@ -47,7 +49,12 @@ record HostTraces(
         KeywordLines lines = KeywordLines.read(
                 host.run(ScriptFactory.reading(
                         ScriptFactory.text(HostTraces.class, "traces.sh"),
-                        Stream.concat(Stream.of(settings.dataDir(), wal.orElse("")), NewMember.paths(unit))
+                        Stream.concat(
+                                        Stream.of(
+                                                settings.dataDir(),
+                                                wal.orElse(""),
+                                                BootstrapModule.walDirectory(member)),
+                                        NewMember.paths(unit))
                                 .toArray(String[]::new))),
                 "cannot determine whether " + host.name() + " has etcd data");
         Map<String, String> files = byPath(lines.all("file"));
@@ -62,6 +69,7 @@ record HostTraces(
                                         .map(DiscoveredMember.DataDirectory::path))
                         .distinct()
                         .toList(),
+                lines.first("log").isPresent(),
                 files,
                 free,
                 lines.first("user").isPresent() && lines.all("directory").size() == (wal.isPresent() ? 3 : 2),
@@ -100,7 +108,9 @@ record HostTraces(
         } else if (isRappels && files.containsKey(BootstrapFile.PATH) && bootstrap.isEmpty()) {
             foreign = Optional.of("its " + BootstrapFile.PATH + " was edited");
         }
-        return new CreationRules.Host(
-                name, foreign, !data.isEmpty(), member.process().isPresent(), bootstrap.filter(_ -> isRappels));
+        Optional<BootstrapFile> own = bootstrap.filter(_ -> isRappels);
+        // A wiped member creates an empty database each time that it fails to start, but no WAL.
+        boolean hasData = own.filter(file -> !file.isNew()).isPresent() ? hasLog : !data.isEmpty();
+        return new CreationRules.Host(name, foreign, hasData, member.process().isPresent(), own);
     }
 }
