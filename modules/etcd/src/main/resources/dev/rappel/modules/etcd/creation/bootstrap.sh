@@ -26,4 +26,7 @@ until has_wal; do
   sleep 0.1
 done
 umask 022
-printf %s "$4" >"$file.new" && sync -- "$file.new" && mv -f -- "$file.new" "$file" && sync -- "${file%/*}"
+printf %s "$4" >"$file.new" || exit
+sync -d -- "$file.new" 2>/dev/null || sync
+mv -f -- "$file.new" "$file" || exit
+sync -d -- "${file%/*}" 2>/dev/null || sync
