@@ -66,7 +66,8 @@ final class CreateIT {
     void two_commands_give_a_cluster_with_mutual_tls(int members) throws Exception {
         TestRoll roll = withCertificates(members);
         ClusterUrls urls = new ClusterUrls(roll);
-        run(roll, 0, CREATE);
+        assertThat(roll.rappel("plan", CREATE, "--out", "saved.json").status()).isZero();
+        assertThat(roll.runSaved("saved.json").status()).isZero();
         urls.assertIssuedFor(0);
         urls.assertPeersAt("https", 0);
         urls.assertClientsNeedCertificates();

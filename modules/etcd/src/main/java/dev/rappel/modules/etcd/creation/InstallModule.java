@@ -1,7 +1,6 @@
 package dev.rappel.modules.etcd.creation;
 
 import dev.rappel.engine.module.Act;
-import dev.rappel.engine.module.Approval;
 import dev.rappel.engine.module.Change;
 import dev.rappel.engine.module.Effect;
 import dev.rappel.engine.module.HostAccess;
@@ -137,16 +136,21 @@ public record InstallModule(MemberDiscovery discovery, LocalReleaseCache release
 
     private static Act write(NewMember.File file, HostTraces traces) {
         String path = file.upload().target();
-        Act act = new Act(
+        List<Step> steps = new ArrayList<>();
+        // A plan and its run each draw a token, so a saved plan would be stale at once if the act had it.
+        if (!path.equals(BootstrapFile.PATH)) {
+            steps.add(new Step.Put(file.upload()));
+        }
+        if (path.endsWith(".service")) {
+            steps.add(MemberScripts.run("settle.sh", TIMEOUT, path));
+        }
+        return new Act(
                 traces.files().containsKey(path) ? Act.Kind.CHANGE : Act.Kind.CREATE,
                 path,
                 file.description(),
                 file.text().map(text -> new Act.Difference(new Value.Text(""), ConfigFileInstaller.text(text))),
                 false,
-                List.of(new Step.Put(file.upload()), MemberScripts.run("settle.sh", TIMEOUT, path))
-                        .subList(0, path.endsWith(".service") ? 2 : 1));
-        // A plan and its run each draw a token, until one of them is on a host.
-        return path.equals(BootstrapFile.PATH) ? act.withEffects(List.of(Approval.CONTENT_KNOWN_LATER)) : act;
+                steps);
     }
 
     @Override
@@ -160,6 +164,11 @@ public record InstallModule(MemberDiscovery discovery, LocalReleaseCache release
     @Override
     public Value.MapValue act(HostAccess host, ModuleCall<InstallArguments> call, Act act)
             throws Failure, InterruptedException {
+        if (act.subject().equals(BootstrapFile.PATH)) {
+            Step put = new Step.Put(NewMember.bootstrapFile(call.args().token()).upload());
+            MemberScripts.all(host, BootstrapFile.PATH + " was not written", List.of(put));
+            return ModuleCall.nothing();
+        }
         return ConfigFileInstaller.act(host, act);
     }
 

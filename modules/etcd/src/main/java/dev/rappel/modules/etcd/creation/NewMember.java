@@ -207,14 +207,18 @@ record NewMember(
                     isKey ? "etcd:etcd" : "root:root",
                     "from " + local));
         }
-        files.add(file(
+        files.add(bootstrapFile(token));
+        files.add(textFile(unitFile(unit), unitText()));
+        return files;
+    }
+
+    static File bootstrapFile(String token) {
+        return file(
                 FileContent.Inline.of(new Value.Text(new BootstrapFile(token, true).text())),
                 BootstrapFile.PATH,
                 "644",
                 "root:root",
-                "the cluster's own token"));
-        files.add(textFile(unitFile(unit), unitText()));
-        return files;
+                "the cluster's own token");
     }
 
     private static File file(FileContent content, String path, String mode, String owner, String description) {
