@@ -402,12 +402,15 @@ record GuardedMember(
         }
         for (ListedMember voter : state.voters()) {
             if (state.byId(voter.id()).isEmpty()) {
-                boolean reachable = false;
-                for (String url : voter.clientUrls()) {
-                    reachable |= !Endpoint.isLocalUrl(url) && PeerCensus.port(host, url) == PeerCensus.Presence.ACTIVE;
-                }
-                if (reachable || PeerCensus.port(host, voter.peerUrls().getFirst()) != PeerCensus.Presence.ACTIVE) {
+                // A silent peer port only upholds the refusal, so a brief wait will do. A silent client port may lift
+                // it.
+                if (!PeerCensus.isOpenBriefly(host, voter.peerUrls().getFirst())) {
                     return Optional.empty();
+                }
+                for (String url : voter.clientUrls()) {
+                    if (!Endpoint.isLocalUrl(url) && PeerCensus.port(host, url) == PeerCensus.Presence.ACTIVE) {
+                        return Optional.empty();
+                    }
                 }
             }
         }

@@ -158,14 +158,29 @@ record PeerCensus(List<String> active, List<String> stopped, List<String> unknow
     /** Probes the port of a URL from a host. */
     static Presence port(HostAccess from, String url) throws InterruptedException {
         try {
-            Endpoint.Url address = Endpoint.Url.parse(url);
-            from.connect(address.host(), address.port(), CONNECT_TIMEOUT).close();
-            return Presence.ACTIVE;
+            return connect(from, url);
         } catch (Failure failure) {
             return failure.is(PortReason.CONNECTION_REFUSED) ? Presence.STOPPED : Presence.UNKNOWN;
-        } catch (IOException closing) {
-            return Presence.ACTIVE;
         }
+    }
+
+    /** Whether a port accepts a connection. Waits only briefly for one that has been silent. */
+    static boolean isOpenBriefly(HostAccess from, String url) throws InterruptedException {
+        try {
+            return from.silences().ask(url, () -> connect(from, url)) == Presence.ACTIVE;
+        } catch (Failure closedOrSilent) {
+            return false;
+        }
+    }
+
+    private static Presence connect(HostAccess from, String url) throws Failure, InterruptedException {
+        Endpoint.Url address = Endpoint.Url.parse(url);
+        try {
+            from.connect(address.host(), address.port(), CONNECT_TIMEOUT).close();
+        } catch (IOException closing) {
+            // The port has accepted the connection.
+        }
+        return Presence.ACTIVE;
     }
 
     Set<String> names() {
