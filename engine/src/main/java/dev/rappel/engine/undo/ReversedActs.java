@@ -16,9 +16,11 @@ import java.util.stream.Collectors;
 
 /** Describes for a plan what reverting an act does. Nothing but the plan's text depends on these descriptions. */
 final class ReversedActs {
+    /** A value may be a list. Only a comma with a space behind it separates two aspects of a description. */
+    private static final String VALUE = "([^\\s,](?:\\S*[^\\s,])?(?: [KMGT]?i?B)?)";
+
     /** A value before and after, in the description of an act. */
-    private static final Pattern TRANSITION =
-            Pattern.compile("([^\\s,]+(?: [KMGT]?i?B)?) → ([^\\s,]+(?: [KMGT]?i?B)?)");
+    private static final Pattern TRANSITION = Pattern.compile(VALUE + " → " + VALUE);
 
     private static final Map<String, String> OPPOSITES = Map.of(
             "enable", "disable",
