@@ -27,11 +27,16 @@ public final class ClusterHealthCheck {
 
     /** Returns all problems of the cluster; empty if it is healthy. */
     public static List<ClusterProblem> findings(ClusterState state) {
+        return findings(state, List.of());
+    }
+
+    /** @param unreachableHosts hosts that have left the play, and whose members therefore cannot have answered */
+    public static List<ClusterProblem> findings(ClusterState state, List<String> unreachableHosts) {
         List<ClusterProblem> found = new ArrayList<>();
         if (nonMemberHosts(state).isEmpty()) {
             state.unresponsive().forEach(s -> found.add(new ClusterProblem(s.host(), s.why(), s.help())));
         }
-        addMembersOutsidePlay(state, found);
+        addMembersOutsidePlay(state, unreachableHosts, found);
         found.addAll(ofAnswered(state));
         return found;
     }
@@ -182,7 +187,8 @@ public final class ClusterHealthCheck {
     }
 
     /** Reports members that have no host in the play. */
-    private static void addMembersOutsidePlay(ClusterState state, List<ClusterProblem> found) {
+    private static void addMembersOutsidePlay(
+            ClusterState state, List<String> unreachableHosts, List<ClusterProblem> found) {
         if (!state.isOneCluster()) {
             return;
         }
@@ -191,10 +197,12 @@ public final class ClusterHealthCheck {
                 .toList();
         if (state.unresponsive().isEmpty()) {
             for (ListedMember listed : missing) {
+                boolean hasHost = unreachableHosts.contains(listed.name());
                 found.add(new ClusterProblem(
                         "member " + describe(listed),
-                        "not on any host of this play",
-                        "add its host to the inventory group, and to -l if used; if the member is permanently lost, run etcd-replace-member.yml -e etcd_remove="
+                        hasHost ? "does not answer" : "not on any host of this play",
+                        (hasHost ? "" : "add its host to the inventory group, and to -l if used; ")
+                                + "if the member is permanently lost, run etcd-replace-member.yml -e etcd_remove="
                                 + state.uniqueName(listed)));
             }
         } else if (missing.size() > state.unresponsive().size()) {

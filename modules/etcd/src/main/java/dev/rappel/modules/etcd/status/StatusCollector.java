@@ -91,7 +91,7 @@ record StatusCollector(HostAccess host, MemberAccessByHost connections, MemberRe
     /** Returns the problems that {@code etcd.health} reports, and the hosts that could not be checked at all. */
     static List<ClusterProblem> problems(
             ClusterState cluster, List<ListedMember> listed, List<String> unreachableHosts) {
-        List<ClusterProblem> problems = new ArrayList<>(ClusterHealthCheck.findings(cluster));
+        List<ClusterProblem> problems = new ArrayList<>(ClusterHealthCheck.findings(cluster, unreachableHosts));
         for (String unreachable : unreachableHosts) {
             problems.add(new ClusterProblem(
                     unreachable,

@@ -75,6 +75,15 @@ final class ClusterHealthCheckTest {
     }
 
     @Test
+    void the_member_of_an_unreachable_host_is_not_missing_from_the_inventory() {
+        List<MemberReport> seen = new ArrayList<>(cluster(3, 1).reports());
+        seen.remove(2);
+        List<ClusterProblem> found = ClusterHealthCheck.findings(new ClusterState(seen, Map.of()), List.of("h3"));
+        assertThat(ClusterProblem.seen(found)).contains("member h3", "does not answer");
+        assertThat(ClusterProblem.help(found)).doesNotContain("inventory");
+    }
+
+    @Test
     void a_host_whose_member_was_removed_gets_a_new_one_only_when_no_downgrade_is_on() {
         assertThat(helpForStranger(cluster(3, 1)))
                 .isEqualTo("exclude it with -l 'all:!h4', or add it as a member: etcd-replace-member.yml");
