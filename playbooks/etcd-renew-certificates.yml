@@ -22,7 +22,8 @@
 - name: Before
   hosts: etcd
   become: true
-  defaults: # the inventory or -e can override these
+  defaults: &defaults # the inventory or -e can override these
+    etcd_certificates: certificates
     etcd_drop_old_authority: false
   tasks:
     - name: Check the new certificates
@@ -51,11 +52,12 @@
 - name: Renew
   hosts: etcd
   become: true
+  defaults: *defaults
   strategy:
     serial: 1
     last: etcd.is_leader
   tasks:
-    - name: Put the new files there
+    - name: Install the new files
       etcd.certificate_files:
         folder: "{{etcd_certificates}}"
         step: "{{renewal.step}}"
@@ -90,6 +92,7 @@
 - name: After
   hosts: etcd
   become: true
+  defaults: *defaults
   tasks:
     - name: Restart all members with the new CA
       etcd.expired_ca_restart:
@@ -98,7 +101,24 @@
     - name: Check the cluster health
       etcd.health:
         timeout: 60s
+        count_keys: false
       run_once: true
+      when: renewal.excluded == ''
+
+    - name: Check the quorum # the hosts that are left out may be down
+      etcd.health:
+        timeout: 60s
+        count_keys: false
+        quorum: true
+        remote_members: true
+      run_once: true
+      when: renewal.excluded != ''
+
+    - name: Hosts left out
+      debug:
+        msg: "not renewed: {{renewal.excluded}}"
+      run_once: true
+      when: renewal.excluded != ''
 
     - name: Restart the Kubernetes API servers
       kubernetes.restart:

@@ -85,7 +85,7 @@ final class ClusterUrlsIT {
         assertThat(run(roll, 4, CHANGE_ADDRESS)).contains("etcd-issue-certificates.yml", "etcd-renew-certificates.yml");
         run(roll, 0, ISSUE);
         urls.assertIssuedFor(1);
-        run(roll, 0, RENEW, "-e", "etcd_certificates=certificates");
+        run(roll, 0, RENEW);
         runUnder(urls.load("moved/", "https", 0, 1), roll, CHANGE_ADDRESS);
         urls.assertPeersAt("https", 1);
 

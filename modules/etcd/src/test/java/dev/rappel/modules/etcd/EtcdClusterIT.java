@@ -213,7 +213,7 @@ final class EtcdClusterIT {
                 .orElseThrow();
         HealthModule health = new HealthModule();
         ModuleCall<HealthArguments> call = ModuleCall.of(
-                new HealthArguments(Duration.ZERO, false, false, false, false, false, MemberAccess.DEFAULTS));
+                new HealthArguments(Duration.ZERO, false, false, false, false, false, true, MemberAccess.DEFAULTS));
         faults.inject(leader, cut);
         try {
             while (ClusterQuery.at(first(), MemberAccess.DEFAULTS)

@@ -263,7 +263,8 @@ final class EtcdModulesIT {
     }
 
     private static HealthArguments healthArguments() {
-        return new HealthArguments(Duration.ofSeconds(5), false, false, false, false, false, MemberAccess.DEFAULTS);
+        return new HealthArguments(
+                Duration.ofSeconds(5), false, false, false, false, false, true, MemberAccess.DEFAULTS);
     }
 
     private static LeaderStepDownArguments leaderArguments() {

@@ -61,6 +61,7 @@ public record RenewalPreflightModule(MemberDiscovery discovery)
                                     + " everything is replaced at once; `none`: nothing is left to do."),
                     Outputs.bool("restarts", "Whether the next step requires a rolling restart."),
                     Outputs.bool("working", "Whether all members are running with unexpired certificates."),
+                    Outputs.text("excluded", "The hosts that the play leaves out, separated by commas."),
                     Outputs.text("next", "The action required after the next step; empty if there is none."));
 
     @Override
@@ -160,6 +161,7 @@ public record RenewalPreflightModule(MemberDiscovery discovery)
                 .put("step", step.toString())
                 .put("restarts", step == RenewalStep.TRUST || step == RenewalStep.DROP)
                 .put("working", state.renewal.working())
+                .put("excluded", String.join(", ", call.excludedHosts().get().keySet()))
                 .put("next", state.renewal.next())
                 .fields();
     }

@@ -45,4 +45,9 @@ public record HealthArguments(
         @ExampleValue("true")
         boolean remoteMembers,
 
+        @Doc("`false`: do not count the keys, which needs a login where authentication is enabled; `keys` is then -1.")
+        @DefaultValue("true")
+        @ExampleValue("false")
+        boolean countKeys,
+
         @FlattenedRecord MemberAccess access) {}

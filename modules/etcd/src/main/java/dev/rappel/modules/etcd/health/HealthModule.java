@@ -78,7 +78,7 @@ public final class HealthModule implements ReadOnlyModule<HealthArguments, Healt
             return new State(
                     cluster,
                     problems,
-                    keys(host, call, cluster),
+                    call.args().countKeys() ? keys(host, call, cluster) : -1,
                     PendingDowngradeProbe.pending(host, connections(call), cluster) == DowngradeStatus.ON);
         });
     }

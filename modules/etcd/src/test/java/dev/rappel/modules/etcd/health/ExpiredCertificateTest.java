@@ -95,7 +95,7 @@ final class ExpiredCertificateTest {
                 Optional.empty(),
                 Optional.empty(),
                 Optional.empty());
-        HealthArguments args = new HealthArguments(Duration.ZERO, false, false, false, false, false, access);
+        HealthArguments args = new HealthArguments(Duration.ZERO, false, false, false, false, false, true, access);
         try (UnitHere host = new UnitHere(directory, environment)) {
             return Rounds.diff(host, new HealthModule(), ModuleCall.of(args))
                             instanceof Change.Blocked<HealthModule.State> blocked

@@ -118,7 +118,7 @@ final class LivingClusterTest {
     void an_alarm_blocks_only_those_who_do_not_come_to_cure_it() {
         ClusterState state = alarmed("NOSPACE");
         HealthArguments cure =
-                new HealthArguments(Duration.ZERO, false, true, false, false, false, MemberAccess.DEFAULTS);
+                new HealthArguments(Duration.ZERO, false, true, false, false, false, true, MemberAccess.DEFAULTS);
 
         assertThat(ClusterProblem.seen(HealthModule.findings(state, health(false))))
                 .contains("alarm NOSPACE");
@@ -130,7 +130,7 @@ final class LivingClusterTest {
     @Test
     void damaged_data_blocks_everyone_and_its_alarm_is_not_just_disarmed() {
         HealthArguments cure =
-                new HealthArguments(Duration.ZERO, true, true, false, false, false, MemberAccess.DEFAULTS);
+                new HealthArguments(Duration.ZERO, true, true, false, false, false, true, MemberAccess.DEFAULTS);
 
         assertThat(HealthModule.findings(alarmed(MemberAlarm.CORRUPT), cure))
                 .extracting(ClusterProblem::who)
@@ -142,7 +142,7 @@ final class LivingClusterTest {
     @Test
     void only_a_playbook_that_replaces_members_ignores_the_corrupt_alarm() {
         HealthArguments replace =
-                new HealthArguments(Duration.ZERO, true, false, true, false, false, MemberAccess.DEFAULTS);
+                new HealthArguments(Duration.ZERO, true, false, true, false, false, true, MemberAccess.DEFAULTS);
 
         assertThat(HealthModule.findings(alarmed(MemberAlarm.CORRUPT), replace)).isEmpty();
         assertThat(HealthModule.findings(alarmed("NOSPACE"), replace)).isNotEmpty();
@@ -162,7 +162,7 @@ final class LivingClusterTest {
     }
 
     private static HealthArguments health(boolean quorum) {
-        return new HealthArguments(Duration.ZERO, quorum, false, false, false, false, MemberAccess.DEFAULTS);
+        return new HealthArguments(Duration.ZERO, quorum, false, false, false, false, true, MemberAccess.DEFAULTS);
     }
 
     private static ModuleCall<VerifyArguments> before(long keys) {
