@@ -40,7 +40,7 @@
             why: new address
 
         - &restart
-          name: Restart the member, and update its peer URL
+          name: Restart the member
           etcd.start:
             peer_urls: "{{move.peer_urls}}"
           when: move.restarts
@@ -74,6 +74,8 @@
 
     - name: Next step
       debug:
-        msg: restore the cluster with etcd-restore.yml -e etcd_snapshot=FILE
+        msg: >-
+          restore the cluster with etcd-restore.yml -e etcd_snapshot=FILE; a single member needs no restore: start it,
+          and run this playbook again without etcd_before_restore
       run_once: true
       when: etcd_before_restore

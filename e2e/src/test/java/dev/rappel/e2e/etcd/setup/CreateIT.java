@@ -100,7 +100,10 @@ final class CreateIT {
 
         String renewAll = "{etcd_certificate_warning: 800d, etcd_certificate_validity: 900d}";
         assertThat(run(roll, 0, ISSUE, "-e", renewAll)).contains("expires");
-        run(roll, 0, RENEW, "-e", "etcd_certificates=certificates");
+        exec(roll, "etcd3", "systemctl stop etcd");
+        assertThat(run(roll, 0, RENEW, "-l", "etcd:!etcd3")).contains("not renewed: etcd3");
+        exec(roll, "etcd3", "systemctl start etcd");
+        run(roll, 0, RENEW);
         assertThat(exec(roll, "etcd2", "cat /etc/etcd/pki/peer.pem"))
                 .isEqualTo(Files.readString(urls.certificates().resolve("etcd2/peer.pem"))
                         .strip());
@@ -142,6 +145,19 @@ final class CreateIT {
                 "-e",
                 "etcd_certificates=certificates");
         assertThat(urls.listed("etcd4")).containsOnlyKeys("etcd2", "etcd3", "etcd4");
+    }
+
+    @Test
+    void certificates_are_renewed_without_a_login() throws Exception {
+        TestRoll roll = withCertificates(1);
+        ClusterUrls urls = new ClusterUrls(roll);
+        run(roll, 0, CREATE);
+        for (String step : List.of("user add root:r", "user grant-role root root", "auth enable")) {
+            urls.etcdctl("etcd1", step);
+        }
+        assertThat(run(roll, 0, ISSUE, "-e", "etcd_certificate_validity=9000d", "-e", "etcd_certificate_warning=800d"))
+                .contains("expires with its CA");
+        assertThat(run(roll, 0, RENEW)).contains("1 changed");
     }
 
     @Test

@@ -159,6 +159,7 @@ final class CertificateSubjects {
                 own.addAll(CertificateNames.of(leaf).names());
                 name = leaf.getSubjectX500Principal().getName().isEmpty() ? name : leaf.getSubjectX500Principal();
             }
+            own.remove("0:0:0:0:0:0:0:1"); // how Java reads ::1
             WantedCertificate sharing = byKey.get(keyFile);
             if (sharing != null) {
                 files.addAll(sharing.files());

@@ -68,7 +68,8 @@ public record IssueArguments(
             throw new IllegalArgumentException("`ca_cert` and `ca_key` must be given together");
         }
         if (validity.compareTo(renewBefore) <= 0) {
-            throw new IllegalArgumentException("`validity` must be longer than `renew_before`");
+            throw new IllegalArgumentException(
+                    "a certificate would be due again at once: raise `validity` (etcd_certificate_validity), or lower `renew_before` (etcd_certificate_warning)");
         }
         for (String name : names.orElse(List.of())) {
             if (!name.matches(DNS_NAME) && !IPAddress.isValid(name)) {

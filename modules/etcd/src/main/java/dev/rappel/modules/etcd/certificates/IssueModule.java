@@ -120,7 +120,9 @@ public record IssueModule(MemberDiscovery discovery)
         }
         for (Path file : subjects.caFiles()) {
             if (Files.exists(file) && !holds(file, ca)) {
-                return Optional.of(new HostProblem(file + " holds another CA than " + which, help));
+                return Optional.of(new HostProblem(
+                        ca.isEmpty() ? file + " is from a CA whose key was not given" : file + " is not " + which,
+                        help));
             }
         }
         return Optional.empty();
@@ -146,13 +148,17 @@ public record IssueModule(MemberDiscovery discovery)
         List<WantedCertificate> wanted = new ArrayList<>(subjects.wanted());
         wanted.add(WantedCertificate.ofClient(args.folder()));
         Instant renewUntil = Instant.now().plus(args.renewBefore());
+        String shortened = ca.map(SigningCa::end)
+                .filter(end -> end.isBefore(Instant.now().plus(args.validity())))
+                .map(end -> "; expires with its CA on " + end)
+                .orElse("");
         for (WantedCertificate certificate : wanted) {
             String names = certificate.names().isEmpty() ? "clients" : String.join(", ", certificate.names());
             ca.map(signer -> certificate.whyDue(signer, renewUntil))
                     .orElse(Optional.of("new"))
                     .ifPresent(why -> acts.add(act(
                             certificate.files().getFirst(),
-                            why + "; with a key, for " + names,
+                            why + "; with a key, for " + names + shortened,
                             new Issue(certificate))));
         }
         return acts;

@@ -46,10 +46,10 @@ record WantedCertificate(List<Path> files, Path key, X500Principal subject, List
                         .or(() -> Optional.of("expires on " + end)
                                 .filter(_ -> end.isBefore(renewUntil) && end.isBefore(ca.end())));
                 if (why.isPresent()) {
-                    return why.map("the present one "::concat);
+                    return why.map("the current certificate "::concat);
                 }
             } catch (Failure unusable) {
-                return Optional.of("the present one is unusable: " + unusable.why());
+                return Optional.of("the current certificate is unusable: " + unusable.why());
             }
         }
         return Optional.empty();

@@ -103,7 +103,7 @@ public record BootstrapModule(MemberDiscovery discovery)
         Act act = Act.quiet(
                         Act.Kind.CHANGE,
                         unit,
-                        "start; enabled at boot; initial-cluster-state: existing",
+                        "start; enabled at boot; from then on it cannot bootstrap again",
                         ScriptFactory.step(
                                 ScriptFactory.text(BootstrapModule.class, "bootstrap.sh"),
                                 call.args().deadline().plus(SCRIPT_MARGIN),

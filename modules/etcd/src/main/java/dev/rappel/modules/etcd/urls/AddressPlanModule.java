@@ -144,7 +144,7 @@ public record AddressPlanModule(MemberDiscovery discovery)
     @Override
     public Optional<Message> message(State state, ModuleCall<Arguments> call) {
         AddressSettings addresses = call.args().addresses();
-        return Optional.of("stays: it has no " + AddressSettings.VARIABLE)
+        return Optional.of("keeps its address, because it has no " + AddressSettings.VARIABLE)
                 .filter(_ -> addresses.address().isEmpty()
                         && addresses.clientAddress().isEmpty())
                 .map(text -> new Message(new Value.Text(text), 0));

@@ -95,7 +95,7 @@ record MemberUrls(HostAccess host, DiscoveredMember member, Optional<ListedMembe
         }
         if (!problems.isEmpty()) {
             throw ClusterProblem.failure(
-                    Failure.Kind.REFUSED, job + " needs the hosts of exactly one cluster", problems);
+                    Failure.Kind.REFUSED, job + " needs all hosts of one cluster, and no others", problems);
         }
         return members;
     }

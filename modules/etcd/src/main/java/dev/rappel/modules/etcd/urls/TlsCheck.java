@@ -57,7 +57,7 @@ record TlsCheck(ClusterState cluster, SequencedMap<MemberUrls, TlsSteps> steps, 
         }
         return closes && !TlsSteps.offersTls(member)
                 ? Optional.of(member.problem(
-                        "it does not offer TLS to clients yet, so none can have moved",
+                        "it does not offer TLS yet, so all its clients use plain HTTP",
                         "run the playbook without etcd_require_tls first"))
                 : Optional.empty();
     }
