@@ -76,7 +76,7 @@ final class SilencesTest {
         probeMayAnswer.countDown();
         Optional<String> answer = ask();
         while (answer.isEmpty()) {
-            Thread.yield();
+            Thread.onSpinWait();
             answer = ask();
         }
 
