@@ -4,7 +4,7 @@
  *
  * <p>{@code Gate} lists the steps around an interruption. {@code Reservation} states the protocol that excludes other
  * runs, and {@code ClusterReservations} shares one among the hosts of a run. A {@code HostClaim} is a file in memory on
- * a host, which a dedicated process renews; its format ({@code claims.sh}) and the ID of etcd's lease are shared by all
+ * a host, which a dedicated process renews; its format ({@code claims.sh}) and the ID of a service's lease are shared by all
  * versions. {@code MemberHosts} finds the hosts to claim, and {@code ClaimSurvey} judges the other runs' claims for
  * both the plan and the run. {@code fence.sh} precedes each script of an interruption: it refuses to begin under a
  * lapsed claim, shows other runs that the script is running, and enforces its deadline. A silent run's claim also ends
