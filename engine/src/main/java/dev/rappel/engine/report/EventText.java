@@ -194,10 +194,11 @@ public final class EventText implements RunText {
         if (order.hosts().size() < 2 || (previous != null && continues(previous, order))) {
             return List.of();
         }
-        String last =
-                order.last().isEmpty() || order.last().size() == order.hosts().size()
-                        ? ""
-                        : "   last: " + names(order.last());
+        // A resumed run first finishes the host that it had begun, even if that should go last.
+        String last = !order.last().contains(order.hosts().getLast())
+                        || order.last().size() == order.hosts().size()
+                ? ""
+                : "   last: " + names(order.last());
         return List.of(style.paint(TextStyle.FAINT, part(order.part()) + "order: " + names(order.hosts()) + last));
     }
 

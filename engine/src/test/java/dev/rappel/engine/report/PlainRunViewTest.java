@@ -98,6 +98,12 @@ final class PlainRunViewTest {
     }
 
     @Test
+    void a_host_that_goes_first_is_not_called_the_last() {
+        view.on(new Event.OrderDecided(Instant.EPOCH, 0, Optional.empty(), List.of("b", "a"), List.of("b")));
+        assertThat(written()).containsExactly("order: b a");
+    }
+
+    @Test
     void a_terminal_wraps_between_fields_before_it_splits_one() {
         OutputSanitizer narrow = new OutputSanitizer(
                 new TerminalCapabilities(false, StandardCharsets.UTF_8, 40, true), new KnownSecrets());
