@@ -135,10 +135,10 @@ final class CommonMistakesTest {
 
         rappel("run -y --ansible %/site.yml -i %/hosts").expect(0);
         rappel("report --out " + report).expect(0);
-        assertThat(report).content().contains("checks not passing for", "title=\"Healthy: not passing");
+        assertThat(report).content().contains("checks waiting for", "title=\"Healthy: waiting");
 
         rappel("run -y --ansible %/site.yml -i %/hosts").expect(0);
         rappel("report --out " + report).expect(0);
-        assertThat(report).content().doesNotContain("checks not passing for");
+        assertThat(report).content().doesNotContain("checks waiting for");
     }
 }

@@ -21,9 +21,11 @@ import java.util.stream.Stream;
 /**
  * The timeline of one host. A member counts as interrupted until a guard has seen it serve. Any other service does
  * until it has been restarted, started or rolled back. A deliberate outage lasts until its task has succeeded.
- * A service may run and still not serve, so the checks that do not pass at once are marked too.
+ * A service may run and still not serve, so the checks that wait or fail are marked too.
  */
 final class HostTimeline {
+    private static final Duration MIN_WAIT = Duration.ofSeconds(1);
+
     /** An ongoing interruption. */
     private record Interruption(Instant since, String act) {}
 
@@ -46,7 +48,7 @@ final class HostTimeline {
     /** Those of them that have had to wait or to retry. */
     private final Set<Place> waitingChecks = new HashSet<>();
 
-    private Duration notPassing = Duration.ZERO;
+    private Duration waiting = Duration.ZERO;
     private Optional<Interruption> down = Optional.empty();
     private Duration interrupted = Duration.ZERO;
     private Instant undoing;
@@ -61,7 +63,7 @@ final class HostTimeline {
         waitingChecks.remove(place); // left by a run that was killed
     }
 
-    /** A check reports progress only while it has not passed. */
+    /** A check reports progress when it waits or retries, but also for work such as a comparison of data. */
     void progressed(Place place) {
         if (checks.contains(place)) {
             waitingChecks.add(place);
@@ -69,11 +71,11 @@ final class HostTimeline {
     }
 
     void ended(Event.TaskEnded e) {
-        boolean waited = waitingChecks.remove(e.place());
+        boolean waited = waitingChecks.remove(e.place()) && e.took().compareTo(MIN_WAIT) >= 0;
         if (checks.remove(e.place()) && (waited || e.end() == Event.TaskEnd.FAILED)) {
             overlays.add(
-                    axis.bar("check", e.at().minus(e.took()), e.at(), e.place().title() + ": not passing"));
-            notPassing = notPassing.plus(e.took());
+                    axis.bar("check", e.at().minus(e.took()), e.at(), e.place().title() + ": waiting"));
+            waiting = waiting.plus(e.took());
         }
         tasks.add(axis.bar("task", e.at().minus(e.took()), e.at(), e.place().title()));
         if (e.end() != Event.TaskEnd.FAILED && outages.remove(e.place().title())) {
@@ -165,8 +167,8 @@ final class HostTimeline {
     TimeAxis.Row row() {
         String note = down.map(d -> "interrupted since " + axis.clock(d.since()))
                 .orElse(interrupted.isZero() ? "" : "interrupted for " + OutputSanitizer.time(interrupted));
-        if (!notPassing.isZero()) {
-            note += (note.isEmpty() ? "" : ", ") + "checks not passing for " + OutputSanitizer.time(notPassing);
+        if (!waiting.isZero()) {
+            note += (note.isEmpty() ? "" : ", ") + "checks waiting for " + OutputSanitizer.time(waiting);
         }
         back(axis.end());
         // Later bars are drawn on top.

@@ -20,7 +20,7 @@ record TimeAxis(Instant start, Instant end, ZoneId zone) {
     /**
      * The timeline of a host.
      *
-     * @param note how long the host's service was interrupted and its checks did not pass; empty if neither happened
+     * @param note how long the host's service was interrupted and its checks waited; empty if neither happened
      */
     record Row(String note, List<Bar> bars) {}
 
