@@ -25,7 +25,6 @@ import dev.rappel.engine.playbook.model.Strategy;
 import dev.rappel.engine.playbook.model.TaskScope;
 import dev.rappel.engine.playbook.model.TaskSequence;
 import dev.rappel.engine.playbook.read.PlaybookContext;
-import dev.rappel.engine.text.DiagnosticCollector;
 import dev.rappel.engine.text.SourceSpan;
 import dev.rappel.engine.value.Value;
 import dev.rappel.engine.value.YamlNode;
@@ -269,7 +268,7 @@ final class AnsiblePlayReader {
         playbook.context().limit().ifPresent(limit -> limit.pattern().selectAny(inventory, playbook.problems()));
         return playbook.context()
                 .limit()
-                .map(limit -> pattern.select(inventory, limit, new DiagnosticCollector()))
+                .map(limit -> pattern.matching(inventory, Optional.of(limit)))
                 .orElse(all);
     }
 

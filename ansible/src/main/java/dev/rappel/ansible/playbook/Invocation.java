@@ -28,7 +28,7 @@ record Invocation(
 
     /** Returns the task's own conditions and those that it inherits. */
     List<JinjaExpression> conditions() {
-        return Conditions.of(place.context().keywords().all("when"));
+        return Conditions.when(place.context());
     }
 
     /** Returns an argument, which may also be given as free-form text. */
@@ -90,7 +90,7 @@ record Invocation(
     ExpansionPoint included(Selection selection, Selection.Choice choice) throws Refusal {
         ExpansionPoint inner = included();
         VariableStack variables = inner.variables().withIncludeParams(selection.variables(choice.item()));
-        return inner.with(selection.isCopy(choice) ? variables.asCopy() : variables)
+        return inner.with(selection.spareItem(choice).map(variables::within).orElse(variables))
                 .within(selection.isChosen(choice).toInclude(choice.toString()));
     }
 }

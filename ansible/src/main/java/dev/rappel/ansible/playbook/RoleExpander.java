@@ -247,8 +247,7 @@ final class RoleExpander {
 
     private void expandTasks(RoleUse use, ExpansionPoint place, boolean validates) throws Refusal {
         SourceSpan span = Nodes.start(use.entry());
-        List<JinjaExpression> conditions =
-                Conditions.of(place.context().keywords().all("when"));
+        List<JinjaExpression> conditions = Conditions.when(place.context());
         Optional<Evaluable> check = validates ? RoleArguments.check(use, loader) : Optional.empty();
         if (check.isPresent()) {
             store("Check the arguments of " + use.role().name(), check.get(), conditions, place, span);
@@ -298,7 +297,7 @@ final class RoleExpander {
         String key = store(
                 "Mark " + use.role().name() + " as run",
                 Evaluable.of(new Value.Bool(true)),
-                Conditions.of(place.context().keywords().all("when")),
+                Conditions.when(place.context()),
                 place,
                 span);
         notRunYet

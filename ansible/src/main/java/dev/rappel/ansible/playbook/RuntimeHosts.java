@@ -12,16 +12,17 @@ import dev.rappel.engine.inventory.pattern.HostPattern;
 import dev.rappel.engine.playbook.model.ConditionalInclude;
 import dev.rappel.engine.playbook.model.HostSelection;
 import dev.rappel.engine.playbook.model.TaskScope;
-import dev.rappel.engine.text.DiagnosticCollector;
 import dev.rappel.engine.text.SourceSpan;
 import dev.rappel.engine.value.NameBindings;
 import dev.rappel.engine.value.Value;
 import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
@@ -38,6 +39,9 @@ final class RuntimeHosts implements HostSelection {
 
     /** The inventory with every membership that may matter. */
     private final Inventory widest;
+
+    /** The selected hosts, by the memberships that tasks have added. Every task of the play asks for them. */
+    private final Map<List<Membership>, List<String>> selected = new ConcurrentHashMap<>();
 
     private RuntimeHosts(
             HostPattern pattern,
@@ -101,7 +105,7 @@ final class RuntimeHosts implements HostSelection {
             HostPattern.Part part, Optional<HostPattern.Positions> positions, Inventory in) {
         HostPattern.Part added =
                 new HostPattern.Part(HostPattern.Sign.ADD, part.text(), part.names(), positions, part.span());
-        return names(new HostPattern(part.text(), List.of(added)).select(in, new DiagnosticCollector()));
+        return names(new HostPattern(part.text(), List.of(added)).matching(in, Optional.empty()));
     }
 
     private static List<String> names(List<Host> hosts) {
@@ -119,7 +123,7 @@ final class RuntimeHosts implements HostSelection {
     private Set<String> candidates(HostPattern of) {
         Set<String> names = new LinkedHashSet<>();
         if (of.parts().stream().noneMatch(part -> part.sign() == HostPattern.Sign.ADD)) {
-            names.addAll(names(HostPattern.all().select(inventory, new DiagnosticCollector())));
+            names.addAll(names(HostPattern.all().matching(inventory, Optional.empty())));
         }
         for (HostPattern.Part part : of.parts().stream()
                 .sorted(Comparator.comparing(HostPattern.Part::sign))
@@ -142,12 +146,9 @@ final class RuntimeHosts implements HostSelection {
 
     @Override
     public Optional<List<String>> hosts(NameBindings learned) {
-        return GroupChange.stored(changes, learned).map(added -> {
-            Inventory current = Membership.apply(added, inventory);
-            DiagnosticCollector ignored = new DiagnosticCollector();
-            return names(order.apply(limit.map(one -> pattern.select(current, one, ignored))
-                    .orElseGet(() -> pattern.select(current, ignored))));
-        });
+        return GroupChange.stored(changes, learned)
+                .map(added -> selected.computeIfAbsent(
+                        added, _ -> names(order.apply(pattern.matching(Membership.apply(added, inventory), limit)))));
     }
 
     /** Returns the names of the selected hosts. */

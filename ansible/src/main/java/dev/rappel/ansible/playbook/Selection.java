@@ -10,6 +10,7 @@ import dev.rappel.ansible.vars.HostScope;
 import dev.rappel.ansible.vars.JinjaExpression;
 import dev.rappel.ansible.vars.Layer;
 import dev.rappel.ansible.vars.VariableStack;
+import dev.rappel.engine.playbook.model.TaskScope;
 import dev.rappel.engine.text.Diagnostic;
 import dev.rappel.engine.text.SourceSpan;
 import dev.rappel.engine.value.NameBindings;
@@ -357,9 +358,9 @@ final class Selection {
         return value instanceof Value.Secret secret ? secret.reveal() : value;
     }
 
-    /** Whether nothing that is known before the run tells the tasks for this choice from those of the first item. */
-    boolean isCopy(Choice choice) {
-        return room > 0 && choice.item() > 0;
+    /** Returns empty unless the list is known later, so that nothing tells the tasks of its items apart yet. */
+    Optional<TaskScope.SpareItem> spareItem(Choice choice) {
+        return room > 0 ? Optional.of(new TaskScope.SpareItem(key, choice.item())) : Optional.empty();
     }
 
     /** Returns the condition that a host has made this choice. */

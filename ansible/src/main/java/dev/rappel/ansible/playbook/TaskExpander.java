@@ -13,6 +13,7 @@ import dev.rappel.ansible.vars.AnsibleErrorCode;
 import dev.rappel.ansible.vars.Evaluable;
 import dev.rappel.ansible.vars.HostScope;
 import dev.rappel.ansible.vars.JinjaExpression;
+import dev.rappel.ansible.vars.Templates;
 import dev.rappel.engine.playbook.model.BlockSection;
 import dev.rappel.engine.playbook.model.TagSelection;
 import dev.rappel.engine.playbook.model.Task;
@@ -27,6 +28,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashSet;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -46,6 +48,7 @@ final class TaskExpander {
     private final VariableIncludes variableIncludes;
     private final RoleExpander roles;
     private final FirstContact firstContact;
+    private final IdentityHashMap<YamlNode, List<String>> literalTags = new IdentityHashMap<>();
 
     /** The blocks with {@code rescue} or {@code always} so far. */
     private int blockCount;
@@ -265,9 +268,7 @@ final class TaskExpander {
         Set<String> tags = new HashSet<>();
         for (YamlNode tag : place.context().keywords().all("tags")) {
             try {
-                statics.texts(tag, place.variables()).stream()
-                        .flatMap(text -> Arrays.stream(text.split(",")))
-                        .forEach(name -> tags.add(name.strip()));
+                tags.addAll(tagsIn(tag, place));
             } catch (Refusal unknown) {
                 if (!playbook.context().tags().equals(TagSelection.ALL)) {
                     throw unknown;
@@ -275,6 +276,20 @@ final class TaskExpander {
             }
         }
         return playbook.selects(tags) || place.output().isHandler();
+    }
+
+    private List<String> tagsIn(YamlNode tag, ExpansionPoint place) throws Refusal {
+        List<String> names = literalTags.get(tag);
+        if (names == null) {
+            names = statics.texts(tag, place.variables()).stream()
+                    .flatMap(text -> Arrays.stream(text.split(",")))
+                    .map(String::strip)
+                    .toList();
+            if (!Templates.containsTemplate(tag)) {
+                literalTags.put(tag, names);
+            }
+        }
+        return names;
     }
 
     /** Adds a task that stores a value under a key. */

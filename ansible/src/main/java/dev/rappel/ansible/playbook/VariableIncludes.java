@@ -26,17 +26,13 @@ import dev.rappel.engine.value.YamlNodes;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.stream.Stream;
 
 /** Expands {@code include_vars}, and the {@code vars_files} whose names depend on the host. */
 record VariableIncludes(TaskExpander expander) {
@@ -45,7 +41,7 @@ record VariableIncludes(TaskExpander expander) {
     private static final String SEPARATOR = "\n";
 
     /** The target of an item whose error is ignored. */
-    private static final String NO_FILE = "none";
+    static final String NO_FILE = "none";
 
     void includeVars(Invocation task) throws Refusal {
         Action action = task.action();
@@ -86,7 +82,7 @@ record VariableIncludes(TaskExpander expander) {
         Evaluable entries = orIfIgnored(selection.entries(), ignoresErrors, new Value.ListValue(List.of()));
         expander.store(selection, searching(generated.deferring(entries), possible), task);
         PlaybookVariables variables = expander.playbook().variables();
-        variables.addIncluded(new Included(
+        variables.addIncluded(new IncludedVariables(
                 selection.key(), namespace, possible, expander.playbook().files(), generated::relyOn));
         variables.addIncluded(generated.pending(
                 selection.key(),
@@ -194,7 +190,7 @@ record VariableIncludes(TaskExpander expander) {
                 place);
         place.variables()
                 .play()
-                .add(new Included(
+                .add(new IncludedVariables(
                         selection.key(),
                         Optional.empty(),
                         possible,
@@ -318,126 +314,5 @@ record VariableIncludes(TaskExpander expander) {
                                     _ -> {}, () -> VariableFile.read(Path.of(file), new DiagnosticCollector()))));
         }
         return possible;
-    }
-
-    /**
-     * The variables of the files that a host has chosen.
-     *
-     * @param possible the targets that it may choose, whose variables are unknown until it has
-     * @param relyOn receives the names whose values, or whose absence, the reading of the playbook has used
-     * @param possibleNames caches whether any of the possible targets defines a name
-     * @param chosenVersions caches the files of each stored choice
-     */
-    private record Included(
-            String key,
-            Optional<String> namespace,
-            List<String> possible,
-            YamlFiles files,
-            Consumer<String> relyOn,
-            Map<String, Boolean> possibleNames,
-            Map<Value, List<String>> chosenVersions)
-            implements Layer {
-        Included(
-                String key,
-                Optional<String> namespace,
-                List<String> possible,
-                YamlFiles files,
-                Consumer<String> relyOn) {
-            this(key, namespace, possible, files, relyOn, new ConcurrentHashMap<>(), new ConcurrentHashMap<>());
-        }
-
-        @Override
-        public Optional<Binding> find(String name, HostScope scope) {
-            if (namespace.filter(own -> !own.equals(name)).isPresent()) {
-                return Optional.empty();
-            }
-            Optional<Binding> found = findChosen(name, scope);
-            if (!(found.orElse(null) instanceof Binding.Unknown) && StaticValues.owns(scope)) {
-                relyOn.accept(name);
-            }
-            return found;
-        }
-
-        private Optional<Binding> findChosen(String name, HostScope scope) {
-            return scope.learned(key).flatMap(chosen -> {
-                if (!(chosen instanceof Binding.Known(Value stored))) {
-                    boolean mayDefine = namespace.isPresent()
-                            || possibleNames.computeIfAbsent(
-                                    name,
-                                    _ -> layers(possible)
-                                            .anyMatch(
-                                                    layer -> layer.names(scope).contains(name)));
-                    if (mayDefine && namespace.isEmpty()) {
-                        scope.searchLater(
-                                List.of(key, name),
-                                () -> layers(possible)
-                                        .map(layer -> layer.find(name, scope))
-                                        .toList());
-                    }
-                    return Optional.<Binding>of(new Binding.Unknown(name)).filter(_ -> mayDefine);
-                }
-                if (namespace.isEmpty()) {
-                    return find(chosenVersions.computeIfAbsent(stored, _ -> versions(loaded(stored))), name, scope);
-                }
-                List<String> targets = loaded(stored);
-                if (targets.isEmpty()) {
-                    return Optional.empty();
-                }
-                List<String> last = versions(List.of(targets.getLast()));
-                return Optional.of(new Binding.Mapping(
-                        entry -> find(last, entry, scope).orElseGet(() -> new Binding.Undefined(entry)),
-                        () -> names(last, scope)));
-            });
-        }
-
-        @Override
-        public Collection<String> names(HostScope scope) {
-            return namespace
-                    .map(List::of)
-                    .orElseGet(() -> names(
-                            scope.learned(key).orElse(null) instanceof Binding.Known(Value stored)
-                                    ? loaded(stored)
-                                    : possible,
-                            scope));
-        }
-
-        private static List<String> loaded(Value stored) {
-            return Selection.targets(stored).stream()
-                    .filter(target -> !target.equals(NO_FILE))
-                    .toList();
-        }
-
-        private List<String> names(List<String> targets, HostScope scope) {
-            return layers(targets)
-                    .flatMap(layer -> layer.names(scope).stream())
-                    .distinct()
-                    .toList();
-        }
-
-        private Optional<Binding> find(List<String> versions, String name, HostScope scope) {
-            for (String version : versions.reversed()) {
-                Optional<Binding> found = layerOf(version).flatMap(layer -> layer.find(name, scope));
-                if (found.isPresent()) {
-                    return found;
-                }
-            }
-            return Optional.empty();
-        }
-
-        private static List<String> versions(List<String> targets) {
-            return targets.stream().flatMap(String::lines).toList();
-        }
-
-        private Stream<Layer> layers(List<String> targets) {
-            return versions(targets).stream().flatMap(version -> layerOf(version).stream());
-        }
-
-        private Optional<Layer> layerOf(String version) {
-            try {
-                return Optional.of(files.variablesOf(version));
-            } catch (Refusal unreadable) {
-                return Optional.empty(); // The task fails on a host that chooses this file.
-            }
-        }
     }
 }

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.Set;
+import java.util.regex.Pattern;
 
 /**
  * The module of a task and its arguments as written, whichever of Ansible's notations the task uses.
@@ -26,6 +27,7 @@ public record Action(
 
     private static final Set<String> COMMANDS = Set.of("command", "shell", "raw", "script");
 
+    private static final Pattern BUILT_IN = Pattern.compile("^ansible\\.(builtin|legacy)\\.");
     private static final Set<String> ON_CONTROLLER = Set.of("assert", "debug", "fail", "pause", "set_fact");
 
     /** Whether the action needs no connection to its host. */
@@ -34,7 +36,7 @@ public record Action(
     }
 
     public static String shortName(String name) {
-        return name.replaceFirst("^ansible\\.(builtin|legacy)\\.", "");
+        return BUILT_IN.matcher(name).replaceFirst("");
     }
 
     /** Creates an action that the playbook implies. */

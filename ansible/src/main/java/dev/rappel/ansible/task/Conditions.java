@@ -21,9 +21,18 @@ public final class Conditions {
     private Conditions() {}
 
     public static List<JinjaExpression> of(List<YamlNode> conditions) {
-        return conditions.stream()
-                .map(node -> JinjaExpression.condition(compile(node), node))
+        return conditions.stream().map(Conditions::of).toList();
+    }
+
+    /** Returns the {@code when} conditions of a task and of all that encloses it. */
+    public static List<JinjaExpression> when(TaskContext context) {
+        return context.keywords().all("when").stream()
+                .map(node -> context.variables().play().playbook().condition(node, Conditions::of))
                 .toList();
+    }
+
+    private static JinjaExpression of(YamlNode condition) {
+        return JinjaExpression.condition(compile(condition), condition);
     }
 
     /** Returns whether all conditions are true. Evaluation stops at the first one that is false. */
@@ -49,10 +58,11 @@ public final class Conditions {
      * @return empty if it is set nowhere
      */
     public static Optional<JinjaExpression> flag(Keywords keywords, String keyword, boolean byDefault) {
-        Evaluable value = keywords.inherited(
-                keyword, node -> revealed(Coercion.to(ValueType.Simple.BOOL, Templates.of(node)), node));
-        return keywords.get(keyword)
-                .map(node -> JinjaExpression.of(value.orIfOmitted(new Value.Bool(byDefault)), node));
+        return keywords.get(keyword).map(innermost -> {
+            Evaluable value = keywords.inherited(
+                    keyword, node -> revealed(Coercion.to(ValueType.Simple.BOOL, Templates.of(node)), node));
+            return JinjaExpression.of(value.orIfOmitted(new Value.Bool(byDefault)), innermost);
+        });
     }
 
     private static Evaluable compile(YamlNode node) {

@@ -136,8 +136,9 @@ final class FactNames {
             return candidate -> all.contains(new Value.Text(candidate));
         }
         String[] literal = TAGS.split(name.text(), -1);
-        return candidate ->
-                candidate.startsWith(literal[0].strip()) && candidate.endsWith(literal[literal.length - 1].strip());
+        String prefix = literal[0].strip();
+        String suffix = literal[literal.length - 1].strip();
+        return candidate -> candidate.startsWith(prefix) && candidate.endsWith(suffix);
     }
 
     private static Evaluable namesIn(Loop loop, YamlNode.Scalar name) {

@@ -4,7 +4,11 @@ import dev.rappel.ansible.jinja.runtime.Binding;
 import dev.rappel.ansible.vars.Evaluable;
 import dev.rappel.engine.text.DidYouMean;
 import dev.rappel.engine.value.YamlNode;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
@@ -14,11 +18,11 @@ import java.util.stream.Stream;
 /**
  * The keywords that apply to a task: its own, and those of the enclosing play, roles, imports and blocks.
  *
- * @param sources the mappings that have the keywords, outermost first
+ * @param values the values that each keyword has in these, outermost first
  */
-public record Keywords(List<YamlNode.Mapping> sources) {
+public record Keywords(Map<String, List<YamlNode>> values) {
 
-    public static final Keywords NONE = new Keywords(List.of());
+    public static final Keywords NONE = new Keywords(Map.of());
 
     /** The keywords that plays, roles, blocks and tasks have in common. */
     public static final Set<String> COMMON = words("""
@@ -39,7 +43,7 @@ public record Keywords(List<YamlNode.Mapping> sources) {
         when""");
 
     public Keywords {
-        sources = List.copyOf(sources);
+        values = Collections.unmodifiableMap(values);
     }
 
     public static Set<String> words(String text) {
@@ -69,18 +73,25 @@ public record Keywords(List<YamlNode.Mapping> sources) {
     }
 
     public Keywords with(YamlNode.Mapping inner) {
-        return new Keywords(Stream.concat(sources.stream(), Stream.of(inner)).toList());
+        Map<String, List<YamlNode>> all = new HashMap<>(values);
+        for (YamlNode.Entry entry : inner.entries()) {
+            if (!Nodes.isNull(entry.value())) {
+                List<YamlNode> nested = new ArrayList<>(valuesOf(entry.key().text()));
+                nested.add(entry.value());
+                all.put(entry.key().text(), List.copyOf(nested));
+            }
+        }
+        return new Keywords(all);
+    }
+
+    private List<YamlNode> valuesOf(String keyword) {
+        return values.getOrDefault(keyword, List.of());
     }
 
     /** Returns the innermost value of a keyword. */
     public Optional<YamlNode> get(String keyword) {
-        for (int index = sources.size() - 1; index >= 0; index--) {
-            Optional<YamlNode> found = Nodes.get(sources.get(index), keyword);
-            if (found.isPresent()) {
-                return found;
-            }
-        }
-        return Optional.empty();
+        List<YamlNode> nested = valuesOf(keyword);
+        return nested.isEmpty() ? Optional.empty() : Optional.of(nested.getLast());
     }
 
     /**
@@ -89,12 +100,10 @@ public record Keywords(List<YamlNode.Mapping> sources) {
      * @return evaluates to {@code omit} if none has a value
      */
     public Evaluable inherited(String keyword, Function<YamlNode, Evaluable> compiler) {
-        List<Evaluable> values = sources.reversed().stream()
-                .flatMap(source -> Nodes.get(source, keyword).stream())
-                .map(compiler)
-                .toList();
+        List<Evaluable> compiled =
+                valuesOf(keyword).reversed().stream().map(compiler).toList();
         return scope -> {
-            for (Evaluable value : values) {
+            for (Evaluable value : compiled) {
                 Binding result = value.evaluate(scope);
                 if (!(result instanceof Binding.Omitted)) {
                     return result;
@@ -106,8 +115,8 @@ public record Keywords(List<YamlNode.Mapping> sources) {
 
     /** Returns the elements of a keyword that accumulates, such as {@code when}, outermost first. */
     public List<YamlNode> all(String keyword) {
-        return sources.stream()
-                .flatMap(source -> Nodes.elements(source, keyword).stream())
+        return valuesOf(keyword).stream()
+                .flatMap(value -> Nodes.elements(value).stream())
                 .toList();
     }
 }

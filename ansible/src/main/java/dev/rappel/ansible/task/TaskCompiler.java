@@ -91,7 +91,7 @@ public record TaskCompiler(Modules modules, boolean becomeByDefault, Constants c
                         : to);
         JinjaExpression user = Connection.user(keywords, delegate, becomeByDefault, action.span());
         Optional<String> register = register(node);
-        List<JinjaExpression> when = new ArrayList<>(Conditions.of(keywords.all("when")));
+        List<JinjaExpression> when = new ArrayList<>(Conditions.when(context));
         when.addAll(arguments.requirements());
         if (loop.isPresent() && !loop.get().breakWhen().isEmpty()) {
             register = Optional.of(register.orElse(LoopBreak.PREVIOUS_RESULT));
@@ -188,7 +188,7 @@ public record TaskCompiler(Modules modules, boolean becomeByDefault, Constants c
                 new Assignment("refused task", Evaluable.failing(error), title),
                 loop,
                 register,
-                Conditions.of(context.keywords().all("when")),
+                Conditions.when(context),
                 false,
                 context);
     }

@@ -94,7 +94,7 @@ public record AnsibleTaskScope(VariableStack stack, List<Evaluable> parts, Sourc
     }
 
     @Override
-    public boolean isCopy() {
-        return stack.isCopy();
+    public List<SpareItem> spareItems() {
+        return stack.spareItems();
     }
 }

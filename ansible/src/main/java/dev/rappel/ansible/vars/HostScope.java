@@ -141,12 +141,7 @@ public final class HostScope implements NameBindings {
 
     /** Returns a scope in which every variable that the run could still define is unknown. */
     public HostScope withAllPending() {
-        List<Layer> pending = layers.stream()
-                .map(layer -> layer instanceof PendingVariables late
-                        ? new PendingVariables(late.mayDefine(), _ -> true)
-                        : layer)
-                .toList();
-        return new HostScope(stack, pending, host, view, shared);
+        return new HostScope(stack, layers.stream().map(Layer::allPending).toList(), host, view, shared);
     }
 
     private HostScope with(Layer overrides) {
@@ -212,7 +207,7 @@ public final class HostScope implements NameBindings {
     }
 
     public Binding lookup(String name) {
-        return values().ofVariable(name, () -> resolve(name, layers.size()));
+        return values().ofVariable(name, () -> resolve(name, layers.size() - 1, 0));
     }
 
     private ScopeValues values() {
@@ -249,29 +244,43 @@ public final class HostScope implements NameBindings {
         };
     }
 
-    /** Looks a variable up in the weakest layers. */
-    private Binding resolve(String name, int count) {
-        for (int index = count - 1; index >= 0; index--) {
-            Layer layer = layers.get(index);
-            Optional<Binding> found = layer.find(name, this);
-            if (found.isPresent()) {
-                shared.noLog.ifPresent(task -> task.hideExtraValues(name, layer, found.get()));
-                int weaker = index;
-                if (found.get() instanceof Binding.Unknown) {
-                    // The task that may define the variable may also leave it as it is.
-                    searchLater(List.of(name, weaker), () -> resolve(name, weaker));
+    /**
+     * Looks a variable up in one layer and in the weaker ones.
+     *
+     * @param skipped how many of that layer's {@link #candidates} are left out
+     */
+    private Binding resolve(String name, int strongest, int skipped) {
+        for (int level = strongest; level >= 0; level--) {
+            List<Layer> candidates = candidates(layers.get(level), name);
+            for (int index = level == strongest ? skipped : 0; index < candidates.size(); index++) {
+                Layer layer = candidates.get(index);
+                Optional<Binding> found = layer.find(name, this);
+                if (found.isPresent()) {
+                    shared.noLog.ifPresent(task -> task.hideExtraValues(name, layer, found.get()));
+                    return withWeaker(found.get(), name, level, index + 1);
                 }
-                return merged(found.get(), () -> resolve(name, weaker));
             }
         }
         return new Binding.Undefined(name);
     }
 
+    private List<Layer> candidates(Layer layer, String name) {
+        return layer instanceof LayerGroup group ? values().current(group).defining(name) : List.of(layer);
+    }
+
+    /** Returns the value of a definition that overrides those from this position on. */
+    private Binding withWeaker(Binding found, String name, int level, int skipped) {
+        Supplier<Binding> weaker = () -> resolve(name, level, skipped);
+        if (found instanceof Binding.Unknown) {
+            // The task that may define the variable may also leave it as it is.
+            searchLater(List.of(name, level, skipped), weaker);
+        }
+        return merged(found, weaker);
+    }
+
     /** Applies {@code hash_behaviour} to a definition and to the one that it overrides. */
     Binding merged(Binding stronger, Supplier<Binding> weaker) {
-        return play().playbook().config().mergesMappings()
-                ? new MappingMerge(shared.templated).of(stronger, weaker)
-                : stronger;
+        return play().playbook().mergesMappings() ? new MappingMerge(shared.templated).of(stronger, weaker) : stronger;
     }
 
     /** Returns a value that a task has set, or empty if none has. */
@@ -362,7 +371,7 @@ public final class HostScope implements NameBindings {
     /** Notes that a value is a template's. Definitions are merged before they are templated, so it is never merged. */
     Binding templated(Binding result) {
         Binding value = rules().ofTemplate(result);
-        if (!play().playbook().config().mergesMappings()) {
+        if (!play().playbook().mergesMappings()) {
             return value;
         }
         Binding own = switch (value) {

@@ -1,6 +1,5 @@
 package dev.rappel.ansible.vars;
 
-import dev.rappel.engine.value.NameBindings;
 import dev.rappel.engine.value.NameBindings.Bound;
 import dev.rappel.engine.value.NameBindings.Known;
 import dev.rappel.engine.value.Value;
@@ -11,27 +10,14 @@ import java.util.Set;
  * Everything that an evaluation has read, directly or through other variables, and the secrets that it has registered.
  *
  * @param names the variables that it has looked up, whether or not they were defined
- * @param learned what it has asked for of the values that tasks store, in the order in which it first did
+ * @param reads what it has asked for of the values that tasks store, in the order in which it first did
  */
-record Inputs(Set<String> names, List<Trace.Learned> learned, List<Trace.Masking> maskings) {
+record Inputs(Set<String> names, List<Read> reads, List<Trace.Masking> maskings, boolean hasTemplate) implements Read {
 
     Inputs {
         names = Set.copyOf(names);
-        learned = List.copyOf(learned);
+        reads = List.copyOf(reads);
         maskings = List.copyOf(maskings);
-    }
-
-    /**
-     * Whether these values of tasks are still the same. It stops at the first that is not, and so asks for nothing that a
-     * new evaluation would not ask for. The planner watches what a task asks for, to tell whether it relies on a prediction.
-     */
-    boolean holdIn(NameBindings now) {
-        for (Trace.Learned read : learned) {
-            if (!isSame(read.bound(), now.find(read.name()))) {
-                return false;
-            }
-        }
-        return true;
     }
 
     /** Equal mappings may differ in their order, and equal numbers in their spelling, so those must be identical. */

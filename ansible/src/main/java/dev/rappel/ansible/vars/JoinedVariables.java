@@ -4,26 +4,24 @@ import dev.rappel.engine.inventory.Host;
 import dev.rappel.engine.inventory.Inventory;
 import dev.rappel.engine.inventory.VariableLayers;
 import dev.rappel.engine.inventory.VariableOrigin;
-import dev.rappel.engine.text.DiagnosticCollector;
 import dev.rappel.engine.value.NameBindings;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 
 /** The variables of a host that {@code group_by} or {@code add_host} may put into groups which have some. Thread-safe. */
 final class JoinedVariables {
     private final Host host;
     private final Inventory inventory;
+    private final RuntimeGroups groups;
     private final List<GroupChange> changes;
     private final VariableLayers widest;
     private final Set<String> names = new HashSet<>();
-    private final Map<List<Membership>, VariableLayers> byMemberships = new ConcurrentHashMap<>();
 
-    private JoinedVariables(Host host, Inventory inventory, List<GroupChange> changes) {
+    private JoinedVariables(Host host, Inventory inventory, RuntimeGroups groups, List<GroupChange> changes) {
+        this.groups = groups;
         this.host = host;
         this.inventory = inventory;
         this.changes = changes;
@@ -32,14 +30,16 @@ final class JoinedVariables {
         names.addAll(gained(inventory.vars(host), widest));
     }
 
-    /** Returns empty if none of these tasks gives the host a variable. */
-    static Optional<JoinedVariables> of(Host host, Inventory inventory, List<GroupChange> changes) {
-        List<GroupChange> relevant = changes.stream()
+    /** Returns empty if none of the tasks so far gives the host a variable. */
+    static Optional<JoinedVariables> of(Host host, Inventory inventory, RuntimeGroups groups) {
+        List<GroupChange> relevant = groups.changes().stream()
                 .filter(change -> change.named().stream()
                         .anyMatch(one -> one.host().equals(host.name())
                                 && one.changedGroups(inventory).anyMatch(inventory::hasGroupVariables)))
                 .toList();
-        return relevant.isEmpty() ? Optional.empty() : Optional.of(new JoinedVariables(host, inventory, relevant));
+        return relevant.isEmpty()
+                ? Optional.empty()
+                : Optional.of(new JoinedVariables(host, inventory, groups, relevant));
     }
 
     /** Returns the names in the layers that a host has gained. */
@@ -67,8 +67,7 @@ final class JoinedVariables {
     }
 
     private VariableLayers after(List<Membership> all) {
-        return byMemberships.computeIfAbsent(
-                all.stream().filter(one -> one.host().equals(host.name())).toList(),
-                own -> Membership.variables(own, host, inventory, new DiagnosticCollector()));
+        return groups.variablesAfter(
+                all.stream().filter(one -> one.host().equals(host.name())).toList(), host, inventory);
     }
 }

@@ -5,7 +5,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The values of templated variables, kept from one evaluation to the next. It holds one value for each host, variable and
@@ -28,22 +30,26 @@ final class KeptValues {
      */
     record Entry(Binding value, Inputs inputs, List<Layer> layers, Consumer<HostScope> marks) {}
 
-    private record Values(PlayVariables play, int revision, Map<Object, Entry> entries) {}
+    /** The {@link Layer#current} form of a group. */
+    record Current(LayerGroup source, LayerGroup layers, Inputs inputs) {}
+
+    /** What one slot holds. */
+    record Values(
+            PlayVariables play, int revision, Map<Object, Entry> entries, AtomicReference<@Nullable Current> current) {}
 
     private final boolean isOff = Boolean.getBoolean(OFF);
     private final Map<Slot, Values> slots = new ConcurrentHashMap<>();
 
-    /** Returns the modifiable entries of a slot, or empty if nothing is kept. */
-    Optional<Map<Object, Entry>> in(Slot slot, PlayVariables play) {
+    /** Returns the modifiable values of a slot, or empty if nothing is kept. */
+    Optional<Values> in(Slot slot, PlayVariables play) {
         if (isOff) {
             return Optional.empty();
         }
         int revision = play.playbook().revision();
         return Optional.of(slots.compute(
-                        slot,
-                        (_, kept) -> kept != null && kept.play().equals(play) && kept.revision() == revision
-                                ? kept
-                                : new Values(play, revision, new ConcurrentHashMap<>()))
-                .entries());
+                slot,
+                (_, kept) -> kept != null && kept.play().equals(play) && kept.revision() == revision
+                        ? kept
+                        : new Values(play, revision, new ConcurrentHashMap<>(), new AtomicReference<>())));
     }
 }

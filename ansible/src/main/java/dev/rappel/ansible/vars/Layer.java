@@ -24,6 +24,21 @@ public interface Layer {
         return true;
     }
 
+    /** Returns this layer as the tasks so far have left it on a host, which tells more exactly what it may define. */
+    default Layer current(HostScope scope) {
+        return this;
+    }
+
+    /** Returns this layer as it is while every task that decides about its variables has yet to run. */
+    default Layer allPending() {
+        return this;
+    }
+
+    /** Returns a layer without variables. */
+    static Layer empty() {
+        return ofEvaluables(Map.of());
+    }
+
     private static boolean overlap(Set<String> some, Set<String> others) {
         if (some.size() > others.size()) {
             return overlap(others, some);

@@ -46,4 +46,19 @@ public record PendingVariables(Predicate<String> mayDefine, Predicate<HostScope>
     public Collection<String> names(HostScope scope) {
         return List.of();
     }
+
+    @Override
+    public boolean mayDefineAny(Set<String> names) {
+        return names.stream().anyMatch(mayDefine);
+    }
+
+    @Override
+    public Layer current(HostScope scope) {
+        return isPending.test(scope) ? allPending() : Layer.empty();
+    }
+
+    @Override
+    public Layer allPending() {
+        return new PendingVariables(mayDefine, _ -> true);
+    }
 }

@@ -17,8 +17,8 @@ public final class PlayVariables {
     private final Map<String, VariableLayers> ofHosts = new ConcurrentHashMap<>();
     private final Map<List<Object>, Optional<JoinedVariables>> joined = new ConcurrentHashMap<>();
     private final List<Layer> own = new ArrayList<>();
-    private final List<Layer> publicDefaults = new ArrayList<>();
-    private final List<Layer> publicVars = new ArrayList<>();
+    private LayerGroup publicDefaults = LayerGroup.of(List.of());
+    private LayerGroup publicVars = LayerGroup.of(List.of());
     private Layer magic = Layer.ofValues(Map.of());
 
     /** @param settings the magic variables that do not depend on the play */
@@ -43,8 +43,8 @@ public final class PlayVariables {
 
     /** Makes a role's variables visible to the whole play. */
     public void export(List<Layer> defaults, List<Layer> vars) {
-        publicDefaults.addAll(defaults);
-        publicVars.addAll(vars);
+        publicDefaults = publicDefaults.plus(defaults);
+        publicVars = publicVars.plus(vars);
     }
 
     /** Sets the magic variables that describe the play, such as {@code ansible_play_hosts}. */
@@ -64,8 +64,7 @@ public final class PlayVariables {
                 ? Optional.empty()
                 : joined.computeIfAbsent(
                         List.of(host.name(), count),
-                        _ -> inventory.flatMap(all ->
-                                JoinedVariables.of(host, all, playbook.groups().changes())));
+                        _ -> inventory.flatMap(all -> JoinedVariables.of(host, all, playbook.groups())));
     }
 
     Layer settings() {
@@ -80,11 +79,11 @@ public final class PlayVariables {
         return own;
     }
 
-    List<Layer> publicDefaults() {
+    Layer publicDefaults() {
         return publicDefaults;
     }
 
-    List<Layer> publicVars() {
+    Layer publicVars() {
         return publicVars;
     }
 }

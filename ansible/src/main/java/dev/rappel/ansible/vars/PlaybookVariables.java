@@ -5,8 +5,8 @@ import dev.rappel.ansible.jinja.LocalFiles;
 import dev.rappel.ansible.plugin.InstalledPlugins;
 import dev.rappel.engine.inventory.InventoryVariable;
 import dev.rappel.engine.inventory.config.AnsibleConfig;
+import dev.rappel.engine.value.YamlNode;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.IdentityHashMap;
@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListSet;
+import java.util.function.Function;
 
 /**
  * The variable sources that all plays of a playbook share. It is filled while the playbook is read, and is thread-safe
@@ -23,14 +24,16 @@ import java.util.concurrent.ConcurrentSkipListSet;
  */
 public final class PlaybookVariables {
     private final AnsibleConfig config;
+    private final boolean mergesMappings;
     private final Layer extra;
     private final LocalFiles files;
     private final AnsibleBridge bridge;
     private final InstalledPlugins plugins;
     private final RuntimeGroups groups;
     private final Map<InventoryVariable, Evaluable> compiled = Collections.synchronizedMap(new IdentityHashMap<>());
-    private final List<Layer> included = new ArrayList<>();
-    private final List<Layer> pendingFacts = new ArrayList<>();
+    private final Map<YamlNode, JinjaExpression> conditions = Collections.synchronizedMap(new IdentityHashMap<>());
+    private LayerGroup included = LayerGroup.dependingOnTasks();
+    private LayerGroup pendingFacts = LayerGroup.of(List.of());
     private final Set<String> lateFacts = new ConcurrentSkipListSet<>();
     private final Set<String> usedBySettings = ConcurrentHashMap.newKeySet();
     private final Set<String> assigned = new LinkedHashSet<>();
@@ -49,6 +52,7 @@ public final class PlaybookVariables {
             RuntimeGroups groups,
             AnsibleConfig config) {
         this.config = config;
+        this.mergesMappings = config.mergesMappings();
         this.groups = groups;
         assigned.addAll(groups.keys());
         this.bridge = bridge;
@@ -59,6 +63,10 @@ public final class PlaybookVariables {
 
     public AnsibleConfig config() {
         return config;
+    }
+
+    boolean mergesMappings() {
+        return mergesMappings;
     }
 
     public RuntimeGroups groups() {
@@ -92,16 +100,10 @@ public final class PlaybookVariables {
 
     /** Returns a number that grows with every addition that may change a value without adding a layer. */
     int revision() {
-        return groups.count()
-                + bridge.modules().size()
-                + literalFacts.size()
-                + usedBySettings.size()
-                + included.size()
-                + pendingFacts.size()
-                + otherChanges;
+        return groups.count() + bridge.modules().size() + literalFacts.size() + usedBySettings.size() + otherChanges;
     }
 
-    /** Notes that the task that has just been read changes what a magic variable depends on. */
+    /** Notes that the task that has just been read changes what a variable depends on. */
     public void noteChange() {
         otherChanges++;
     }
@@ -114,21 +116,28 @@ public final class PlaybookVariables {
         return compiled.computeIfAbsent(variable, Templates::of);
     }
 
-    /** Adds the variables of an {@code include_vars} task, which outlast its play. */
-    public void addIncluded(Layer layer) {
-        included.add(layer);
+    /** Compiles a condition once, however many tasks inherit it and however often their file is included. */
+    public JinjaExpression condition(YamlNode node, Function<YamlNode, JinjaExpression> compiler) {
+        return conditions.computeIfAbsent(node, compiler);
     }
 
-    List<Layer> included() {
+    /** Adds the variables of an {@code include_vars} task, which outlast its play. */
+    public void addIncluded(Layer layer) {
+        included = included.plus(List.of(layer));
+        noteChange();
+    }
+
+    Layer included() {
         return included;
     }
 
     /** Adds a {@code set_fact} whose names are evaluated during the run. */
     public void addPendingFacts(PendingVariables facts) {
-        pendingFacts.add(facts);
+        pendingFacts = pendingFacts.plus(List.of(facts));
+        noteChange();
     }
 
-    List<Layer> pendingFacts() {
+    Layer pendingFacts() {
         return pendingFacts;
     }
 

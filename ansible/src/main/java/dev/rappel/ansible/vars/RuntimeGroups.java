@@ -3,6 +3,7 @@ package dev.rappel.ansible.vars;
 import dev.rappel.ansible.jinja.runtime.Binding;
 import dev.rappel.engine.inventory.Host;
 import dev.rappel.engine.inventory.Inventory;
+import dev.rappel.engine.inventory.VariableLayers;
 import dev.rappel.engine.text.DiagnosticCollector;
 import dev.rappel.engine.value.NameBindings;
 import dev.rappel.engine.value.Value;
@@ -15,6 +16,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedSet;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 
 /**
@@ -29,6 +31,10 @@ public final class RuntimeGroups {
 
     /** The inventory with the {@code group_vars} of each playbook directory. */
     private final Map<Path, Inventory> inventories = new HashMap<>();
+
+    private final Map<Joined, VariableLayers> joined = new ConcurrentHashMap<>();
+
+    private record Joined(List<Membership> memberships, String host, Inventory inventory) {}
 
     public void add(GroupChange change) {
         changes.add(change);
@@ -72,6 +78,13 @@ public final class RuntimeGroups {
                                 Membership.variables(List.of(membership), host, inventory, problems))
                                 .stream()))
                 .toList();
+    }
+
+    /** Returns the variables of a host with these memberships. They are kept, because that reads {@code group_vars}. */
+    VariableLayers variablesAfter(List<Membership> memberships, Host host, Inventory inventory) {
+        return joined.computeIfAbsent(
+                new Joined(memberships, host.name(), inventory),
+                _ -> Membership.variables(memberships, host, inventory, new DiagnosticCollector()));
     }
 
     int count() {

@@ -23,16 +23,19 @@ import org.jspecify.annotations.Nullable;
 final class ScopeValues {
     private record Evaluated(Binding value, Trace trace) {}
 
+    private record Resolved(LayerGroup layers, Trace trace) {}
+
     private final HostScope scope;
     private final List<Layer> layers;
     private final Tracer tracer;
-    private final Optional<Map<Object, KeptValues.Entry>> kept;
+    private final Optional<KeptValues.Values> kept;
     private final Map<Object, Evaluated> variables = new HashMap<>();
     private final IdentityHashMap<Evaluable, Evaluated> elements = new IdentityHashMap<>();
+    private final IdentityHashMap<LayerGroup, Resolved> groups = new IdentityHashMap<>(2);
     private final IdentityHashMap<List<Layer>, List<Layer>> differences = new IdentityHashMap<>();
 
     /** @param kept the values of earlier scopes, if this one may share them */
-    ScopeValues(HostScope scope, List<Layer> layers, Tracer tracer, Optional<Map<Object, KeptValues.Entry>> kept) {
+    ScopeValues(HostScope scope, List<Layer> layers, Tracer tracer, Optional<KeptValues.Values> kept) {
         this.scope = scope;
         this.layers = layers;
         this.tracer = tracer;
@@ -52,6 +55,28 @@ final class ScopeValues {
     /** Returns the value of an element of a container. It is not kept, as the arguments of every task are such. */
     Binding ofElement(Evaluable element) {
         return once(elements, element, () -> evaluate(null, () -> element.evaluate(scope)));
+    }
+
+    /** Returns a group as the tasks so far have left it. Nearly every lookup passes it, so that is kept like a value. */
+    LayerGroup current(LayerGroup group) {
+        if (!group.dependsOnTasks()) {
+            return group;
+        }
+        Resolved resolved = groups.computeIfAbsent(group, this::resolve);
+        tracer.note(trace -> trace.add(resolved.trace()));
+        return resolved.layers();
+    }
+
+    private Resolved resolve(LayerGroup group) {
+        KeptValues.Current last = kept.map(values -> values.current().get()).orElse(null);
+        if (last != null && last.source().equals(group) && tracer.replay(last.inputs())) {
+            return new Resolved(last.layers(), Trace.of(last.inputs()));
+        }
+        Trace trace = new Trace(null);
+        LayerGroup layers = tracer.within(trace, () -> group.current(scope));
+        kept.ifPresent(values -> trace.inputs()
+                .ifPresent(inputs -> values.current().set(new KeptValues.Current(group, layers, inputs))));
+        return new Resolved(layers, trace);
     }
 
     private <K> Binding once(Map<K, Evaluated> evaluated, K key, Supplier<Evaluated> evaluation) {
@@ -92,6 +117,7 @@ final class ScopeValues {
             result.trace()
                     .inputs()
                     .ifPresent(inputs -> kept.orElseThrow()
+                            .entries()
                             .put(
                                     key,
                                     new KeptValues.Entry(
@@ -100,7 +126,7 @@ final class ScopeValues {
     }
 
     private Optional<Evaluated> recall(Object key) {
-        KeptValues.Entry entry = kept.map(entries -> entries.get(key)).orElse(null);
+        KeptValues.Entry entry = kept.map(values -> values.entries().get(key)).orElse(null);
         if (entry == null
                 || differences.computeIfAbsent(entry.layers(), this::differenceTo).stream()
                         .anyMatch(layer -> layer.mayDefineAny(entry.inputs().names()))

@@ -5,9 +5,9 @@ import dev.rappel.engine.value.NameBindings.Bound;
 import dev.rappel.engine.value.Value;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.IdentityHashMap;
-import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -41,7 +41,7 @@ final class Trace implements Step {
     }
 
     /** A value of a task that was asked for. */
-    record Learned(String name, Bound bound) implements Step {}
+    record Learned(String name, Bound bound) implements Step, Read {}
 
     private final @Nullable String variable;
     private final List<Step> steps = new ArrayList<>();
@@ -61,7 +61,7 @@ final class Trace implements Step {
     static Trace of(Inputs inputs) {
         Trace trace = new Trace(null);
         trace.summary = inputs;
-        trace.hasTemplate = true;
+        trace.hasTemplate = inputs.hasTemplate();
         return trace;
     }
 
@@ -106,14 +106,15 @@ final class Trace implements Step {
         if (!isPure || !all.add(this)) {
             return Optional.empty();
         }
-        summary = new Inputs(all.names, List.copyOf(all.learned.values()), List.copyOf(all.maskings));
+        summary = new Inputs(all.names, all.reads, List.copyOf(all.maskings), hasTemplate);
         return Optional.of(summary);
     }
 
     private static final class Collector {
         final Set<String> names = new HashSet<>();
-        final Map<String, Learned> learned = new LinkedHashMap<>();
+        final List<Read> reads = new ArrayList<>();
         final Set<Masking> maskings = new LinkedHashSet<>();
+        private final Map<String, Learned> learned = new HashMap<>();
         private final Set<Object> seen = Collections.newSetFromMap(new IdentityHashMap<>());
 
         /** Returns false if the step's result does not follow from the inputs. */
@@ -126,6 +127,9 @@ final class Trace implements Step {
                 case Learned read -> {
                     // A task may have ended on another host between two reads.
                     Learned earlier = learned.putIfAbsent(read.name(), read);
+                    if (earlier == null) {
+                        reads.add(read);
+                    }
                     yield earlier == null || Inputs.isSame(earlier.bound(), read.bound());
                 }
                 case Trace part -> !seen.add(part) || addPart(part);
@@ -134,15 +138,18 @@ final class Trace implements Step {
 
         private boolean addPart(Trace part) {
             if (part.summary != null) {
-                names.addAll(part.summary.names());
-                maskings.addAll(part.summary.maskings());
-                return addAll(part.summary.learned());
+                if (seen.add(part.summary)) {
+                    names.addAll(part.summary.names());
+                    maskings.addAll(part.summary.maskings());
+                    reads.add(part.summary);
+                }
+                return true;
             }
             Optional.ofNullable(part.variable).ifPresent(names::add);
             return part.isPure && part.isFinished && addAll(part.steps);
         }
 
-        private boolean addAll(List<? extends Step> all) {
+        private boolean addAll(List<Step> all) {
             for (Step step : all) {
                 if (!add(step)) {
                     return false;

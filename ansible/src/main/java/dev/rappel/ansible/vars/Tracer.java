@@ -6,9 +6,12 @@ import dev.rappel.engine.secret.KnownSecrets;
 import dev.rappel.engine.secret.SecretSink;
 import dev.rappel.engine.value.NameBindings;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -20,6 +23,7 @@ final class Tracer {
     private final NameBindings learned;
     private final SecretSink mask;
     private final Map<Object, Search> searches = new HashMap<>();
+    private final Set<Inputs> confirmed = Collections.newSetFromMap(new IdentityHashMap<>());
     private final List<Runnable> afterSearch = new ArrayList<>();
     private @Nullable Trace current;
 
@@ -97,10 +101,31 @@ final class Tracer {
 
     /** Returns whether the inputs of a kept value are the same, and if so registers its secrets again. */
     boolean replay(Inputs inputs) {
-        if (!inputs.holdIn(learned)) {
+        if (!holds(inputs)) {
             return false;
         }
         inputs.maskings().forEach(masking -> masking.applyTo(mask));
+        return true;
+    }
+
+    /**
+     * Whether these values of tasks are still the same. It stops at the first that is not, and so asks for nothing that a
+     * new evaluation would not ask for. The planner watches what a task asks for, to tell whether it relies on a prediction.
+     */
+    private boolean holds(Inputs inputs) {
+        if (confirmed.contains(inputs)) {
+            return true;
+        }
+        for (Read read : inputs.reads()) {
+            boolean isSame = switch (read) {
+                case Trace.Learned one -> Inputs.isSame(one.bound(), learned.find(one.name()));
+                case Inputs part -> holds(part);
+            };
+            if (!isSame) {
+                return false;
+            }
+        }
+        confirmed.add(inputs);
         return true;
     }
 

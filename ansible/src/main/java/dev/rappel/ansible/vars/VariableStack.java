@@ -1,6 +1,7 @@
 package dev.rappel.ansible.vars;
 
 import dev.rappel.engine.inventory.Host;
+import dev.rappel.engine.playbook.model.TaskScope.SpareItem;
 import dev.rappel.engine.secret.SecretSink;
 import dev.rappel.engine.value.NameBindings;
 import java.util.ArrayList;
@@ -14,7 +15,7 @@ import java.util.stream.Stream;
  * @param taskVars the {@code vars} of the task and of the enclosing blocks and imports
  * @param includeParams the {@code vars} and loop variables of the enclosing dynamic includes
  * @param magic the magic variables that describe the place, and the variables of the task's own loop
- * @param isCopy whether the place repeats an earlier one, for a further item of a list that is known later
+ * @param spareItems the enclosing items of lists that are known later
  */
 public record VariableStack(
         PlayVariables play,
@@ -22,7 +23,7 @@ public record VariableStack(
         List<Layer> taskVars,
         List<Layer> includeParams,
         List<Layer> magic,
-        boolean isCopy) {
+        List<SpareItem> spareItems) {
 
     /** The variables of the current role, including those of its dependencies and of the roles that use it. */
     public record RoleLayers(List<Layer> defaults, List<Layer> vars, List<Layer> params) {
@@ -30,31 +31,31 @@ public record VariableStack(
     }
 
     public static VariableStack of(PlayVariables play) {
-        return new VariableStack(play, RoleLayers.NONE, List.of(), List.of(), List.of(), false);
+        return new VariableStack(play, RoleLayers.NONE, List.of(), List.of(), List.of(), List.of());
     }
 
-    public VariableStack asCopy() {
-        return new VariableStack(play, role, taskVars, includeParams, magic, true);
+    public VariableStack within(SpareItem item) {
+        return new VariableStack(play, role, taskVars, includeParams, magic, append(spareItems, item));
     }
 
     public VariableStack inRole(RoleLayers layers) {
-        return new VariableStack(play, layers, taskVars, includeParams, magic, isCopy);
+        return new VariableStack(play, layers, taskVars, includeParams, magic, spareItems);
     }
 
     public VariableStack withTaskVars(Layer layer) {
-        return new VariableStack(play, role, append(taskVars, layer), includeParams, magic, isCopy);
+        return new VariableStack(play, role, append(taskVars, layer), includeParams, magic, spareItems);
     }
 
     public VariableStack withIncludeParams(Layer layer) {
-        return new VariableStack(play, role, taskVars, append(includeParams, layer), magic, isCopy);
+        return new VariableStack(play, role, taskVars, append(includeParams, layer), magic, spareItems);
     }
 
     public VariableStack withMagic(Layer layer) {
-        return new VariableStack(play, role, taskVars, includeParams, append(magic, layer), isCopy);
+        return new VariableStack(play, role, taskVars, includeParams, append(magic, layer), spareItems);
     }
 
-    private static List<Layer> append(List<Layer> layers, Layer last) {
-        return Stream.concat(layers.stream(), Stream.of(last)).toList();
+    private static <T> List<T> append(List<T> others, T last) {
+        return Stream.concat(others.stream(), Stream.of(last)).toList();
     }
 
     /** Returns the variables on a host, or those that do not depend on one. */
@@ -66,17 +67,14 @@ public record VariableStack(
     List<Layer> layers() {
         PlaybookVariables playbook = play.playbook();
         return concat(List.of(
-                List.of(Facts.PENDING, HostLayers.CONNECTION_DEFAULTS),
-                play.publicDefaults(),
+                List.of(Facts.PENDING, HostLayers.CONNECTION_DEFAULTS, play.publicDefaults()),
                 role.defaults(),
                 List.of(HostLayers.INVENTORY, Facts.LAYER),
                 play.own(),
-                play.publicVars(),
+                List.of(play.publicVars()),
                 role.vars(),
                 taskVars,
-                playbook.included(),
-                List.of(HostLayers.ASSIGNED),
-                playbook.pendingFacts(),
+                List.of(playbook.included(), HostLayers.ASSIGNED, playbook.pendingFacts()),
                 role.params(),
                 includeParams,
                 List.of(playbook.extra(), play.settings(), HostLayers.MAGIC, play.magic()),
@@ -86,12 +84,16 @@ public record VariableStack(
     /** Returns the layers that {@code hostvars} has, which are those that do not belong to a play. */
     List<Layer> hostLayers() {
         PlaybookVariables playbook = play.playbook();
-        return concat(List.of(
-                List.of(Facts.PENDING, HostLayers.INVENTORY, Facts.LAYER),
+        return List.of(
+                Facts.PENDING,
+                HostLayers.INVENTORY,
+                Facts.LAYER,
                 playbook.included(),
-                List.of(HostLayers.ASSIGNED),
+                HostLayers.ASSIGNED,
                 playbook.pendingFacts(),
-                List.of(playbook.extra(), play.settings(), HostLayers.MAGIC)));
+                playbook.extra(),
+                play.settings(),
+                HostLayers.MAGIC);
     }
 
     private static List<Layer> concat(List<List<? extends Layer>> parts) {

@@ -119,6 +119,25 @@ final class LargeProjectsTest {
         assertThat(directory.resolve("result")).hasContent("300");
     }
 
+    @Test
+    void a_plan_depends_on_a_file_that_only_the_fourth_item_of_a_later_list_reads() throws Exception {
+        write("late.txt", "first");
+        write("item.yml", """
+        - copy: {dest: "{{ playbook_dir }}/result", content: "{{ lookup('file', 'late.txt') if third else '' }}"}
+        - {set_fact: {third: true}, when: second}
+        - {set_fact: {second: true}, when: first}
+        - {set_fact: {first: true}}
+        """);
+        write("group_vars/all.yml", "{first: false, second: false, third: false}");
+        play(
+                "- {command: seq 4, register: numbers}\n- {include_tasks: item.yml, loop: '{{ numbers.stdout_lines }}'}\n");
+        Path plan = directory.resolve("plan.json");
+
+        rappel("plan", "--out", plan.toString()).expect(0);
+
+        assertThat(plan).content().contains("late.txt");
+    }
+
     @ParameterizedTest
     @CsvSource({"no, 0", "yes, 9"})
     void an_invalid_task_fails_only_if_it_is_reached(String answer, int code) throws Exception {

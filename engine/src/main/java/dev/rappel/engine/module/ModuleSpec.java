@@ -115,7 +115,12 @@ public record ModuleSpec<A extends Record>(
     }
 
     public Optional<DeclaredArgument> argument(String argument) {
-        return arguments().stream().filter(a -> a.name().equals(argument)).findFirst();
+        for (DeclaredArgument declared : arguments()) {
+            if (declared.name().equals(argument)) {
+                return Optional.of(declared);
+            }
+        }
+        return Optional.empty();
     }
 
     /** Returns the type of the registered result. */

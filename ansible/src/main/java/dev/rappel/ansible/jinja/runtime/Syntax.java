@@ -3,7 +3,6 @@ package dev.rappel.ansible.jinja.runtime;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
@@ -28,20 +27,28 @@ public record Syntax(Map<String, Object> options) {
 
     /** The kinds of tags. */
     public enum Tag {
-        BLOCK,
-        VARIABLE,
-        COMMENT
+        BLOCK("block_start_string", "block_end_string"),
+        VARIABLE("variable_start_string", "variable_end_string"),
+        COMMENT("comment_start_string", "comment_end_string");
+
+        private final String startOption;
+        private final String endOption;
+
+        Tag(String startOption, String endOption) {
+            this.startOption = startOption;
+            this.endOption = endOption;
+        }
     }
 
     private static final Pattern HEADER_OPTION =
             Pattern.compile("\\s*(\\w+)\\s*:\\s*(?:(True|False)|(['\"])((?:(?!\\3)[^\\\\]|\\\\[rn]){1,20})\\3)\\s*");
 
     public String start(Tag tag) {
-        return text(tag.name().toLowerCase(Locale.ROOT) + "_start_string");
+        return text(tag.startOption);
     }
 
     public String end(Tag tag) {
-        return text(tag.name().toLowerCase(Locale.ROOT) + "_end_string");
+        return text(tag.endOption);
     }
 
     public String newline() {
@@ -57,7 +64,10 @@ public record Syntax(Map<String, Object> options) {
     }
 
     public boolean isTemplate(String text) {
-        return text.startsWith(HEADER) || Arrays.stream(Tag.values()).anyMatch(tag -> text.contains(start(tag)));
+        return text.startsWith(HEADER)
+                || text.contains(start(Tag.VARIABLE))
+                || text.contains(start(Tag.BLOCK))
+                || text.contains(start(Tag.COMMENT));
     }
 
     /** Whether the text starts and ends with a tag. */

@@ -102,6 +102,12 @@ public record HostPattern(String text, List<Part> parts) {
         return new HostSelector(inventory, problems, false).select(this, Optional.of(limit.pattern()));
     }
 
+    /** Like {@link #select}, for a caller that reports no problems. */
+    public List<Host> matching(Inventory inventory, Optional<HostLimit> limit) {
+        return new HostSelector(inventory, new DiagnosticCollector(), false)
+                .matching(this, limit.map(HostLimit::pattern));
+    }
+
     @Override
     public String toString() {
         return text;

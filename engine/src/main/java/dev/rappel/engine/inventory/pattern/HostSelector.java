@@ -30,7 +30,7 @@ final class HostSelector {
     private final Inventory inventory;
     private final DiagnosticCollector problems;
     private final NameSuggestions suggestions = new NameSuggestions();
-    private final List<Diagnostic> unknown = new ArrayList<>();
+    private final List<Part> unknown = new ArrayList<>();
     private final boolean mayBeEmpty;
     private boolean failed;
 
@@ -39,6 +39,13 @@ final class HostSelector {
         this.mayBeEmpty = mayBeEmpty;
         this.inventory = inventory;
         this.problems = problems;
+    }
+
+    /** Like {@link #select}, but looks for no corrections of unknown names. */
+    List<Host> matching(HostPattern pattern, Optional<HostPattern> limit) {
+        Set<Host> selected = hosts(pattern);
+        limit.ifPresent(one -> selected.retainAll(hosts(one)));
+        return failed ? List.of() : List.copyOf(selected);
     }
 
     List<Host> select(HostPattern pattern, Optional<HostPattern> limit) {
@@ -64,7 +71,8 @@ final class HostSelector {
                                             pattern.parts().getFirst().span())
                                     .help(SHOW_GROUPS));
         }
-        for (Diagnostic name : unknown) {
+        for (Part part : unknown) {
+            Diagnostic name = unknown(part);
             problems.add(selected.isEmpty() ? name.asError() : name);
         }
         return failed ? List.of() : List.copyOf(selected);
@@ -103,10 +111,10 @@ final class HostSelector {
                 GlobPattern matcher = GlobPattern.of(glob);
                 yield matchPattern(matcher::matches, found);
             }
-            case Names.Matching(String regex) -> matching(regex, part, found);
+            case Names.Matching(String regex) -> matchRegex(regex, part, found);
         };
         if (!known && found.isEmpty() && !part.text().equals(HostGroup.ALL)) {
-            unknown.add(unknown(part));
+            unknown.add(part);
         }
         List<Host> all = List.copyOf(found);
         return part.positions()
@@ -145,7 +153,7 @@ final class HostSelector {
         return known;
     }
 
-    private boolean matching(String regex, Part part, Set<Host> found) {
+    private boolean matchRegex(String regex, Part part, Set<Host> found) {
         NameRegex matcher = NameRegex.of(regex);
         try {
             return matchPattern(matcher::matches, found);

@@ -111,12 +111,16 @@ public final class Planner {
     /** Those of the current play. */
     private final Set<String> warnings = new ConcurrentSkipListSet<>();
 
+    private final RepeatedItems repeated = new RepeatedItems(values);
     private final ProvisionalValues provisional = new ProvisionalValues();
     private final List<ObservedResult> observedResults = new ArrayList<>();
     private final Queue<SkippedCall> skipped = new ConcurrentLinkedQueue<>();
 
     /** The tasks whose changes trigger the current one. */
     private volatile List<TaskIndex> follows = List.of();
+
+    /** Whether the current task is among the {@link RepeatedItems}. */
+    private volatile boolean repeats;
 
     // What the tasks before the current one do.
     private volatile boolean changes;
@@ -284,6 +288,7 @@ public final class Planner {
 
         predicted.add(play, task, hosts(executors));
         follows = FollowUps.followedBy(plays, number);
+        repeats = repeated.contains(task, hosts);
         List<TaskEvaluation> started = hosts(executors).stream()
                 .map(host -> new TaskEvaluation(play, task, host, values.bindings(host.name())).withFixedItems())
                 .toList();
@@ -526,7 +531,10 @@ public final class Planner {
         }
         boolean afterSideEffect = sideEffectWork.add(step, outcome, plays, follows);
         interruptions.add(step, outcome, afterSideEffect);
-        files.add(step, outcome, afterSideEffect);
+        if (!repeats) {
+            files.add(step, outcome, afterSideEffect);
+        }
+        repeated.add(step.task(), step.host(), outcome);
         recordResult(step.task(), step.host(), call);
         own.results.add(call);
         own.removals.addAll(new PossibleRemovals(calls, predicted)
@@ -594,11 +602,13 @@ public final class Planner {
 
     /** Defers a call to the run, unless it may need something unsupported. */
     private PlannedCallResult later(TaskEvaluation call, String because) {
-        return call.task()
-                .scope()
-                .findUnsupported(call.names())
-                .map(error -> invalid(call, error))
-                .orElseGet(() -> PlannedCallResult.later(because));
+        Optional<Diagnostic> unsupported =
+                repeats ? Optional.empty() : call.task().scope().findUnsupported(call.names());
+        if (unsupported.isEmpty()) {
+            return PlannedCallResult.later(because);
+        }
+        repeated.addUnsupported(call.task());
+        return invalid(call, unsupported.get());
     }
 
     /** As in Ansible, an invalid task fails only when a host reaches it. What Rappel does not support always blocks. */

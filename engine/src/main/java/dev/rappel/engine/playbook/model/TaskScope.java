@@ -58,8 +58,20 @@ public interface TaskScope {
         return false;
     }
 
+    /**
+     * One item of an include whose list is known later. The included tasks are repeated for each item that it may have.
+     *
+     * @param list the run-time name of the list
+     */
+    record SpareItem(String list, int index) {}
+
+    /** Returns the spare items that enclose the task. */
+    default List<SpareItem> spareItems() {
+        return List.of();
+    }
+
     /** Whether a check without hosts would find in the task what it has found in an earlier one. */
     default boolean isCopy() {
-        return false;
+        return spareItems().stream().anyMatch(item -> item.index() > 0);
     }
 }
