@@ -14,6 +14,7 @@ import dev.rappel.engine.module.Silences;
 import dev.rappel.engine.plan.Plan;
 import dev.rappel.engine.plan.PlanRequest;
 import dev.rappel.engine.plan.check.MissingLocalFileCheck;
+import dev.rappel.engine.plan.observe.ProcessScan;
 import dev.rappel.engine.plan.planner.ObservedResult;
 import dev.rappel.engine.plan.resolve.CallResolver;
 import dev.rappel.engine.plan.resolve.LearnedValues;
@@ -292,6 +293,10 @@ public final class PlanCreation implements AutoCloseable {
         PlaybookSession opened = valid.get();
         if (locksFirst.isPresent()) {
             opened.connections().expectLocks();
+        }
+        if (shared.isPresent()) {
+            // A fleet looks for unhealthy members on every host, even if it has nothing to change there.
+            ProcessScan.anticipate(opened.connections(), opened.calls());
         }
         String hosts = QuantityText.count(opened.hosts().size(), "host");
         Silences silences = opened.connections().observations().silences();

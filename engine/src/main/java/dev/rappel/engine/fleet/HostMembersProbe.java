@@ -52,7 +52,7 @@ public record HostMembersProbe(Session session, List<Play> plays) {
      */
     public Map<String, Share> clusterIds() throws Failure, InterruptedException {
         Map<String, List<Found>> clusters = new Parallel(session.forks())
-                .map(hosts(), name -> on(name, true)).stream()
+                .map(hosts(), name -> on(name, Members.RUNNING)).stream()
                         .flatMap(List::stream)
                         .filter(found -> found.affected().member().clusterId().isPresent())
                         .collect(Collectors.groupingBy(found -> found.affected().lockName()));
@@ -86,12 +86,15 @@ public record HostMembersProbe(Session session, List<Play> plays) {
                 .size();
     }
 
-    List<Found> on(String name) throws Failure, InterruptedException {
-        return on(name, false);
+    /** Which members a search finds. */
+    enum Members {
+        /** Those with a process, which is much cheaper on a host that has none. */
+        RUNNING,
+        /** Also the stopped ones that a guard knows of. */
+        ALL
     }
 
-    /** @param onlyRunning whether members without a process may be left out, which is much cheaper on other hosts */
-    private List<Found> on(String name, boolean onlyRunning) throws Failure, InterruptedException {
+    List<Found> on(String name, Members wanted) throws Failure, InterruptedException {
         List<Play> own =
                 plays.stream().filter(play -> play.hosts().contains(name)).toList();
         Host host = session.inventory().host(name).orElseThrow();
@@ -112,8 +115,12 @@ public record HostMembersProbe(Session session, List<Play> plays) {
         MemberFinder finder = new MemberFinder(session.calls(), play, new LearnedValues());
         return unlessUnreachable(
                 () -> {
-                    Predicate<String> services =
-                            onlyRunning ? ProcessScan.candidates(access, finder.guardsOn(name))::contains : _ -> true;
+                    Predicate<String> services = wanted == Members.RUNNING
+                            ? ProcessScan.candidates(
+                                    access,
+                                    finder.guardsOn(name),
+                                    session.hosts().observations())::contains
+                            : _ -> true;
                     return finder.allOn(access, privileges, services).stream()
                             .map(member -> new Found(member, access))
                             .toList();

@@ -51,8 +51,10 @@ public record PlaybookServices(Session session, List<Play> plays, Plan plan, Lea
             return List.of();
         }
         List<StartedUnit> units = units(changed, runs);
+        // If the plan can run, only members that answer count below, and those have a process.
+        HostMembersProbe.Members wanted = runs ? HostMembersProbe.Members.RUNNING : HostMembersProbe.Members.ALL;
         ServiceHealth health = ServiceHealth.observe(
-                session, plays, units.stream().map(StartedUnit::service).toList());
+                session, plays, units.stream().map(StartedUnit::service).toList(), wanted);
         List<String> problems = new ArrayList<>(health.problems(health.downAmong(units)));
         if (!runs || !mayRepairMembers()) {
             health.unhealthy().stream()

@@ -45,19 +45,26 @@ public record ServiceHealth(List<Observed> units, List<AffectedMember> unhealthy
     /** @param units the units to query besides those of the members; only their hosts and names matter */
     public static ServiceHealth observe(Session session, List<Play> plays, List<RunningService> units)
             throws Failure, InterruptedException {
+        return observe(session, plays, units, HostMembersProbe.Members.ALL);
+    }
+
+    static ServiceHealth observe(
+            Session session, List<Play> plays, List<RunningService> units, HostMembersProbe.Members wanted)
+            throws Failure, InterruptedException {
         HostMembersProbe members = new HostMembersProbe(session, plays);
         List<ServiceHealth> all =
-                new Parallel(session.forks()).map(members.hosts(), host -> observe(members, units, host));
+                new Parallel(session.forks()).map(members.hosts(), host -> observe(members, units, host, wanted));
         return new ServiceHealth(
                 all.stream().flatMap(health -> health.units.stream()).toList(),
                 all.stream().flatMap(health -> health.unhealthy.stream()).toList());
     }
 
-    private static ServiceHealth observe(HostMembersProbe probe, List<RunningService> known, String name)
+    private static ServiceHealth observe(
+            HostMembersProbe probe, List<RunningService> known, String name, HostMembersProbe.Members wanted)
             throws Failure, InterruptedException {
         Set<String> members = new LinkedHashSet<>();
         List<AffectedMember> unhealthy = new ArrayList<>();
-        for (HostMembersProbe.Found found : probe.on(name)) {
+        for (HostMembersProbe.Found found : probe.on(name, wanted)) {
             if (found.isHealthy()) {
                 members.add(StartedUnit.shortName(found.affected().member().unit()));
             } else {

@@ -2,14 +2,18 @@ package dev.rappel.engine.host;
 
 import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.module.Parallel;
+import dev.rappel.engine.module.Script;
+import dev.rappel.engine.module.ScriptResult;
 import dev.rappel.engine.module.Silences;
 import dev.rappel.engine.text.Failure;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArraySet;
 import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -32,7 +36,11 @@ import java.util.function.LongSupplier;
  * <p>The lifetime counts from the arrival, or else an answer that took long would be of no use to the next task. Those who ask while a question is being answered wait for that answer. A failure is not kept.
  */
 public final class Observations {
+    /** How long the result of an {@linkplain #anticipate anticipated} script is used. */
+    public static final Duration ANTICIPATED_LIFETIME = Duration.ofSeconds(10);
+
     private final LongSupplier nanoTime;
+    private final Set<Script> anticipated = new CopyOnWriteArraySet<>();
     private final AtomicInteger acts = new AtomicInteger();
     private volatile Map<String, Answers> byHost = new ConcurrentHashMap<>();
     private volatile Answers general = new Answers();
@@ -51,6 +59,23 @@ public final class Observations {
     /** Returns the peers that have not answered. Unlike the answers, that knowledge does not expire. */
     public Silences silences() {
         return silences;
+    }
+
+    /**
+     * Announces a read-only script that will be asked of every host, as any user. A batch of observations may take it
+     * along, and store its result {@linkplain #about about the host} with the script as the question.
+     */
+    public void anticipate(Script script) {
+        anticipated.add(script);
+    }
+
+    /** Returns the anticipated scripts that a host has not answered lately. */
+    public List<Script> anticipatedOf(String host) {
+        return anticipated.stream()
+                .filter(script -> about(host)
+                        .find(script, ANTICIPATED_LIFETIME, ScriptResult.class)
+                        .isEmpty())
+                .toList();
     }
 
     public synchronized void expire() {

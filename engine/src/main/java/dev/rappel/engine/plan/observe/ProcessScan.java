@@ -1,10 +1,13 @@
 package dev.rappel.engine.plan.observe;
 
+import dev.rappel.engine.host.Hosts;
+import dev.rappel.engine.host.Observations;
 import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.module.Script;
 import dev.rappel.engine.module.ScriptResult;
 import dev.rappel.engine.module.ServiceGuard;
 import dev.rappel.engine.module.ShellResource;
+import dev.rappel.engine.plan.resolve.CallResolver;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.value.Value;
 import java.time.Duration;
@@ -19,14 +22,27 @@ public final class ProcessScan {
 
     private ProcessScan() {}
 
-    /** Returns the services of the guards that the scan does not rule out. */
-    public static Set<String> candidates(HostAccess host, List<ServiceGuard> guards)
-            throws Failure, InterruptedException {
+    /** Has the scan sent with the planner's first request to each host, so that it costs no round trip. */
+    public static void anticipate(Hosts hosts, CallResolver calls) {
+        hosts.observations().anticipate(script(calls.modules().guards()));
+    }
+
+    private static Script script(List<? extends ServiceGuard> guards) {
         String words =
                 guards.stream().flatMap(guard -> guard.processWords().stream()).collect(Collectors.joining("\n"));
-        ScriptResult scan = words.isEmpty()
-                ? new ScriptResult(0, "", "")
-                : host.run(Script.of(SCRIPT, TIMEOUT, new Value.Text(words)).withImpact(Script.Impact.NONE));
+        return Script.of(SCRIPT, TIMEOUT, new Value.Text(words)).withImpact(Script.Impact.NONE);
+    }
+
+    /** Returns the services of the guards that the scan does not rule out. */
+    public static Set<String> candidates(HostAccess host, List<ServiceGuard> guards, Observations observations)
+            throws Failure, InterruptedException {
+        Script script = script(guards);
+        ScriptResult scan =
+                guards.stream().allMatch(guard -> guard.processWords().isEmpty())
+                        ? new ScriptResult(0, "", "")
+                        : observations
+                                .about(host.name())
+                                .share(script, Observations.ANTICIPATED_LIFETIME, () -> host.run(script));
         return guards.stream()
                 .filter(guard -> !scan.ok()
                         || guard.processWords().isEmpty()

@@ -27,6 +27,7 @@ import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
+import java.util.stream.Stream;
 
 /**
  * The look-ahead for one host. One thread resolves the next tasks and puts the answers to their scripts into {@link
@@ -107,20 +108,34 @@ final class PrefetchedHost {
                 .forEach(a -> byUser.computeIfAbsent(a.privileges(), _ -> new ArrayList<>())
                         .add(a));
         for (var same : byUser.entrySet()) {
-            Iterator<PendingResult> next =
-                    same.getValue().stream().map(answers::get).iterator();
-            try {
-                hosts.to(host.name(), same.getKey())
-                        .observeAll(
-                                same.getValue().stream().map(ScriptKey::script).toList(),
-                                reply -> next.next().complete(Optional.of(reply)));
-            } catch (Failure failure) {
-                // The failed script is the first one without a result. Other errors, such as a
-                // broken connection, are
-                // reported or recovered from when the task runs its own observation.
-                if (failure.kind() == Failure.Kind.FAILED && next.hasNext()) {
-                    next.next().completeExceptionally(failure);
-                }
+            send(hosts, same.getKey(), same.getValue(), answers);
+        }
+    }
+
+    private void send(Hosts hosts, RunAs user, List<ScriptKey> scripts, Map<ScriptKey, PendingResult> answers)
+            throws InterruptedException {
+        // They go first, so that their results are stored by the time that the tasks are planned.
+        List<Script> anticipated = observations.anticipatedOf(host.name());
+        Observations.Answers known = observations.about(host.name());
+        Iterator<Script> nextAnticipated = anticipated.iterator();
+        Iterator<PendingResult> next = scripts.stream().map(answers::get).iterator();
+        try {
+            hosts.to(host.name(), user)
+                    .observeAll(
+                            Stream.concat(anticipated.stream(), scripts.stream().map(ScriptKey::script))
+                                    .toList(),
+                            reply -> {
+                                if (nextAnticipated.hasNext()) {
+                                    known.put(nextAnticipated.next(), reply);
+                                } else {
+                                    next.next().complete(Optional.of(reply));
+                                }
+                            });
+        } catch (Failure failure) {
+            // The failed script is the first one without a result. Other errors, such as a broken connection, are
+            // reported or recovered from when the task runs its own observation.
+            if (failure.kind() == Failure.Kind.FAILED && !nextAnticipated.hasNext() && next.hasNext()) {
+                next.next().completeExceptionally(failure);
             }
         }
     }

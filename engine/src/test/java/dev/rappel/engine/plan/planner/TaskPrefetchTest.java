@@ -3,6 +3,7 @@ package dev.rappel.engine.plan.planner;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rappel.engine.host.Hosts;
+import dev.rappel.engine.host.Observations;
 import dev.rappel.engine.host.RunAs;
 import dev.rappel.engine.module.Act;
 import dev.rappel.engine.module.Change;
@@ -40,6 +41,7 @@ final class TaskPrefetchTest {
     /** The scripts sent to h1, one list per round trip. */
     private final List<List<String>> asked = Collections.synchronizedList(new ArrayList<>());
 
+    private final Observations observations = new Observations();
     private Optional<String> hangs = Optional.empty();
 
     private List<PlannedOutcome> plan(String tasks) throws Failure, InterruptedException {
@@ -91,6 +93,23 @@ final class TaskPrefetchTest {
         assertThat(asked).containsExactly(List.of("one", "two", "three"), List.of("three"));
     }
 
+    @Test
+    void an_anticipated_script_is_sent_with_the_first_request_and_again_only_after_a_change() throws Exception {
+        Script scan = Script.of("scan", Duration.ofSeconds(1));
+        observations.anticipate(scan);
+
+        plan("- echo: one\n- echo: two\n");
+        plan("- echo: three\n- echo: four\n");
+        observations.changed("h1");
+        plan("- echo: five\n- echo: six\n");
+
+        assertThat(asked)
+                .containsExactly(
+                        List.of("scan", "one", "two"), List.of("three", "four"), List.of("scan", "five", "six"));
+        assertThat(observations.about("h1").find(scan, Observations.ANTICIPATED_LIFETIME, ScriptResult.class))
+                .contains(new ScriptResult(0, "scan", ""));
+    }
+
     private Hosts hosts() {
         return new Hosts() {
             @Override
@@ -100,6 +119,11 @@ final class TaskPrefetchTest {
 
             @Override
             public void lock(String host, String holder) {}
+
+            @Override
+            public Observations observations() {
+                return observations;
+            }
         };
     }
 
