@@ -24,6 +24,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.List;
+import java.util.concurrent.FutureTask;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -36,6 +37,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @Tag("slow")
 final class UrlFaultsIT {
     private static final int BLOCKED = 4;
+    private static final int LOCKED = 6;
     private static final int ROLLED_BACK = 8;
     private static final List<String> SECOND = List.of("etcd2");
 
@@ -69,6 +71,7 @@ final class UrlFaultsIT {
         urls.want("etcd2", urls.address("etcd2", 3));
         assertThat(run(roll, BLOCKED, CHANGE_ADDRESS)).contains(urls.address("etcd2", 3));
         urls.assign(1, SECOND);
+        assertThat(run(roll, BLOCKED, CHANGE_ADDRESS, "-l", "etcd2")).contains("without -l");
         String rule = "to %s ipproto 6 dport 2380 prohibit".formatted(urls.address("etcd2", 1));
         exec(roll, "etcd3", "ip rule add " + rule);
         try {
@@ -141,6 +144,75 @@ final class UrlFaultsIT {
         urls.assign(0, SECOND);
         run(roll, 0, CHANGE_ADDRESS);
         urls.assertPeersAt("http", 0);
+    }
+
+    @Test
+    void a_start_that_stalls_gets_its_url_listed_early_and_loses_it_if_it_fails() throws Exception {
+        TestRoll roll = plain();
+        ClusterUrls urls = new ClusterUrls(roll);
+        urls.assign(1, SECOND);
+        String moved = "http://%s:2380".formatted(urls.address("etcd2", 1));
+        stallAtNewAddress(urls);
+
+        FutureTask<LocalCommand.Result> run = roll.begin(CHANGE_ADDRESS);
+        roll.until(run, () -> moved.equals(urls.listed("etcd1").get("etcd2")));
+        String second = run(roll, LOCKED, CHANGE_ADDRESS);
+        exec(roll, "etcd2", "touch /run/fail");
+
+        assertThat(second).contains("etcd-change-address");
+        assertThat(run.get().status()).as(run.get().out() + run.get().err()).isEqualTo(ROLLED_BACK);
+        urls.assertPeersAt("http", 0);
+    }
+
+    @Test
+    void a_resumed_move_that_fails_leaves_the_member_serving_where_it_is_listed() throws Exception {
+        TestRoll roll = plain();
+        ClusterUrls urls = new ClusterUrls(roll);
+        urls.assign(1, SECOND);
+        roll.killAt("(?m)^(?=.*task_started)(?=.*Check the cluster health)", CHANGE_ADDRESS);
+        urls.assertPeerAt("etcd2", "http", 1);
+
+        exec(roll, "etcd3", "systemctl stop etcd");
+        LocalCommand.Result failed = roll.resume();
+        assertThat(failed.status()).as(failed.out() + failed.err()).isNotZero();
+        urls.assertPeerAt("etcd2", "http", 1);
+
+        exec(roll, "etcd3", "systemctl start etcd");
+        LocalCommand.Result resumed = roll.resume();
+        assertThat(resumed.status()).as(resumed.out() + resumed.err()).isZero();
+        urls.assertPeerAt("etcd2", "http", 1);
+    }
+
+    /** At its new address, the second member serves but its start does not end. It fails once /run/fail exists. */
+    private static void stallAtNewAddress(ClusterUrls urls) throws Exception {
+        exec(urls.roll(), "etcd2", """
+                mkdir -p /etc/systemd/system/etcd.service.d
+                cat > /etc/systemd/system/etcd.service.d/zz-test.conf <<'END'
+                [Service]
+                ExecStartPost=/bin/sh -c 'printenv ETCD_LISTEN_PEER_URLS | grep -qF %s || exit 0; until test -e /run/fail; do sleep 1; done; exit 1'
+                END
+                systemctl daemon-reload; systemctl restart etcd
+                """.formatted(urls.address("etcd2", 1)));
+        String _ = urls.roll().leader();
+    }
+
+    @Test
+    void a_single_member_whose_address_is_gone_needs_no_restore() throws Exception {
+        TestRoll roll = site.cluster(ClusterSpec.of(1, TestSite.NEW).style(ConfigStyle.ENV));
+        ClusterUrls urls = new ClusterUrls(roll);
+        urls.assign(1, roll.hosts());
+        run(roll, 0, CHANGE_ADDRESS);
+        urls.etcdctl("etcd1", "put k kept");
+        renumber(urls, 1, 2, roll.hosts());
+
+        String remedy = Operator.remedy(run(roll, BLOCKED, CHANGE_ADDRESS), "etcd-change-address.yml -e ([\\w=]+)")
+                .group(1);
+        assertThat(run(roll, 0, CHANGE_ADDRESS, "-e", remedy)).contains("start it, and run this playbook again");
+        exec(roll, "etcd1", "systemctl start etcd");
+        run(roll, 0, CHANGE_ADDRESS);
+
+        urls.assertPeersAt("http", 2);
+        assertThat(urls.etcdctl("etcd1", "get k --print-value-only")).isEqualTo("kept");
     }
 
     @Test

@@ -25,6 +25,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.SequencedSet;
+import java.util.Set;
 import java.util.stream.Stream;
 import javax.security.auth.x500.X500Principal;
 
@@ -72,13 +73,9 @@ final class CertificateSubjects {
         return new Subject(host, MemberTlsFiles.on(host, discovery, args.unit()), all, peer);
     }
 
-    private static List<String> routableHosts(DiscoveredMember member, String option) throws Failure {
-        return Endpoint.Url.allIn(
-                        member.option(option).filter(RestartBlockers::isLiteral).orElse(""))
-                .stream()
-                .map(Endpoint.Url::host)
-                .filter(name -> !Endpoint.isLocal(name))
-                .toList();
+    private static Set<String> routableHosts(DiscoveredMember member, String option) throws Failure {
+        return Endpoint.Url.routableHosts(Endpoint.Url.allIn(
+                member.option(option).filter(RestartBlockers::isLiteral).orElse("")));
     }
 
     /** Returns the hosts whose member uses TLS, and would not accept a certificate of this CA or be replaced by one. */

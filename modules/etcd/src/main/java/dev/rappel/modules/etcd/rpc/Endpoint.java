@@ -3,11 +3,14 @@ package dev.rappel.modules.etcd.rpc;
 import dev.rappel.engine.text.Failure;
 import java.net.URI;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /**
  * The address at which a member serves clients.
@@ -74,6 +77,14 @@ public record Endpoint(String address, int port, String name, Optional<EtcdClien
                 }
             }
             return urls;
+        }
+
+        /** Returns the distinct hosts of these URLs, except loopback and wildcard addresses. */
+        public static Set<String> routableHosts(List<Url> urls) {
+            return urls.stream()
+                    .map(Url::host)
+                    .filter(name -> !isLocal(name))
+                    .collect(Collectors.toCollection(LinkedHashSet::new));
         }
 
         public static Url parse(String text) throws Failure {

@@ -6,7 +6,6 @@ import dev.rappel.modules.etcd.cluster.AddressSettings;
 import dev.rappel.modules.etcd.rpc.Endpoint;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -23,8 +22,8 @@ import java.util.stream.Collectors;
 record AddressMove(MemberUrls member, SequencedMap<String, String> options, List<Endpoint.Url> peerUrls) {
     /** @throws Failure of kind REFUSED if the host lacks an address, or it is unclear which URL is to get it */
     static AddressMove of(MemberUrls member, AddressSettings settings) throws Failure, InterruptedException {
-        Set<String> peerHosts = routableHosts(member.peerUrls());
-        Set<String> clientHosts = routableHosts(member.urls(MemberUrls.ADVERTISE_CLIENTS));
+        Set<String> peerHosts = Endpoint.Url.routableHosts(member.peerUrls());
+        Set<String> clientHosts = Endpoint.Url.routableHosts(member.urls(MemberUrls.ADVERTISE_CLIENTS));
         Optional<String> peer = settings.address();
         boolean peerMoves = peer.filter(address -> !peerHosts.isEmpty() && !peerHosts.contains(address))
                 .isPresent();
@@ -58,13 +57,6 @@ record AddressMove(MemberUrls member, SequencedMap<String, String> options, List
         return move;
     }
 
-    private static Set<String> routableHosts(List<Endpoint.Url> urls) {
-        return urls.stream()
-                .map(Endpoint.Url::host)
-                .filter(name -> !Endpoint.isLocal(name))
-                .collect(Collectors.toCollection(LinkedHashSet::new));
-    }
-
     private void relocate(String option, String address, Set<String> old) throws Failure {
         List<Endpoint.Url> before = member.urls(option);
         List<Endpoint.Url> after = moved(member, option, before, address, old);
@@ -76,7 +68,7 @@ record AddressMove(MemberUrls member, SequencedMap<String, String> options, List
     /** Loopback and wildcard URLs stay. Among several other addresses, only the one that is advertised moves. */
     private static List<Endpoint.Url> moved(
             MemberUrls member, String what, List<Endpoint.Url> urls, String address, Set<String> old) throws Failure {
-        Set<String> present = routableHosts(urls);
+        Set<String> present = Endpoint.Url.routableHosts(urls);
         Set<String> leaving = present.size() == 1
                 ? present
                 : present.stream().filter(old::contains).collect(Collectors.toSet());
@@ -118,8 +110,8 @@ record AddressMove(MemberUrls member, SequencedMap<String, String> options, List
     private Map<String, String> renames(String... urlOptions) throws Failure {
         Map<String, String> renames = new HashMap<>();
         for (String option : urlOptions) {
-            Set<String> before = routableHosts(member.urls(option));
-            Set<String> after = routableHosts(urlsAfter(option));
+            Set<String> before = Endpoint.Url.routableHosts(member.urls(option));
+            Set<String> after = Endpoint.Url.routableHosts(urlsAfter(option));
             after.stream()
                     .filter(name -> !before.contains(name))
                     .findFirst()

@@ -46,7 +46,6 @@ record MemberUrls(HostAccess host, DiscoveredMember member, Optional<ListedMembe
     static final String ADVERTISE_PEERS = "initial-advertise-peer-urls";
     static final String INITIAL_CLUSTER = "initial-cluster";
 
-    private static final long MAX_FILE_BYTES = 1 << 20;
     private static final Map<String, String> DEFAULTS = Map.of(
             LISTEN_CLIENTS, "http://localhost:2379",
             ADVERTISE_CLIENTS, "http://localhost:2379",
@@ -172,7 +171,7 @@ record MemberUrls(HostAccess host, DiscoveredMember member, Optional<ListedMembe
     }
 
     Optional<PemReader> pemAt(String path) throws Failure, InterruptedException {
-        return host.read(path, MAX_FILE_BYTES).map(bytes -> new PemReader(path, bytes));
+        return PemReader.read(host, path);
     }
 
     /** Returns the certificate that it is configured with, if any. */

@@ -10,11 +10,10 @@ import dev.rappel.modules.etcd.cluster.ClusterState;
 import dev.rappel.modules.etcd.cluster.ProcessOptionsReader;
 import dev.rappel.modules.etcd.host.restart.PeerUrlUpdate;
 import dev.rappel.modules.etcd.rpc.Endpoint;
-import dev.rappel.modules.etcd.version.MinorVersion;
+import dev.rappel.modules.etcd.version.EtcdFix;
 import dev.rappel.modules.tls.CertificateChainCheck;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.SequencedMap;
@@ -26,13 +25,6 @@ import java.util.SequencedMap;
  */
 record TlsCheck(ClusterState cluster, SequencedMap<MemberUrls, TlsSteps> steps, boolean closes) {
     private static final String REISSUE = "issue it with etcd-issue-certificates.yml";
-
-    /**
-     * The first patch of each minor version that can serve both schemes on one port. At each start, an earlier one may
-     * hand the plain connections to its TLS server (etcd-io/etcd#15517).
-     */
-    private static final Map<MinorVersion, Integer> SHARES_PORT =
-            Map.of(new MinorVersion(3, 4), 25, new MinorVersion(3, 5), 8);
 
     /** Returns what rules the member out, whatever its certificates are. */
     static Optional<ClusterProblem> ofSetup(MemberUrls member, boolean closes) throws Failure {
@@ -46,9 +38,7 @@ record TlsCheck(ClusterState cluster, SequencedMap<MemberUrls, TlsSteps> steps, 
                         "replace that option with certificates by hand"));
             }
         }
-        Optional<VersionNumber> racy = member.member()
-                .installed()
-                .filter(version -> version.patch() < SHARES_PORT.getOrDefault(MinorVersion.of(version), 0));
+        Optional<VersionNumber> racy = member.member().installed().filter(EtcdFix.SHARED_PORT::isMissingIn);
         if (racy.isPresent() && !TlsSteps.offersTls(member)) {
             return Optional.of(member.problem(
                     "etcd %s may lock plain clients out when it offers TLS on their port"

@@ -355,6 +355,7 @@ public final class MemberRestartModule implements DisruptingModule<MemberRestart
         Predicate<MemberAlarm> known = toleratedAlarms(host, call);
         host.reportProgress("waiting up to %s until %s has caught up and is serving"
                 .formatted(DurationText.print(PlannedMemberStart.of(act).time()), act.subject()));
+        Duration quorumTimeout = call.args().quorumTimeout().orElse(RestartGuard.DEFAULT_QUORUM_TIMEOUT);
         StringBuilder notes = new StringBuilder();
         Step watch = PlannedMemberStart.of(act).supervisor().watch(act.subject());
         Parallel.Piece<String> start = () -> {
@@ -368,13 +369,13 @@ public final class MemberRestartModule implements DisruptingModule<MemberRestart
         };
         String version = call.args().peerUrls().isEmpty()
                 ? start.run()
-                : peerUrlUpdate(host, call).around(start);
+                : peerUrlUpdate(host, call).around(start, quorumTimeout);
         host.reportOutcome(
                 act.subject() + (act.startsService() ? " started" : " restarted") + ", serving " + version + notes);
         requireNoNewAlarm(host, call, known);
         if (act.startsService()) { // the service guard verifies a restart
             PeerConnections.afterStart(host, connections(call), ClusterSurvey.of(host, connections(call)))
-                    .verify(host, call.args().quorumTimeout().orElse(RestartGuard.DEFAULT_QUORUM_TIMEOUT));
+                    .verify(host, quorumTimeout);
         }
         return ModuleCall.nothing();
     }

@@ -38,7 +38,6 @@ import java.util.stream.Stream;
  */
 public final class PeerConnections {
     private static final Duration RETRY_INTERVAL = Duration.ofSeconds(1);
-    private static final long MAX_FILE_BYTES = 1 << 20;
 
     /** A directed connection between two members, identified by their IDs. */
     record Link(long from, long to) {}
@@ -360,7 +359,7 @@ public final class PeerConnections {
     }
 
     private static PemReader read(HostAccess host, String path) throws Failure, InterruptedException {
-        return new PemReader(path, host.read(path, MAX_FILE_BYTES).orElseGet(() -> new byte[0]));
+        return PemReader.read(host, path).orElseGet(() -> new PemReader(path, ""));
     }
 
     private static List<Outcome> broken(List<Outcome> outcomes) {

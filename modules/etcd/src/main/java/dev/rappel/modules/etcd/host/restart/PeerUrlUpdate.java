@@ -18,10 +18,9 @@ import dev.rappel.modules.etcd.host.member.MemberDiscovery;
 import dev.rappel.modules.etcd.rpc.Endpoint;
 import dev.rappel.modules.etcd.rpc.EtcdClient;
 import dev.rappel.modules.etcd.rpc.ListedMember;
-import dev.rappel.modules.etcd.version.MinorVersion;
+import dev.rappel.modules.etcd.version.EtcdFix;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -41,12 +40,7 @@ public record PeerUrlUpdate(
     /** A member that has fallen far behind needs a snapshot, which the leader sends only to its listed URL. */
     private static final Duration CATCH_UP_TIME = Duration.ofSeconds(10);
 
-    private static final Duration TIMEOUT = Duration.ofSeconds(30);
     private static final Duration RETRY_INTERVAL = Duration.ofSeconds(1);
-
-    /** The first patch of each minor version whose update keeps a learner one (etcd-io/etcd#21736). */
-    private static final Map<MinorVersion, Integer> KEEPS_LEARNERS =
-            Map.of(new MinorVersion(3, 4), Integer.MAX_VALUE, new MinorVersion(3, 5), 31, new MinorVersion(3, 6), 12);
 
     /** Returns the list's entry for a host's member. One that is down is identified by its name. */
     public static Optional<ListedMember> entry(ClusterState cluster, String host, DiscoveredMember member) {
@@ -63,8 +57,7 @@ public record PeerUrlUpdate(
     public static Optional<HostProblem> promotion(ClusterState cluster, ListedMember entry) {
         return cluster.answered().stream()
                 .flatMap(answered -> VersionNumber.parse(answered.status().version()).stream())
-                .filter(version -> entry.learner()
-                        && version.parts().getLast() < KEEPS_LEARNERS.getOrDefault(MinorVersion.of(version), 0))
+                .filter(version -> entry.learner() && EtcdFix.LEARNER_UPDATE.isMissingIn(version))
                 .findFirst()
                 .map(version -> new HostProblem(
                         "it is a learner, which etcd %s would promote when its peer URL changes"
@@ -142,8 +135,12 @@ public record PeerUrlUpdate(
                 .toList();
     }
 
-    /** Runs the member's start, and updates the list. If either fails, the list has the previous URLs. */
-    <T> T around(Parallel.Piece<T> start) throws Failure, InterruptedException {
+    /**
+     * Runs the member's start, and updates the list. If either fails, the list has the previous URLs.
+     *
+     * @param timeout for the peers to connect, and again for etcd to accept the update
+     */
+    <T> T around(Parallel.Piece<T> start, Duration timeout) throws Failure, InterruptedException {
         ClusterState cluster = cluster();
         ListedMember entry = ownEntry(cluster);
         if (isListed(entry)) {
@@ -151,29 +148,34 @@ public record PeerUrlUpdate(
         }
         List<HostAccess> peers = peers(cluster);
         AtomicBoolean attempted = new AtomicBoolean();
-        Parallel.Piece<Boolean> update = () -> {
-            attempted.set(true);
-            return update(peers, entry.id(), wanted);
+        Parallel.Piece<Boolean> earlyUpdate = () -> {
+            awaitStuckStart(peers);
+            if (!peers.isEmpty()) {
+                attempted.set(true);
+                update(peers, entry.id(), wanted, timeout);
+            }
+            return true;
         };
         try {
             T started;
-            try (Parallel.Pending<Boolean> _ = Parallel.start(() -> updateEarly(peers, update))) {
+            try (Parallel.Pending<Boolean> _ = Parallel.start(earlyUpdate)) {
                 started = start.run();
             }
             requireId(entry);
             Poller.until(
                     host,
-                    TIMEOUT,
+                    timeout,
                     RETRY_INTERVAL,
                     "the peers to connect",
                     "the peers cannot connect at the new URL",
                     () -> refusals(peers));
-            boolean _ = update.run();
+            attempted.set(true);
+            update(peers, entry.id(), wanted, timeout);
             return started;
         } catch (Failure failure) {
             if (attempted.get()) {
                 try {
-                    boolean _ = update(peers, entry.id(), entry.peerUrls());
+                    update(peers, entry.id(), entry.peerUrls(), timeout);
                 } catch (Failure stays) {
                     throw failure.why(
                             failure.why() + "; the member list may still have the new URL: " + stays.getMessage());
@@ -195,13 +197,12 @@ public record PeerUrlUpdate(
         }
     }
 
-    private boolean updateEarly(List<HostAccess> peers, Parallel.Piece<Boolean> update)
-            throws Failure, InterruptedException {
+    /** Returns once the member has had time to catch up, and its peers can connect at the new URL. */
+    private void awaitStuckStart(List<HostAccess> peers) throws Failure, InterruptedException {
         host.pause(CATCH_UP_TIME);
         while (!refusals(peers).isEmpty()) {
             host.pause(RETRY_INTERVAL);
         }
-        return !peers.isEmpty() && update.run();
     }
 
     private List<ClusterProblem> refusals(List<HostAccess> peers) throws Failure, InterruptedException {
@@ -230,13 +231,14 @@ public record PeerUrlUpdate(
     }
 
     /** The update is idempotent, so an unanswered request is simply repeated, at the next member. */
-    private boolean update(List<HostAccess> peers, long id, List<String> urls) throws Failure, InterruptedException {
+    private void update(List<HostAccess> peers, long id, List<String> urls, Duration timeout)
+            throws Failure, InterruptedException {
         List<HostAccess> routes = Stream.concat(peers.stream(), Stream.of(host)).toList();
-        Countdown countdown = new Countdown(host, TIMEOUT);
+        Countdown countdown = new Countdown(host, timeout);
         for (int attempt = 0; ; attempt++) {
             try (EtcdClient rpc = MemberConnector.open(routes.get(attempt % routes.size()), connections)) {
                 rpc.updatePeerUrls(id, urls);
-                return true;
+                return;
             } catch (Failure failure) {
                 if (countdown.isOver()) {
                     throw failure;

@@ -38,7 +38,6 @@ import java.util.stream.Stream;
  */
 public final class StartupFilesCheck {
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
-    private static final long MAX_FILE_BYTES = 1 << 20;
     private static final String PEER = "peer-";
     private static final String WRITTEN = "written ";
 
@@ -369,8 +368,7 @@ public final class StartupFilesCheck {
 
     private Optional<PemReader> read(String name) throws Failure, InterruptedException {
         Optional<String> path = path(name);
-        Optional<byte[]> text = path.isEmpty() ? Optional.empty() : host.read(path.get(), MAX_FILE_BYTES);
-        return text.map(bytes -> new PemReader(path.orElseThrow(), bytes));
+        return path.isEmpty() ? Optional.empty() : PemReader.read(host, path.get());
     }
 
     private Optional<String> path(String name) {
