@@ -57,7 +57,7 @@
     serial: 1
     last: etcd.is_leader
   tasks:
-    - name: Install the new files
+    - name: Put the new files there
       etcd.certificate_files:
         folder: "{{etcd_certificates}}"
         step: "{{renewal.step}}"

@@ -2,6 +2,7 @@ package dev.rappel.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.regex.Pattern;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.rappel.cli.terminal.ExitCode;
@@ -39,6 +40,17 @@ final class ReleasedInterfaceTest {
             fields("event " + line.path("event").asText(), line);
         }
         assertThat(offered).containsAll(Files.readAllLines(RESOURCES.resolve("released/interface.txt")));
+    }
+
+    /** Scripts wait for these names in a run's JSON events, and a resumed run finds its tasks by them. */
+    @Test
+    void the_shipped_playbooks_keep_the_names_of_their_plays_and_tasks() throws IOException {
+        for (String line : Files.readAllLines(RESOURCES.resolve("released/task-names.txt"))) {
+            String[] fileAndName = line.split(": ", 2);
+            assertThat(Path.of("../playbooks", fileAndName[0]))
+                    .content()
+                    .containsPattern("(?m)name: " + Pattern.quote(fileAndName[1]) + " *(#|$)");
+        }
     }
 
     private void commands(String name, CommandLine command) {

@@ -151,7 +151,7 @@ public final class RecoveryIT {
         assertThat(report.verdict()).as(report.text()).isEqualTo(LoadReport.Verdict.KEPT);
 
         String drop = "etcd_drop_old_authority=true";
-        roll.killAt("task_ended.*Install the new files", playbook, "-e", directory, "-e", drop);
+        roll.killAt("task_ended.*Put the new files there", playbook, "-e", directory, "-e", drop);
         LocalCommand.Result gone = roll.resume();
         assertThat(gone.status()).as(gone.out() + gone.err()).isZero();
         for (String host : roll.hosts()) {
