@@ -68,19 +68,25 @@ final class IncludedVariables implements Layer {
         };
     }
 
+    /** Ansible applies {@code hash_behaviour} between the items of a loop, but not between the files of a directory. */
     private Layer loaded(Value stored) {
-        List<String> targets = Selection.targets(stored).stream()
+        return Selection.targets(stored).stream()
                 .filter(target -> !target.equals(VariableIncludes.NO_FILE))
-                .toList();
-        if (namespace.isEmpty() || targets.isEmpty()) {
-            return LayerGroup.of(layers(targets));
+                .map(this::ofItem)
+                .reduce((earlier, later) -> later.over(earlier))
+                .orElseGet(Layer::empty);
+    }
+
+    private Layer ofItem(String target) {
+        Layer variables = LayerGroup.of(layers(List.of(target)));
+        if (namespace.isEmpty()) {
+            return variables;
         }
-        Layer last = LayerGroup.of(layers(List.of(targets.getLast())));
         return Layer.ofEvaluables(Map.of(
                 namespace.get(),
                 scope -> new Binding.Mapping(
-                        entry -> last.find(entry, scope).orElseGet(() -> new Binding.Undefined(entry)),
-                        () -> List.copyOf(last.names(scope)))));
+                        entry -> variables.find(entry, scope).orElseGet(() -> new Binding.Undefined(entry)),
+                        () -> List.copyOf(variables.names(scope)))));
     }
 
     private List<Layer> layers(List<String> targets) {

@@ -2,8 +2,10 @@ package dev.rappel.ansible.playbook;
 
 import dev.rappel.ansible.jinja.runtime.Binding;
 import dev.rappel.ansible.vars.Evaluable;
+import dev.rappel.ansible.vars.HostScope;
 import dev.rappel.ansible.vars.JinjaExpression;
 import dev.rappel.engine.expr.Expression;
+import dev.rappel.engine.playbook.model.BuiltInNames;
 import dev.rappel.engine.playbook.model.ConditionalInclude;
 import dev.rappel.engine.playbook.model.TaskScope;
 import dev.rappel.engine.text.SourceSpan;
@@ -52,6 +54,34 @@ record Marker(String key, Predicate<Optional<Value>> test, String text, SourceSp
             case Binding.Known(Value value) -> new Binding.Known(holds(Optional.of(value)));
             default -> new Binding.Unknown(key);
         };
+    }
+
+    /**
+     * Like {@link #toEvaluable}, but also true if the condition holds on another host of the same batch.
+     *
+     * @param rolls whether the play has batches, which only its run knows
+     */
+    Evaluable onAnyHostOfBatch(List<String> playHosts, boolean rolls) {
+        return toEvaluable()
+                .then((own, scope) -> own.equals(new Value.Bool(true))
+                        ? new Binding.Known(own)
+                        : onOtherHosts(playHosts, rolls, scope));
+    }
+
+    private Binding onOtherHosts(List<String> playHosts, boolean rolls, HostScope scope) {
+        Optional<List<String>> batch =
+                rolls && scope.learned(BuiltInNames.BATCH).orElse(null) instanceof Binding.Known(Value names)
+                        ? Optional.of(StaticValues.flatten(names).toList())
+                        : Optional.empty();
+        Binding result = new Binding.Known(new Value.Bool(false));
+        for (String host : batch.orElse(playHosts)) {
+            if (!(evaluate(scope.learnedValues().ofHost(host)) instanceof EvaluationResult.Known(Value holds))) {
+                result = new Binding.Unknown(key);
+            } else if (holds.equals(new Value.Bool(true))) {
+                return rolls && batch.isEmpty() ? new Binding.Unknown(key) : new Binding.Known(holds);
+            }
+        }
+        return result;
     }
 
     @Override

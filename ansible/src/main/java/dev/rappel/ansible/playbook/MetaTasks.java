@@ -18,14 +18,12 @@ import java.util.stream.Stream;
 /** Expands {@code meta} tasks, and tracks those after which a host leaves its role or play. */
 final class MetaTasks {
     private final TaskExpander expander;
-    private final boolean rolls;
     private final List<String> hostExits = new ArrayList<>();
     private final List<ConditionalInclude> playExits = new ArrayList<>();
     private final IdentityHashMap<RoleUse, List<ConditionalInclude>> roleExits = new IdentityHashMap<>();
 
-    MetaTasks(TaskExpander expander, boolean rolls) {
+    MetaTasks(TaskExpander expander) {
         this.expander = expander;
-        this.rolls = rolls;
     }
 
     void expand(Invocation task) throws Refusal {
@@ -45,7 +43,7 @@ final class MetaTasks {
                 playExits.add(exit(name, key, task));
             }
             case "end_play" -> {
-                if (rolls) {
+                if (expander.rolls()) {
                     throw Refusal.unsupported("`end_play` in a play with `serial`", node.span());
                 }
                 playExits.add(exit(name, mark(task, true), task));

@@ -125,7 +125,10 @@ final class RoleExpander {
             expander.attempt(place, name.span(), () -> {
                 RoleUse use = load(choice.target(), task, name);
                 if (flag(task, "public", isPublicByDefault(false))) {
-                    Evaluable included = selection.isChosen(choice).toEvaluable();
+                    // Ansible adds the role to the play, so one host that includes it is enough.
+                    Evaluable included = selection
+                            .isChosen(choice)
+                            .onAnyHostOfBatch(expander.statics().hostNames(), expander.rolls());
                     UnaryOperator<List<Layer>> once = layers ->
                             layers.stream().map(layer -> layer.onlyIf(included)).toList();
                     place.variables().play().export(once.apply(use.exportedDefaults()), once.apply(use.exportedVars()));

@@ -48,6 +48,7 @@ final class TaskExpander {
     private final VariableIncludes variableIncludes;
     private final RoleExpander roles;
     private final FirstContact firstContact;
+    private final boolean rolls;
     private final IdentityHashMap<YamlNode, List<String>> literalTags = new IdentityHashMap<>();
 
     /** The blocks with {@code rescue} or {@code always} so far. */
@@ -58,8 +59,9 @@ final class TaskExpander {
         PlaybookContext context = playbook.context();
         this.playbook = playbook;
         this.statics = statics;
+        this.rolls = rolls;
         this.compiler = new TaskCompiler(context.modules(), context.ansible().become(), statics);
-        this.meta = new MetaTasks(this, rolls);
+        this.meta = new MetaTasks(this);
         this.firstContact = new FirstContact(this);
         this.taskIncludes = new TaskIncludes(this);
         this.variableIncludes = new VariableIncludes(this);
@@ -75,6 +77,10 @@ final class TaskExpander {
 
     StaticValues statics() {
         return statics;
+    }
+
+    boolean rolls() {
+        return rolls;
     }
 
     MetaTasks meta() {

@@ -8,6 +8,7 @@ import dev.rappel.ansible.task.Keywords;
 import dev.rappel.ansible.task.Nodes;
 import dev.rappel.ansible.task.Refusal;
 import dev.rappel.ansible.task.TaskCompiler;
+import dev.rappel.ansible.vars.AnsibleErrorCode;
 import dev.rappel.ansible.vars.Evaluable;
 import dev.rappel.ansible.vars.HostScope;
 import dev.rappel.ansible.vars.JinjaExpression;
@@ -60,11 +61,7 @@ record VariableIncludes(TaskExpander expander) {
                     .help("notify the handler from a task of its own");
         }
         YamlNode name = directory.isPresent() ? directory.get() : task.required("file");
-        Optional<YamlNode> written = action.argument("name");
-        Optional<String> namespace = written.isPresent()
-                ? Optional.of(
-                        expander.statics().text(written.get(), task.place().variables()))
-                : Optional.empty();
+        Optional<String> namespace = namespace(task);
         GeneratedVariables generated =
                 new GeneratedVariables(expander.playbook().files(), namespace, Nodes.start(name));
         Optional<VariableDirectory> files =
@@ -93,6 +90,28 @@ record VariableIncludes(TaskExpander expander) {
                 task,
                 (loaded, scope) ->
                         result(loaded.filter(one -> !one.equals(NO_FILE)), namespace, reportsFailure, scope));
+    }
+
+    /** Returns the {@code name}, which must be known before the run, because it decides which variables are unknown. */
+    private Optional<String> namespace(Invocation task) throws Refusal {
+        Optional<YamlNode> written = task.action().argument("name");
+        if (written.isEmpty()) {
+            return Optional.empty();
+        }
+        try {
+            return Optional.of(
+                    expander.statics().text(written.get(), task.place().variables()));
+        } catch (Refusal notConstant) {
+            // The loop's own variables are undefined here.
+            if (task.loop().isEmpty() && notConstant.diagnostic().code() != AnsibleErrorCode.UNSUPPORTED) {
+                throw notConstant;
+            }
+            throw Refusal.unsupported(
+                            "a `name` of `include_vars` that depends on the item, the host or a result",
+                            written.get().span())
+                    .help(
+                            "load the file under a literal `name`, and copy that with `set_fact`, whose names may be templates");
+        }
     }
 
     /** Returns the fields of the registered result. A value that cannot be evaluated yet stays as it is written. */

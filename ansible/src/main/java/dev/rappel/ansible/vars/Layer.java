@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** The variables at one level of Ansible's precedence. */
 public interface Layer {
@@ -94,6 +95,32 @@ public interface Layer {
             @Override
             public boolean mayDefineAny(Set<String> names) {
                 return overlap(variables.keySet(), names);
+            }
+        };
+    }
+
+    /** Returns this layer on top of another. Under {@code hash_behaviour = merge}, their mappings are merged. */
+    default Layer over(Layer weaker) {
+        Layer stronger = this;
+        return new Layer() {
+            @Override
+            public Optional<Binding> find(String name, HostScope scope) {
+                return stronger.find(name, scope)
+                        .map(found -> scope.merged(
+                                found, () -> weaker.find(name, scope).orElseGet(() -> new Binding.Undefined(name))))
+                        .or(() -> weaker.find(name, scope));
+            }
+
+            @Override
+            public Collection<String> names(HostScope scope) {
+                return Stream.concat(weaker.names(scope).stream(), stronger.names(scope).stream())
+                        .distinct()
+                        .toList();
+            }
+
+            @Override
+            public boolean mayDefineAny(Set<String> names) {
+                return stronger.mayDefineAny(names) || weaker.mayDefineAny(names);
             }
         };
     }

@@ -91,6 +91,59 @@ final class LargeProjectsTest {
         assertThat(directory.resolve("result")).hasContent(expected);
     }
 
+    @ParameterizedTest
+    @CsvSource({"merge, a b/a b", "replace, b/b"})
+    void the_items_of_include_vars_are_merged_like_separate_tasks(String behaviour, String expected) throws Exception {
+        write("ansible.cfg", "[defaults]\nhash_behaviour = " + behaviour + "\n");
+        write("a.yml", "app: {a: 1}");
+        write("b.yml", "app: {b: 2}");
+        play("""
+        - {include_vars: "{{ item }}", loop: [a.yml, b.yml]}
+        - {include_vars: {file: "{{ item }}", name: named}, loop: [a.yml, b.yml]}
+        """ + result("{{ app | join(' ') }}/{{ named.app | join(' ') }}"));
+
+        rappel("run", "-y", "--ansible-config", directory + "/ansible.cfg").expect(0);
+
+        assertThat(directory.resolve("result")).hasContent(expected);
+    }
+
+    @Test
+    void a_name_for_each_item_of_include_vars_is_refused_with_a_remedy_that_works() throws Exception {
+        write("api.yml", "port: 80");
+        play("- {include_vars: {file: '{{ item }}.yml', name: 'svc_{{ item }}'}, loop: [api]}\n");
+        assertThat(rappel("check").expect(65).text()).contains("literal `name`");
+
+        write("item.yml", """
+        - include_vars: {file: "{{ item }}.yml", name: loaded}
+        - set_fact: {"svc_{{ item }}": "{{ loaded }}"}
+        """);
+        play("- {include_tasks: item.yml, loop: [api]}\n" + result("{{ svc_api.port }}"));
+        rappel("run", "-y").expect(0);
+
+        assertThat(directory.resolve("result")).hasContent("80");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0, role role role", "2, role role none"})
+    void a_public_role_that_one_host_includes_is_visible_to_its_batch(int serial, String expected) throws Exception {
+        write("hosts.ini", "h[1:3] ansible_connection=local\n");
+        write("roles/r/defaults/main.yml", "origin: role");
+        write("site.yml", """
+        - hosts: all
+          gather_facts: false
+          serial: %d
+          tasks:
+            - {include_role: {name: r, public: true}, when: inventory_hostname == 'h1'}
+            - copy: {dest: "{{ playbook_dir }}/{{ inventory_hostname }}", content: "{{ origin | default('none') }}"}
+        """.formatted(serial));
+
+        rappel("run", "-y").expect(0);
+
+        assertThat(List.of("h1", "h2", "h3"))
+                .map(host -> Files.readString(directory.resolve(host)))
+                .containsExactly(expected.split(" "));
+    }
+
     @Test
     void a_long_include_loop_over_a_result_is_shown_once_and_runs_every_item() throws Exception {
         write("item.yml", "- {name: Mark, copy: {content: x, dest: '{{ playbook_dir }}/got-{{ item }}'}}\n");
