@@ -172,12 +172,16 @@ final class UrlFaultsIT {
         roll.killAt("(?m)^(?=.*task_started)(?=.*Check the cluster health)", CHANGE_ADDRESS);
         urls.assertPeerAt("etcd2", "http", 1);
 
-        exec(roll, "etcd3", "systemctl stop etcd");
+        exec(roll, "etcd3", """
+                mkdir -p /etc/systemd/system/etcd.service.d
+                printf '[Service]\\nExecStartPre=/usr/bin/test -e /run/go\\n' > /etc/systemd/system/etcd.service.d/zz-test.conf
+                rm -f /run/go; systemctl daemon-reload; systemctl stop etcd
+                """);
         LocalCommand.Result failed = roll.resume();
         assertThat(failed.status()).as(failed.out() + failed.err()).isNotZero();
         urls.assertPeerAt("etcd2", "http", 1);
 
-        exec(roll, "etcd3", "systemctl start etcd");
+        exec(roll, "etcd3", "touch /run/go");
         LocalCommand.Result resumed = roll.resume();
         assertThat(resumed.status()).as(resumed.out() + resumed.err()).isZero();
         urls.assertPeerAt("etcd2", "http", 1);
