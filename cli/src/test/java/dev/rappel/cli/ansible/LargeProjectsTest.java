@@ -2,6 +2,7 @@ package dev.rappel.cli.ansible;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -189,6 +190,23 @@ final class LargeProjectsTest {
         rappel("plan", "--out", plan.toString()).expect(0);
 
         assertThat(plan).content().contains("late.txt");
+    }
+
+    @Test
+    void every_item_of_a_later_list_may_remove_what_the_plan_names() throws Exception {
+        write("item.yml", """
+        - shell: touch {{ playbook_dir }}/scratch
+        - file: {path: "{{ playbook_dir }}/scratch", state: absent}
+        """);
+        play(
+                "- {command: seq 6, register: numbers}\n- {include_tasks: item.yml, loop: '{{ numbers.stdout_lines }}'}\n");
+        Path plan = directory.resolve("plan.json");
+        rappel("plan", "--out", plan.toString()).expect(0);
+
+        assertThat(new ObjectMapper().readTree(plan.toFile()).at("/plays/0/tasks"))
+                .filteredOn(task -> task.path("title").asText().equals("file"))
+                .hasSizeGreaterThan(6)
+                .allSatisfy(task -> assertThat(task.findValuesAsText("scope")).contains("removals"));
     }
 
     @ParameterizedTest

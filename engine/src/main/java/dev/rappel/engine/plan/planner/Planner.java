@@ -537,8 +537,14 @@ public final class Planner {
         repeated.add(step.task(), step.host(), outcome);
         recordResult(step.task(), step.host(), call);
         own.results.add(call);
-        own.removals.addAll(new PossibleRemovals(calls, predicted)
-                .of(step.evaluation(), step.resolution(), changes || unpredictable));
+        List<String> removals = repeats
+                ? List.of()
+                : new PossibleRemovals(calls, predicted)
+                        .of(step.evaluation(), step.resolution(), changes || unpredictable);
+        if (!removals.isEmpty()) {
+            own.removals.addAll(removals);
+            repeated.addFinding(step.task());
+        }
         own.mayChangeHost |= step.mayChangeHost(calls);
         own.aborts |= outcome instanceof PlannedOutcome.Blocked && isAnsibleAssertion(step);
     }
@@ -607,7 +613,7 @@ public final class Planner {
         if (unsupported.isEmpty()) {
             return PlannedCallResult.later(because);
         }
-        repeated.addUnsupported(call.task());
+        repeated.addFinding(call.task());
         return invalid(call, unsupported.get());
     }
 
