@@ -1,6 +1,5 @@
 package dev.rappel.engine.platform;
 
-import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.text.Failure;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -38,15 +37,12 @@ import org.bouncycastle.pkcs.jcajce.JcePKCSPBEInputDecryptorProviderBuilder;
  * @param text the file's content; never shown
  */
 public record PemReader(String name, String text) {
+    /** The most that is read of a file with certificates or keys. */
+    public static final long MAX_FILE_BYTES = 1 << 20;
+
     private static final Pattern CERTIFICATE =
             Pattern.compile("(?ms)^-----BEGIN CERTIFICATE-----.*?-----END CERTIFICATE-----");
-    private static final long MAX_FILE_BYTES = 1 << 20;
     private static final String WRONG_PASSWORD = "the password does not decrypt its private key";
-
-    /** Reads a file of a host; empty if it does not exist. */
-    public static Optional<PemReader> read(HostAccess host, String path) throws Failure, InterruptedException {
-        return host.read(path, MAX_FILE_BYTES).map(bytes -> new PemReader(path, bytes));
-    }
 
     /** Creates a reader for a file's bytes. */
     public PemReader(String name, byte[] bytes) {

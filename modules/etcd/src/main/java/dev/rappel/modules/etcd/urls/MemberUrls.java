@@ -171,7 +171,7 @@ record MemberUrls(HostAccess host, DiscoveredMember member, Optional<ListedMembe
     }
 
     Optional<PemReader> pemAt(String path) throws Failure, InterruptedException {
-        return PemReader.read(host, path);
+        return host.read(path, PemReader.MAX_FILE_BYTES).map(bytes -> new PemReader(path, bytes));
     }
 
     /** Returns the certificate that it is configured with, if any. */

@@ -359,7 +359,7 @@ public final class PeerConnections {
     }
 
     private static PemReader read(HostAccess host, String path) throws Failure, InterruptedException {
-        return PemReader.read(host, path).orElseGet(() -> new PemReader(path, ""));
+        return new PemReader(path, host.read(path, PemReader.MAX_FILE_BYTES).orElseGet(() -> new byte[0]));
     }
 
     private static List<Outcome> broken(List<Outcome> outcomes) {

@@ -368,7 +368,8 @@ public final class StartupFilesCheck {
 
     private Optional<PemReader> read(String name) throws Failure, InterruptedException {
         Optional<String> path = path(name);
-        return path.isEmpty() ? Optional.empty() : PemReader.read(host, path.get());
+        Optional<byte[]> text = path.isEmpty() ? Optional.empty() : host.read(path.get(), PemReader.MAX_FILE_BYTES);
+        return text.map(bytes -> new PemReader(path.orElseThrow(), bytes));
     }
 
     private Optional<String> path(String name) {
