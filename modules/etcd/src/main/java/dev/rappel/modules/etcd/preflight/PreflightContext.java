@@ -3,6 +3,7 @@ package dev.rappel.modules.etcd.preflight;
 import dev.rappel.engine.module.FileContent;
 import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.module.Parallel;
+import dev.rappel.engine.module.Script;
 import dev.rappel.engine.module.ScriptResult;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.value.VersionNumber;
@@ -119,25 +120,36 @@ record PreflightContext(
             ScriptResult reply = host.run(discovery.askNow(unit));
             double took = (System.nanoTime() - start) / NANOS;
             DiscoveredMember member = discovery.answer(unit, reply);
-            StartupFilesCheck.prefetch(host, member, connections, Optional.of(PackagedBinary.query(member)));
-            List<PackagedBinary> packaged = PackagedBinary.answer(host.run(PackagedBinary.query(member)));
-            List<HostProblem> places = StartupPlacesCheck.findings(host, member);
-            List<HostProblem> files = new ArrayList<>(StartupFilesCheck.findings(host, member, connections));
-            files.addAll(places);
-            files.addAll(RevocationListCheck.findings(host, member, to));
-            V2KeysCheck.problem(host, member, to).ifPresent(files::add);
-            return new HostReport(
-                    host.name(),
-                    Optional.of(member),
-                    Optional.empty(),
-                    packaged,
-                    files,
-                    member.clock() - (before + took / 2),
-                    took / 2);
+            Script packages = PackagedBinary.query(member);
+            return StartupFilesCheck.withPrefetch(
+                    host,
+                    member,
+                    connections,
+                    Optional.of(packages),
+                    () -> new HostReport(
+                            host.name(),
+                            Optional.of(member),
+                            Optional.empty(),
+                            PackagedBinary.answer(host.run(packages)),
+                            fileProblems(host, member, connections, to),
+                            member.clock() - (before + took / 2),
+                            took / 2));
         } catch (Failure e) {
             ClusterProblem problem = new ClusterProblem(host.name(), e.getMessage(), e.help());
             return new HostReport(host.name(), Optional.empty(), Optional.of(problem), List.of(), List.of(), 0, 0);
         }
+    }
+
+    private static List<HostProblem> fileProblems(
+            HostAccess host, DiscoveredMember member, MemberAccessByHost connections, MinorVersion to)
+            throws Failure, InterruptedException {
+        // Asked first, while its prefetched answer lasts.
+        List<HostProblem> places = StartupPlacesCheck.findings(host, member);
+        List<HostProblem> problems = new ArrayList<>(StartupFilesCheck.findings(host, member, connections));
+        problems.addAll(places);
+        problems.addAll(RevocationListCheck.findings(host, member, to));
+        V2KeysCheck.problem(host, member, to).ifPresent(problems::add);
+        return problems;
     }
 
     /**

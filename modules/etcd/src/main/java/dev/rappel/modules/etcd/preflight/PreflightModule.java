@@ -15,6 +15,7 @@ import dev.rappel.engine.value.Value;
 import dev.rappel.modules.Outputs;
 import dev.rappel.modules.ResultBuilder;
 import dev.rappel.modules.etcd.cluster.ClusterProblem;
+import dev.rappel.modules.etcd.cluster.ClusterQuery;
 import dev.rappel.modules.etcd.cluster.MemberAccessByHost;
 import dev.rappel.modules.etcd.host.binary.LocalReleaseCache;
 import dev.rappel.modules.etcd.host.member.DiscoveredMember;
@@ -112,30 +113,25 @@ public record PreflightModule(MemberDiscovery discovery, LocalReleaseCache relea
                         host.name(),
                         host.partitionHosts().stream().map(HostAccess::name).toList()),
                 MemberDiscovery.LIFETIME,
-                () -> {
-                    PreflightContext context = PreflightContext.at(
-                            host,
-                            MemberAccessByHost.of(call, PreflightArguments::access),
-                            archive,
-                            call.args().image(),
-                            MinorVersion.of(call.args().to()),
-                            discovery,
-                            releases);
-                    return new State(
-                            context,
-                            v2Bytes(host, context, VersionStep.of(context, call.args())),
-                            isolated(host, call, context));
-                }));
+                () -> inspect(host, call, archive)));
     }
 
-    /** In a run the guard makes these probes, right before each restart. A rollback must work on a degraded cluster. */
-    private static List<ClusterProblem> isolated(
-            HostAccess host, ModuleCall<PreflightArguments> call, PreflightContext context)
+    private State inspect(HostAccess host, ModuleCall<PreflightArguments> call, Optional<FileContent.Local> archive)
             throws Failure, InterruptedException {
-        return host.isPlanning() && !call.args().back() && PreflightChecks.left(context, call.args()) > 0
-                ? PeerConnections.isolatedVoters(
-                        host, MemberAccessByHost.of(call, PreflightArguments::access), context.cluster())
-                : List.of();
+        PreflightArguments args = call.args();
+        MemberAccessByHost connections = MemberAccessByHost.of(call, PreflightArguments::access);
+        // In a run the guard makes these probes, right before each restart. A rollback must work on a degraded cluster.
+        boolean probesPeers = host.isPlanning() && !args.back();
+        try (Parallel.Pending<List<ClusterProblem>> isolated = Parallel.start(() -> probesPeers
+                ? PeerConnections.isolatedVoters(host, connections, ClusterQuery.at(host, connections))
+                : List.of())) {
+            PreflightContext context = PreflightContext.at(
+                    host, connections, archive, args.image(), MinorVersion.of(args.to()), discovery, releases);
+            return new State(
+                    context,
+                    v2Bytes(host, context, VersionStep.of(context, args)),
+                    PreflightChecks.left(context, args) > 0 ? isolated.get() : List.of());
+        }
     }
 
     private static OptionalLong v2Bytes(HostAccess host, PreflightContext context, VersionStep step)

@@ -182,7 +182,17 @@ public final class MemberRestartModule implements DisruptingModule<MemberRestart
     private static Optional<HostProblem> blocker(
             HostAccess host, DiscoveredMember member, MemberAccessByHost connections, List<String> peerUrls)
             throws Failure, InterruptedException {
-        StartupFilesCheck.prefetch(host, member, connections, RestartBlockers.refusalQuery(member));
+        return StartupFilesCheck.withPrefetch(
+                host,
+                member,
+                connections,
+                RestartBlockers.refusalQuery(member),
+                () -> firstBlocker(host, member, connections, peerUrls));
+    }
+
+    private static Optional<HostProblem> firstBlocker(
+            HostAccess host, DiscoveredMember member, MemberAccessByHost connections, List<String> peerUrls)
+            throws Failure, InterruptedException {
         Optional<HostProblem> found = RestartBlockers.refusal(host, member);
         if (found.isEmpty()) {
             found = RestartBlockers.pending(host, member, connections);

@@ -77,9 +77,17 @@ public final class StartupFilesCheck {
                         () -> check.get().findings(connections));
     }
 
-    /** Fetches in one round trip what this check and the {@link StartupPlacesCheck} ask, and another answer. */
-    public static void prefetch(
-            HostAccess host, DiscoveredMember member, MemberAccessByHost connections, Optional<Script> other)
+    /**
+     * Runs checks after fetching, in one round trip, what this one and the {@link StartupPlacesCheck} ask, and another
+     * answer. The member list, which the handshakes need, is queried meanwhile. The checks must not wait for it before
+     * they start: on a distant host its new connection takes longer than the prefetched answers last.
+     */
+    public static <T> T withPrefetch(
+            HostAccess host,
+            DiscoveredMember member,
+            MemberAccessByHost connections,
+            Optional<Script> other,
+            Parallel.Piece<T> checks)
             throws Failure, InterruptedException {
         Optional<StartupFilesCheck> check = of(host, member);
         boolean probes = check.flatMap(files -> files.path(PEER + "cert-file")).isPresent();
@@ -92,7 +100,9 @@ public final class StartupFilesCheck {
                             .flatMap(Optional::stream)
                             .toList(),
                     check.map(StartupFilesCheck::paths).orElse(List.of()));
+            T result = checks.run();
             var _ = peers.get();
+            return result;
         }
     }
 
