@@ -106,7 +106,7 @@ final class IncludedVariables implements Layer {
 
     /** The variables on a host whose choice is known later. */
     private final class Undecided implements Layer {
-        private volatile @Nullable List<Layer> candidates;
+        private volatile @Nullable LayerGroup candidates;
 
         @Override
         public Optional<Binding> find(String name, HostScope scope) {
@@ -115,7 +115,7 @@ final class IncludedVariables implements Layer {
             } else if (namespace.isEmpty()) {
                 scope.searchLater(
                         List.of(key, name),
-                        () -> candidates().stream()
+                        () -> candidates().members().stream()
                                 .map(layer -> layer.find(name, scope))
                                 .toList());
             }
@@ -126,21 +126,19 @@ final class IncludedVariables implements Layer {
         public Collection<String> names(HostScope scope) {
             return namespace
                     .<Collection<String>>map(List::of)
-                    .orElseGet(() -> LayerGroup.of(candidates()).names(scope));
+                    .orElseGet(() -> candidates().names(scope));
         }
 
         @Override
         public boolean mayDefineAny(Set<String> names) {
-            return namespace
-                    .map(names::contains)
-                    .orElseGet(() -> candidates().stream().anyMatch(layer -> layer.mayDefineAny(names)));
+            return namespace.map(names::contains).orElseGet(() -> candidates().mayDefineAny(names));
         }
 
         /** Loads the files on first use, because a plan depends on every file that is loaded. */
-        private List<Layer> candidates() {
-            List<Layer> known = candidates;
+        private LayerGroup candidates() {
+            LayerGroup known = candidates;
             if (known == null) {
-                known = layers(possible);
+                known = LayerGroup.of(layers(possible));
                 candidates = known;
             }
             return known;

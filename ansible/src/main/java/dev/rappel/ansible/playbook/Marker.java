@@ -48,7 +48,7 @@ record Marker(String key, Predicate<Optional<Value>> test, String text, SourceSp
     }
 
     /** Returns the same condition for use in a variable lookup. */
-    Evaluable toEvaluable() {
+    private Evaluable toEvaluable() {
         return scope -> switch (scope.learned(key).orElse(null)) {
             case null -> new Binding.Known(holds(Optional.empty()));
             case Binding.Known(Value value) -> new Binding.Known(holds(Optional.of(value)));

@@ -32,6 +32,10 @@ public final class LayerGroup implements Layer {
         return new LayerGroup(List.of(), true);
     }
 
+    public List<Layer> members() {
+        return members;
+    }
+
     boolean dependsOnTasks() {
         return dependsOnTasks;
     }

@@ -9,7 +9,6 @@ import dev.rappel.engine.inventory.pattern.HostLimit;
 import dev.rappel.engine.journal.NextCommands;
 import dev.rappel.engine.plan.Plan;
 import dev.rappel.engine.plan.PlanRequest;
-import dev.rappel.engine.text.DiagnosticCollector;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.text.syntax.ShellWords;
 import java.util.ArrayList;
@@ -69,7 +68,7 @@ record RemainingHosts(Optional<String> limit, List<String> inventories, List<Str
         }
         Optional<Set<String>> selected = loaded.request()
                 .limit()
-                .map(parsed -> parsed.pattern().select(inventory.get(), new DiagnosticCollector()).stream()
+                .map(parsed -> parsed.pattern().matching(inventory.get(), Optional.empty()).stream()
                         .map(Host::name)
                         .collect(Collectors.toSet()));
         return hosts.stream()

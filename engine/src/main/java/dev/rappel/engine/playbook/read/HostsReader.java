@@ -112,7 +112,7 @@ record HostsReader(
         boolean leftOut = hosts.isEmpty()
                 && diagnostics.size() == 1
                 && diagnostics.getFirst().code() == InventoryErrorCode.NOTHING_SELECTED
-                && !pattern.select(inventory.get(), new DiagnosticCollector()).isEmpty();
+                && !pattern.matching(inventory.get(), Optional.empty()).isEmpty();
         if (leftOut) {
             return new Selected(text, hosts, Optional.of(diagnostics.getFirst()));
         }
