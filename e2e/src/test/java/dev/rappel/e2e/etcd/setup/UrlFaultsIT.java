@@ -121,14 +121,12 @@ final class UrlFaultsIT {
         TestRoll roll = plain();
         ClusterUrls urls = new ClusterUrls(roll);
         urls.assign(1, SECOND);
-        exec(roll, "etcd2", """
-                mkdir -p /etc/systemd/system/etcd.service.d
-                cat > /etc/systemd/system/etcd.service.d/zz-test.conf <<'END'
-                [Service]
-                ExecStartPre=/bin/sh -c 'test -e /run/go || ! printenv ETCD_LISTEN_PEER_URLS | grep -F %s'
-                END
-                systemctl daemon-reload; systemctl restart etcd
-                """.formatted(urls.address("etcd2", 1)));
+        addToUnit(
+                roll,
+                "etcd2",
+                "ExecStartPre=/bin/sh -c 'test -e /run/go || ! printenv ETCD_LISTEN_PEER_URLS | grep -F %s'"
+                        .formatted(urls.address("etcd2", 1)));
+        exec(roll, "etcd2", "systemctl restart etcd");
         String _ = roll.leader();
         run(roll, ROLLED_BACK, CHANGE_ADDRESS);
         urls.assertPeersAt("http", 0);
@@ -172,11 +170,8 @@ final class UrlFaultsIT {
         roll.killAt("(?m)^(?=.*task_started)(?=.*Check the cluster health)", CHANGE_ADDRESS);
         urls.assertPeerAt("etcd2", "http", 1);
 
-        exec(roll, "etcd3", """
-                mkdir -p /etc/systemd/system/etcd.service.d
-                printf '[Service]\\nExecStartPre=/usr/bin/test -e /run/go\\n' > /etc/systemd/system/etcd.service.d/zz-test.conf
-                rm -f /run/go; systemctl daemon-reload; systemctl stop etcd
-                """);
+        addToUnit(roll, "etcd3", "ExecStartPre=/usr/bin/test -e /run/go");
+        exec(roll, "etcd3", "rm -f /run/go; systemctl stop etcd");
         LocalCommand.Result failed = roll.resume();
         assertThat(failed.status()).as(failed.out() + failed.err()).isNotZero();
         urls.assertPeerAt("etcd2", "http", 1);
@@ -189,15 +184,24 @@ final class UrlFaultsIT {
 
     /** At its new address, the second member serves but its start does not end. It fails once /run/fail exists. */
     private static void stallAtNewAddress(ClusterUrls urls) throws Exception {
-        exec(urls.roll(), "etcd2", """
+        addToUnit(
+                urls.roll(),
+                "etcd2",
+                "ExecStartPost=/bin/sh -c 'printenv ETCD_LISTEN_PEER_URLS | grep -qF %s || exit 0; until test -e /run/fail; do sleep 1; done; exit 1'"
+                        .formatted(urls.address("etcd2", 1)));
+        exec(urls.roll(), "etcd2", "systemctl restart etcd");
+        String _ = urls.roll().leader();
+    }
+
+    private static void addToUnit(TestRoll roll, String host, String setting) throws Exception {
+        exec(roll, host, """
                 mkdir -p /etc/systemd/system/etcd.service.d
                 cat > /etc/systemd/system/etcd.service.d/zz-test.conf <<'END'
                 [Service]
-                ExecStartPost=/bin/sh -c 'printenv ETCD_LISTEN_PEER_URLS | grep -qF %s || exit 0; until test -e /run/fail; do sleep 1; done; exit 1'
+                %s
                 END
-                systemctl daemon-reload; systemctl restart etcd
-                """.formatted(urls.address("etcd2", 1)));
-        String _ = urls.roll().leader();
+                systemctl daemon-reload
+                """.formatted(setting));
     }
 
     @Test
