@@ -15,6 +15,7 @@ import dev.rappel.engine.ledger.Place;
 import dev.rappel.engine.ledger.PointOfNoReturn;
 import dev.rappel.engine.ledger.ServiceWatch;
 import dev.rappel.engine.ledger.Settlement;
+import dev.rappel.engine.ledger.Subjects;
 import dev.rappel.engine.ledger.TaskIndex;
 import dev.rappel.engine.ledger.TaskOutcome;
 import dev.rappel.engine.module.Act;
@@ -645,16 +646,35 @@ public final class LedgerFold {
     }
 
     /**
-     * Returns the host's changes that have taken down a member which this run has yet to see back. That excludes what a
-     * failure has left down, which the run may be about to repair.
+     * Returns the host's changes that have taken down a member which this run has yet to see back. What a failure has
+     * left down counts only once a later change has started it, because the run may be about to repair it.
      */
     public synchronized List<Entry> awaited(String host) {
         boolean afterFailure = isHandlingFailure(host);
         return entries.ofHost(host).stream()
                 .filter(entry ->
                         entry.leavesMemberDown() && (afterFailure ? entry.has(Mark.PERMANENT) : entry.isOpen()))
-                .filter(entry -> entry.batch() != Entry.UNKNOWN_BATCH
-                        && batches.get(entry.batch()).pinned())
+                .filter(entry -> isPinned(entry) || hasBeenStartedAgain(entry))
                 .toList();
+    }
+
+    private boolean isPinned(Entry entry) {
+        return entry.batch() != Entry.UNKNOWN_BATCH
+                && batches.get(entry.batch()).pinned();
+    }
+
+    /** Whether a change since the last failure has started a member that this one has left down. */
+    private boolean hasBeenStartedAgain(Entry leftDown) {
+        Set<String> units = leftDown.interruptions().stream()
+                .filter(Interruption::down)
+                .map(interruption -> interruption.member().unit())
+                .collect(Collectors.toSet());
+        return entries.ofHost(leftDown.place().host()).stream()
+                .filter(later ->
+                        isPinned(later) && !later.isReverting() && later.on().equals(leftDown.on()))
+                .flatMap(later -> later.acts().stream())
+                .filter(Act::startsService)
+                .flatMap(act -> Subjects.units(act).stream())
+                .anyMatch(units::contains);
     }
 }
