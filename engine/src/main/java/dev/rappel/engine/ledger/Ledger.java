@@ -258,7 +258,7 @@ public record Ledger(
         return new Ledger(
                 origin,
                 outline,
-                entries,
+                isUndo() ? entries : withRestartsDueAgain(Set.copyOf(hosts)),
                 outcomes,
                 phases,
                 batches,
@@ -270,6 +270,24 @@ public record Ledger(
                 options,
                 leftOut,
                 playbookRollback);
+    }
+
+    /**
+     * Takes back the restarts of a killed rollback where older edits are still in place. For example, the first play
+     * has edited a file, and the rollback of the second has restarted the service with that edit. An {@code undo}
+     * reverts the edit too, and so must restart the service once more.
+     */
+    private List<Entry> withRestartsDueAgain(Set<String> hosts) {
+        Map<String, Long> firstEdit = entries.stream()
+                .filter(entry -> !entry.isReverting() && !entry.undoSteps().isEmpty())
+                .collect(Collectors.toMap(entry -> entry.invocation().machine(), Entry::id, Math::min));
+        Predicate<Entry> dueAgain = entry -> hosts.contains(entry.place().host())
+                && entry.state().hasReached(Entry.State.RESTARTED)
+                && !entry.undoTargets().isEmpty()
+                && entry.id() > firstEdit.getOrDefault(entry.invocation().machine(), Long.MAX_VALUE);
+        return entries.stream()
+                .map(entry -> dueAgain.test(entry) ? entry.with(Entry.State.RESTORED) : entry)
+                .toList();
     }
 
     /** Returns the changes that this {@code undo} reverts in the turn of each of its hosts. */

@@ -113,6 +113,29 @@ final class RareScenariosTest {
     }
 
     @Test
+    void a_resumed_run_waits_for_the_member_that_a_failed_rollback_has_left_down() throws Exception {
+        PlaySpec play = play(1, call("t1", "put", "path: a, content: sick"), call("t2", "unit", "state: restarted"));
+
+        simulate(
+                "h3",
+                false,
+                List.of(play),
+                new Fault(Fault.Kind.TASK_FAILS_ONCE, "t2", "h1", ""),
+                new Fault(Fault.Kind.UNDO_FAILS, "t2", "h1", ""));
+    }
+
+    @Test
+    void an_undo_restarts_the_member_that_a_killed_rollback_has_restarted() throws Exception {
+        PlaySpec edit =
+                play(1, call("t1", "put", "path: a, content: one").with("when: \"inventory_hostname == 'h1'\""));
+        PlaySpec restart = play(1, call("t2", "unit", "state: restarted"), call("t3", "put", "path: b, content: two"));
+        Scenario scenario =
+                scenario("h3", false, List.of(edit, restart), new Fault(Fault.Kind.TASK_FAILS, "t3", "h1", ""));
+
+        assertThat(new Simulation(scenario, directory).undoAfterEachKill()).isEmpty();
+    }
+
+    @Test
     void a_kill_does_not_cut_the_soak_short() throws Exception {
         simulate(
                 "h3",
@@ -140,11 +163,14 @@ final class RareScenariosTest {
         return new PlaySpec(serial, List.of(tasks), List.of());
     }
 
+    private static Scenario scenario(String leader, boolean rewritesConfig, List<PlaySpec> plays, Fault... faults) {
+        return new Scenario(1, HOSTS, leader, true, true, rewritesConfig, plays, List.of(faults));
+    }
+
     private void simulate(String leader, boolean rewritesConfig, List<PlaySpec> plays, Fault... faults)
             throws Exception {
-        Scenario scenario = new Scenario(1, HOSTS, leader, true, true, rewritesConfig, plays, List.of(faults));
-
-        List<Invariant.Violation> violations = new Simulation(scenario, directory)
+        List<Invariant.Violation> violations = new Simulation(
+                        scenario(leader, rewritesConfig, plays, faults), directory)
                 .runUntil(result -> !result.violations().isEmpty())
                 .violations();
 

@@ -76,6 +76,16 @@ final class Simulation {
         return result(run);
     }
 
+    /** Follows every kill of the playbook with an {@code undo}, as {@link #runUntil} does for only a few. */
+    List<Invariant.Violation> undoAfterEachKill() throws InterruptedException, IOException {
+        var _ = reference(
+                EngineAdapter.Command.RUN, new Trace(ClusterState.initial(scenario), List.of()), scenario.faults());
+        for (Trial trial : pending) {
+            var _ = execute(EngineAdapter.Command.UNDO, trial.point().trace(), trial.faults());
+        }
+        return List.copyOf(violations);
+    }
+
     private Result result(Optional<Trace> run) {
         return new Result(run.flatMap(Trace::failure), killPoints, trials, List.copyOf(violations));
     }
