@@ -41,8 +41,8 @@ final class ReleaseIT {
 
     @Test
     void debians_etcd_runs_without_being_installed() throws Exception {
-        Optional<Release> release =
-                withoutDownloads().obtain(DebianReleaseSource.VERSION, ReleaseArch.current(), ProgressListener.NO_OP);
+        Optional<Release> release = withoutDownloads(temp)
+                .obtain(DebianReleaseSource.VERSION, ReleaseArch.current(), ProgressListener.NO_OP);
         assumeTrue(release.isPresent(), "apt has no etcd-server 3.4.23 here (Debian 12 has)");
 
         assertThat(release.get().origin().toString()).startsWith("repacked from Debian's");
@@ -58,18 +58,24 @@ final class ReleaseIT {
     @ParameterizedTest
     @MethodSource("pinned")
     @Tag("slow")
-    void a_build_from_go_modules_runs_and_has_the_same_bytes_each_time(EtcdVersion version) throws Exception {
-        Release built = withoutDownloads().get(version, ReleaseArch.current(), ProgressListener.NO_OP);
+    void a_build_from_go_modules_runs_and_has_the_same_bytes_each_time(EtcdVersion version, @TempDir Path second)
+            throws Exception {
+        Release built = withoutDownloads(temp).get(version, ReleaseArch.current(), ProgressListener.NO_OP);
 
         assertThat(built.origin().kind()).isEqualTo(ArchiveOrigin.Kind.BUILT);
         assertThat(versionOf(built.etcd())).contains("etcd Version: " + version);
-        Optional<Release> earlier = ReleaseStore.ofThisUser().find(version, ReleaseArch.current());
-        assumeTrue(earlier.map(Release::origin).equals(Optional.of(built.origin())));
-        assertThat(built.sha256()).isEqualTo(earlier.orElseThrow().sha256());
+        // A build from another day says more, if this user has one.
+        Optional<Release> earlier = ReleaseStore.ofThisUser()
+                .find(version, ReleaseArch.current())
+                .filter(release -> release.origin().equals(built.origin()));
+        Release other = earlier.isPresent()
+                ? earlier.get()
+                : withoutDownloads(second).get(version, ReleaseArch.current(), ProgressListener.NO_OP);
+        assertThat(built.sha256()).isEqualTo(other.sha256());
     }
 
-    private ReleaseStore withoutDownloads() {
-        return new ReleaseStore(temp, Map.of(), StoreFixture.NOWHERE, ReleaseTimeouts.defaults());
+    private static ReleaseStore withoutDownloads(Path directory) {
+        return new ReleaseStore(directory, Map.of(), StoreFixture.NOWHERE, ReleaseTimeouts.defaults());
     }
 
     private static String versionOf(Path etcd) throws Failure, InterruptedException {

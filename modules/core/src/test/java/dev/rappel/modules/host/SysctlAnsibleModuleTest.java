@@ -25,7 +25,7 @@ class SysctlAnsibleModuleTest {
 
     @Test
     void aRollbackRestoresEveryParameterThatTheReloadChanged(@TempDir Path directory) throws Exception {
-        assumeTrue(System.getProperty("user.name").equals("root"));
+        assumeTrue(System.getProperty("user.name").equals("root"), "the test needs root");
         RelocatedHost host = new RelocatedHost(directory);
         Path live = Files.createDirectories(directory.resolve("sys"));
         Files.writeString(live.resolve("a"), "0\n");

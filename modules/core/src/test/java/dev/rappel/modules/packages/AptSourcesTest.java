@@ -69,7 +69,7 @@ class AptSourcesTest {
     }
 
     private RelocatedHost host(String aptGet) throws Exception {
-        assumeTrue(System.getProperty("user.name").equals("root"));
+        assumeTrue(System.getProperty("user.name").equals("root"), "the test needs root");
         Files.createDirectories(directory.resolve("apt/lists"));
         RelocatedHost host = new RelocatedHost(directory);
         host.tool("apt-get", aptGet);
