@@ -31,6 +31,38 @@ final class IdleRequestsTest {
         }
         Path tasks = Files.writeString(directory.resolve("idle.yml"), playbook);
         Path hosts = Files.writeString(directory.resolve("hosts.ini"), "idle ansible_connection=local\n");
+
+        List<String> scripts = scriptsOf("plan", tasks.toString(), "-i", hosts.toString(), "--detailed-exitcode");
+
+        assertThat(scripts)
+                .hasSize(20)
+                .filteredOn(line -> !line.startsWith("idle: +"))
+                .hasSize(1);
+    }
+
+    @Test
+    void a_fleet_looks_for_guarded_services_with_the_same_request(@TempDir Path directory) throws Exception {
+        Path tasks = Files.writeString(directory.resolve("idle.yml"), """
+                - hosts: all
+                  tasks:
+                    - file: {path: '%1$s', state: directory}
+                    - copy: {dest: '%2$s', content: x}
+                """.formatted(
+                        directory, Files.writeString(directory.resolve("file"), "x")));
+        Path hosts = Files.writeString(directory.resolve("hosts.ini"), "idle ansible_connection=local cluster=one\n");
+
+        List<String> scripts =
+                scriptsOf("plan", tasks.toString(), "-i", hosts.toString(), "--each", "cluster", "--detailed-exitcode");
+
+        // More requests follow if this machine runs something that looks like a guarded service.
+        assertThat(scripts)
+                .filteredOn(line -> line.contains("Scans the processes"))
+                .containsExactly(scripts.getFirst());
+        assertThat(scripts.subList(1, 3)).allMatch(line -> line.startsWith("idle: +"));
+    }
+
+    /** Runs a command that must succeed, and returns the log lines of its scripts. A "+" marks one that came with another. */
+    private static List<String> scriptsOf(String... arguments) {
         Logger log = (Logger) LoggerFactory.getLogger("dev.rappel.engine.ssh.HostConnection");
         ListAppender<ILoggingEvent> lines = new ListAppender<>();
         lines.start();
@@ -41,20 +73,15 @@ final class IdleRequestsTest {
             int status = Main.commandLine()
                     .setOut(new PrintWriter(output))
                     .setErr(new PrintWriter(output))
-                    .execute("plan", tasks.toString(), "-i", hosts.toString(), "--detailed-exitcode");
+                    .execute(arguments);
             assertThat(status).as(output.toString()).isZero();
         } finally {
             log.setLevel(null);
             log.detachAppender(lines);
         }
-
-        List<String> scripts = lines.list.stream()
+        return lines.list.stream()
                 .map(ILoggingEvent::getFormattedMessage)
                 .filter(line -> line.matches("idle: \\+?\\d+ ms, status .*"))
                 .toList();
-        assertThat(scripts)
-                .hasSize(20)
-                .filteredOn(line -> !line.startsWith("idle: +"))
-                .hasSize(1);
     }
 }

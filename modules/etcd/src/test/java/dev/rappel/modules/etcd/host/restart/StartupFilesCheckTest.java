@@ -3,7 +3,11 @@ package dev.rappel.modules.etcd.host.restart;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.rappel.engine.module.ForwardingHost;
+import dev.rappel.engine.module.HostAccess;
+import dev.rappel.engine.module.Parallel;
 import dev.rappel.engine.module.Script;
+import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.value.VersionNumber;
 import dev.rappel.modules.etcd.UnitHere;
 import dev.rappel.modules.etcd.cluster.MemberAccess;
@@ -15,11 +19,16 @@ import dev.rappel.modules.etcd.host.member.MemberDiscovery;
 import dev.rappel.testkit.LocalHost;
 import java.net.InetAddress;
 import java.net.ServerSocket;
+import java.nio.channels.ByteChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -180,6 +189,40 @@ final class StartupFilesCheckTest {
         return TestCertificate.endingIn(Duration.ofDays(-1));
     }
 
+    @Test
+    void the_checks_start_before_the_member_list_has_arrived(@TempDir Path temporary) throws Exception {
+        Path directory = temporary.toRealPath();
+        CountDownLatch checked = new CountDownLatch(1);
+        AtomicBoolean answered = new AtomicBoolean();
+        try (UnitHere host = new UnitHere(directory, Map.of())) {
+            DiscoveredMember member = member(host, directory, " --peer-cert-file=peer.pem");
+            HostAccess distant = new ForwardingHost(host) {
+                @Override
+                public <T> T share(Object question, Duration lifetime, Parallel.Piece<T> ask)
+                        throws Failure, InterruptedException {
+                    var _ = checked.await(10, TimeUnit.SECONDS);
+                    answered.set(true);
+                    return ask.run();
+                }
+
+                @Override
+                public ByteChannel connect(String address, int port, Duration deadline) throws Failure {
+                    throw Failure.of(Failure.Kind.FAILED, "connection refused");
+                }
+            };
+
+            boolean waited = StartupFilesCheck.withPrefetch(
+                    distant, member, _ -> MemberAccess.DEFAULTS, Optional.empty(), () -> {
+                        boolean hasAnswer = answered.get();
+                        checked.countDown();
+                        return hasAnswer;
+                    });
+
+            assertThat(waited).isFalse();
+            assertThat(answered).isTrue();
+        }
+    }
+
     private static List<String> findings(Path directory, String flags) throws Exception {
         return findings(directory, flags, "");
     }
@@ -193,21 +236,25 @@ final class StartupFilesCheckTest {
     }
 
     private static List<String> findings(UnitHere host, Path directory, String flags) throws Exception {
-        Path unit = directory.resolve("etcd.service");
-        Files.writeString(unit, "[Service]\nExecStart=" + directory + "/bin/etcd" + flags + "\n");
-        host.reportProgress("LoadState=loaded", "FragmentPath=" + unit, "ControlGroup=/../../.." + directory);
-        MemberDiscovery discovery = new MemberDiscovery(BinaryVersionCache.none());
-        DiscoveredMember shown = discovery.answer("etcd", host.run(discovery.query("etcd")));
-        DiscoveredMember member = shown.withBinaries(
-                Map.of(
-                        "etcd",
-                        new DiscoveredMember.Binary(
-                                directory + "/bin/etcd", "00", VersionNumber.parse("3.7.1"), List.of())),
-                Map.of());
+        DiscoveredMember member = member(host, directory, flags);
         return Stream.concat(
                         StartupPlacesCheck.findings(host, member).stream(),
                         StartupFilesCheck.findings(host, member, _ -> MemberAccess.DEFAULTS).stream())
                 .map(HostProblem::what)
                 .toList();
+    }
+
+    private static DiscoveredMember member(UnitHere host, Path directory, String flags) throws Exception {
+        Path unit = directory.resolve("etcd.service");
+        Files.writeString(unit, "[Service]\nExecStart=" + directory + "/bin/etcd" + flags + "\n");
+        host.reportProgress("LoadState=loaded", "FragmentPath=" + unit, "ControlGroup=/../../.." + directory);
+        MemberDiscovery discovery = new MemberDiscovery(BinaryVersionCache.none());
+        DiscoveredMember shown = discovery.answer("etcd", host.run(discovery.query("etcd")));
+        return shown.withBinaries(
+                Map.of(
+                        "etcd",
+                        new DiscoveredMember.Binary(
+                                directory + "/bin/etcd", "00", VersionNumber.parse("3.7.1"), List.of())),
+                Map.of());
     }
 }
