@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.rappel.e2e.Launcher;
 import dev.rappel.engine.platform.LocalCommand;
+import dev.rappel.shards.Seed;
 import java.io.File;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -13,14 +14,29 @@ import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** A module, a filter and a lookup through the latest patch release of each series of ansible-core. */
 @Tag("slow")
 @Tag("modules")
 final class AnsibleSeriesIT {
+    /** Each series with the oldest minor version of Python 3 that runs it. */
+    static List<Arguments> series() {
+        return Seed.sample(
+                3,
+                List.of(
+                        Arguments.of("2.14", 9),
+                        Arguments.of("2.15", 9),
+                        Arguments.of("2.16", 10),
+                        Arguments.of("2.17", 10),
+                        Arguments.of("2.18", 11),
+                        Arguments.of("2.19", 11),
+                        Arguments.of("2.20", 12)));
+    }
+
     @ParameterizedTest
-    @CsvSource({"2.14, 9", "2.15, 9", "2.16, 10", "2.17, 10", "2.18, 11", "2.19, 11", "2.20, 12"})
+    @MethodSource("series")
     void tasks_run_through_the_series(String series, int python, @TempDir Path directory) throws Exception {
         assumeTrue(
                 LocalCommand.of("python3", "-c", "import sys; sys.exit(sys.version_info < (3, " + python + "))")

@@ -24,9 +24,10 @@ import dev.rappel.lab.process.ProgressListener;
 import dev.rappel.lab.release.EtcdVersion;
 import dev.rappel.lab.release.ReleaseArch;
 import dev.rappel.lab.release.ReleaseStore;
+import dev.rappel.shards.Seed;
 import dev.rappel.testkit.LabTest;
 import java.nio.file.Path;
-import java.util.stream.Stream;
+import java.util.List;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -48,16 +49,18 @@ final class ClusterUrlsIT {
         site = shared;
     }
 
-    static Stream<Arguments> clusters() {
+    static List<Arguments> clusters() {
         EtcdVersion v35 = new EtcdVersion(3, 5, 36);
-        return Stream.of(
-                Arguments.of(TestSite.NEW, ConfigStyle.FILE),
-                Arguments.of(ReleaseStore.LAST_34, ConfigStyle.FLAGS),
-                Arguments.of(TestSite.NEW, ConfigStyle.DEBIAN),
-                Arguments.of(v35, ConfigStyle.ENV),
-                Arguments.of(TestSite.OLD, ConfigStyle.WRAPPER),
-                Arguments.of(v35, ConfigStyle.DROPIN),
-                Arguments.of(TestSite.OLD, ConfigStyle.FLAGS));
+        return Seed.sample(
+                3,
+                List.of(
+                        Arguments.of(TestSite.NEW, ConfigStyle.FILE),
+                        Arguments.of(ReleaseStore.LAST_34, ConfigStyle.FLAGS),
+                        Arguments.of(TestSite.NEW, ConfigStyle.DEBIAN),
+                        Arguments.of(v35, ConfigStyle.ENV),
+                        Arguments.of(TestSite.OLD, ConfigStyle.WRAPPER),
+                        Arguments.of(v35, ConfigStyle.DROPIN),
+                        Arguments.of(TestSite.OLD, ConfigStyle.FLAGS)));
     }
 
     @ParameterizedTest

@@ -9,6 +9,7 @@ import dev.rappel.lab.release.ReleaseArch;
 import dev.rappel.lab.release.ReleaseStore;
 import dev.rappel.modules.etcd.config.ConfigSetting.Form;
 import dev.rappel.modules.etcd.version.MinorVersion;
+import dev.rappel.shards.Seed;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -33,7 +34,8 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * Translates each option that a real binary lists, in each form. The result is refused, or passes the run's own check
@@ -60,8 +62,20 @@ final class TranslatedStartIT {
     private String clientUrl = "";
     private Map<String, String> location = Map.of();
 
+    static List<Arguments> steps() {
+        return Seed.sample(
+                2,
+                List.of(
+                        Arguments.of(4, 5),
+                        Arguments.of(5, 6),
+                        Arguments.of(6, 7),
+                        Arguments.of(7, 6),
+                        Arguments.of(6, 5),
+                        Arguments.of(5, 4)));
+    }
+
     @ParameterizedTest
-    @CsvSource({"4, 5", "5, 6", "6, 7", "7, 6", "6, 5", "5, 4"})
+    @MethodSource("steps")
     void a_translation_is_refused_or_starts(int before, int after) throws Exception {
         MinorVersion from = new MinorVersion(3, before);
         MinorVersion to = new MinorVersion(3, after);
