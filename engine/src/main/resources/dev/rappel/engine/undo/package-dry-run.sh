@@ -26,6 +26,12 @@ if [ -n "$remove" ] && ! needs=$(rpm -e --test --allmatches $remove 2>&1); then
 fi
 [ -n "$install" ] || exit 0
 if command -v zypper >/dev/null; then
+  # A package that is gone may be obsoleted by a new one. As in the real step, the new ones then go in the same transaction.
+  reinstalls=''
+  for package do
+    case $package in *=*) rpm -q --quiet "${package%%=*}" 2>/dev/null || reinstalls=yes ;; esac
+  done
+  [ -z "$reinstalls" ] || for package in $remove; do install="$install -$package"; done
   plan=$(zypper --non-interactive install --dry-run --oldpackage -- $install 2>&1) ||
     case $? in 10[0-3] | 106) ;; *) refuse "$plan" '^(Problem|No provider|Package)' ;; esac
 elif command -v dnf >/dev/null; then
