@@ -95,7 +95,10 @@ public final class TestSite {
         List<LabHost> members = hosts.targets().subList(0, spec.hosts());
         for (LabHost host : members) {
             // Remove the leftovers of earlier tests.
-            host.exec("rm -rf /run/go /var/lib/rappel /etc/systemd/system/etcd.service.d/zz-test.conf");
+            host.exec("""
+                    rm -rf /run/go /var/lib/rappel /etc/systemd/system/etcd.service.d/zz-test.conf
+                    ip -4 address flush dev eth0 secondary
+                    """);
         }
         // A member of an earlier, larger cluster would go on looking for the others.
         LabCluster.wipe(hosts.targets().subList(spec.hosts(), hosts.targets().size()));
