@@ -654,13 +654,8 @@ public final class LedgerFold {
         return entries.ofHost(host).stream()
                 .filter(entry ->
                         entry.leavesMemberDown() && (afterFailure ? entry.has(Mark.PERMANENT) : entry.isOpen()))
-                .filter(entry -> isPinned(entry) || hasBeenStartedAgain(entry))
+                .filter(entry -> entry.isPinnedIn(batches) || hasBeenStartedAgain(entry))
                 .toList();
-    }
-
-    private boolean isPinned(Entry entry) {
-        return entry.batch() != Entry.UNKNOWN_BATCH
-                && batches.get(entry.batch()).pinned();
     }
 
     /** Whether a change since the last failure has started a member that this one has left down. */
@@ -670,8 +665,9 @@ public final class LedgerFold {
                 .map(interruption -> interruption.member().unit())
                 .collect(Collectors.toSet());
         return entries.ofHost(leftDown.place().host()).stream()
-                .filter(later ->
-                        isPinned(later) && !later.isReverting() && later.on().equals(leftDown.on()))
+                .filter(later -> later.isPinnedIn(batches)
+                        && !later.isReverting()
+                        && later.on().equals(leftDown.on()))
                 .flatMap(later -> later.acts().stream())
                 .filter(Act::startsService)
                 .flatMap(act -> Subjects.units(act).stream())

@@ -166,6 +166,11 @@ public record Entry(long id, Place place, Invocation invocation, int batch, Inte
         return !has(Mark.COMMITTED) && !has(Mark.PERMANENT) && !onlyRead();
     }
 
+    /** Whether no run has ended by itself since its batch, which is one of these, began. */
+    public boolean isPinnedIn(List<Ledger.Batch> batches) {
+        return batch != UNKNOWN_BATCH && batches.get(batch).pinned();
+    }
+
     /** Whether its effects may still be on the host. */
     public boolean isInEffect() {
         return state() != State.VERIFIED;

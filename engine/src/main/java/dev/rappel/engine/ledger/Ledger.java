@@ -147,8 +147,7 @@ public record Ledger(
 
     /** Whether a change was made by a run that was killed or stopped, as opposed to one that has failed since. */
     public boolean isPinned(Entry entry) {
-        return entry.batch() != Entry.UNKNOWN_BATCH
-                && batches.get(entry.batch()).pinned();
+        return entry.isPinnedIn(batches);
     }
 
     public boolean hasPinnedChanges() {
