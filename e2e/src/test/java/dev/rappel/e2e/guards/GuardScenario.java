@@ -41,6 +41,7 @@ import org.junit.jupiter.api.TestMethodOrder;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 abstract class GuardScenario {
+    static final int FAILED = 3;
     static final int REFUSED = 4;
     static final int ROLLED_BACK = 8;
 

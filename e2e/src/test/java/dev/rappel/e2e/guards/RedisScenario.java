@@ -174,6 +174,32 @@ abstract class RedisScenario extends GuardScenario {
               ansible.builtin.service: {name: redis-server, state: restarted}
         """;
 
+    /** Installs a script that hides from the guard what it does to the server. A stop awaits the failover. */
+    private static final String INSTALL_CONTROL = FIND_MASTER + """
+        cat >/usr/local/bin/control <<END
+        #!/bin/bash
+        $(declare -p HOST1 HOST2 HOST3; declare -f master)
+        systemctl \\$1 redis-server
+        [ \\$1 = start ] || until master | grep -vxF $ADDRESS; do sleep 0.5; done
+        END
+        chmod +x /usr/local/bin/control
+        """;
+
+    private static final String EDIT_THEN_CONTROL = """
+        - hosts: all
+          become: true
+          gather_facts: false
+          tasks:
+            - ansible.builtin.lineinfile: {path: /etc/redis/redis.conf, regexp: '^maxclients ', line: maxclients %d}
+        - hosts: %s,%s
+          become: true
+          gather_facts: false
+          serial: 1
+          tasks:
+            - ansible.builtin.command: control stop
+            - ansible.builtin.command: control start
+        """;
+
     private final String product;
 
     /** @param product the prefix of the binaries and units */
@@ -327,6 +353,22 @@ abstract class RedisScenario extends GuardScenario {
         }
         assertThat(leader()).isPresent().get().isNotEqualTo(master);
         assertThat(liveValues()).containsOnly(value);
+    }
+
+    @Test
+    @Tag("slow")
+    void no_script_restarts_a_server_whose_edit_a_failover_has_reverted() throws Exception {
+        LabHost master = leader().orElseThrow();
+        LabHost replica = follower();
+        long value = nextValue();
+        lab.execEverywhere(forProduct(INSTALL_CONTROL));
+        List<String> play = playbook(EDIT_THEN_CONTROL.formatted(value, master.name(), replica.name()));
+
+        assertThat(rappel(FAILED, "run", play, "--yes")).contains("an edit was reverted on " + replica.name());
+        awaitHealthy();
+        rappel(0, "resume", List.of(), "--yes");
+
+        assertThat(List.of(liveValue(master), liveValue(replica))).containsOnly(value);
     }
 
     /** The script is killed with writes paused, after the demotion, and after the request for a failover. */

@@ -59,14 +59,9 @@ record EditChecks(Scenario scenario, Trace trace, Invariant.Reporter reporter) {
 
     private boolean misses(Operation start, Operation edit) {
         // A documented limit: what a command of an earlier play has written is not checked.
-        boolean isUnchecked = edit.kind() == Operation.Kind.COMMAND && playOf(edit) < playOf(start);
+        boolean isUnchecked =
+                edit.kind() == Operation.Kind.COMMAND && scenario.playOf(edit.task()) < scenario.playOf(start.task());
         return !isUnchecked
                 && !start.after().file(HostState.CONFIG).equals(edit.after().file(HostState.CONFIG));
-    }
-
-    private long playOf(Operation operation) {
-        return scenario.plays().stream()
-                .takeWhile(play -> play.calls().noneMatch(call -> call.name().equals(operation.task())))
-                .count();
     }
 }

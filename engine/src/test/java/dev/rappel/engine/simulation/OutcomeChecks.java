@@ -163,7 +163,16 @@ final class OutcomeChecks {
     }
 
     private boolean isRestored(String host) {
-        return play.revertibleFiles(host).allMatch(path -> isOriginal(host, path));
+        return play.revertibleFiles(host).allMatch(path -> isOriginal(host, path) || isOnlyRewritten(host, path));
+    }
+
+    /** Whether the service has overwritten a file that the last play has not edited, so that no rollback covers it. */
+    private boolean isOnlyRewritten(String host, String path) {
+        return path.equals(HostState.CONFIG)
+                && play.hasRevertedEdit(host)
+                && play.operations(host)
+                        .filter(operation -> operation.writes(path))
+                        .allMatch(write -> scenario.playOf(write.task()) < lastPlay);
     }
 
     private boolean isOriginal(String host, String path) {

@@ -77,11 +77,12 @@ final class RareScenariosTest {
         "30430, a kill between the repair of an earlier task and the task that it overwrites",
         "1030045, a second rollback of two edits of one file",
         "1030288, an early handover after the command of a killed run",
-        "1030597, a reverted edit that was made again and replaced"
+        "1030597, a reverted edit that was made again and replaced",
+        "1050176, a kill after a handover that may have overwritten what a command wrote"
     })
     void generated_scenarios_that_have_found_a_fault_still_pass(long seed, String situation) throws Exception {
         Simulation.Result result =
-                new Simulation(ScenarioGenerator.generate(seed), directory).runUntil(soFar -> soFar.trials() >= 4);
+                new Simulation(ScenarioGenerator.generate(seed), directory).runUntil(soFar -> soFar.trials() >= 6);
 
         assertThat(result.violations()).as(situation).isEmpty();
     }
@@ -110,6 +111,14 @@ final class RareScenariosTest {
                 call("t4", "exec", "item: once"));
 
         simulate("h3", true, List.of(play));
+    }
+
+    @Test
+    void no_command_starts_a_member_whose_edit_a_failover_has_reverted() throws Exception {
+        PlaySpec edit = play(1, call("t1", "put", "path: a, content: two"));
+        PlaySpec restart = play(1, call("t2", "exec", "secretly: stop"), call("t3", "exec", "secretly: start"));
+
+        simulate("h1", true, List.of(edit, restart));
     }
 
     @Test

@@ -81,6 +81,13 @@ record Scenario(
         return new Scenario(seed, hosts, leader, retainsBackups, rollsBack, rewritesConfig, otherPlays, otherFaults);
     }
 
+    /** Returns the zero-based number of the play that has a task. */
+    long playOf(String task) {
+        return plays.stream()
+                .takeWhile(play -> play.calls().noneMatch(call -> call.name().equals(task)))
+                .count();
+    }
+
     Stream<TaskSpec.Block> blocks() {
         return plays.stream().flatMap(play -> play.tasks().stream()).flatMap(TaskSpec::blocks);
     }

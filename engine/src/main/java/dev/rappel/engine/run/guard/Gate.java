@@ -112,9 +112,11 @@ public final class Gate {
         }
         List<AffectedMember> members =
                 requests.stream().flatMap(request -> request.members().stream()).toList();
-        return queue.admits(attempt.place().host(), members) && turn.take(members)
-                ? Optional.of(requests)
-                : Optional.empty();
+        if (!queue.admits(attempt.place().host(), members) || !turn.take(members)) {
+            return Optional.empty();
+        }
+        edits.beforeCommand(attempt.place(), turn.members());
+        return Optional.of(requests);
     }
 
     /** Waits until no other run is interrupting the clusters of these members. */

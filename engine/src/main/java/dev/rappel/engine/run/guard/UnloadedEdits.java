@@ -30,6 +30,7 @@ import java.util.SequencedMap;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -149,9 +150,7 @@ public final class UnloadedEdits {
         return playbook.plan(play).turns().stream()
                 .flatMap(cluster -> cluster.leader().stream())
                 .flatMap(leader -> log.changesOn(leader).stream())
-                .filter(change -> change.place().play() == play)
-                .flatMap(change -> change.interruptions().stream())
-                .anyMatch(down -> down.undeclared() && down.member().mayShareClusterWith(member.identity()));
+                .anyMatch(change -> change.place().play() == play && stopsMemberByCommand(change, member));
     }
 
     /** Returns the denial for an interruption after which a member would start without an edit. */
@@ -168,6 +167,42 @@ public final class UnloadedEdits {
             }
         }
         return Optional.empty();
+    }
+
+    /**
+     * Fails before a command if a member has lost an edit since another command stopped one of its peers.
+     *
+     * <p>For example, the first play edits a file everywhere, and the second stops and starts each member with a script.
+     * Stopping the leader causes a failover. The end of the play would be too late to check, because the other members
+     * have by then been started without the edit, and a resumed run does not repeat their scripts.
+     */
+    void beforeCommand(Place place, List<AffectedMember> members) throws Failure, InterruptedException {
+        if (log.ledger().isHandlingFailure(place.host())) {
+            return; // An `always` task cleans up after a failure, whatever has become of the edits.
+        }
+        for (AffectedMember member : members) {
+            if (member.member().handoverRewritesConfig()) {
+                long lastStop = lastStopByCommand(member);
+                Optional<String> why = report(revertedEdits(place.play(), member, edit -> edit.id() < lastStop));
+                if (why.isPresent()) {
+                    throw lostEdit(member, why.get());
+                }
+            }
+        }
+    }
+
+    /** Returns the ID of the last command that has left a member of this cluster down, or -1. */
+    private long lastStopByCommand(AffectedMember member) {
+        return log.ledger().all().stream()
+                .filter(change -> stopsMemberByCommand(change, member))
+                .mapToLong(Entry::id)
+                .max()
+                .orElse(-1);
+    }
+
+    private static boolean stopsMemberByCommand(Entry change, AffectedMember peer) {
+        return change.interruptions().stream()
+                .anyMatch(down -> down.undeclared() && down.member().mayShareClusterWith(peer.identity()));
     }
 
     /** Returns a failure for each host on which a handover has reverted an edit that no restart has followed. */
@@ -217,9 +252,7 @@ public final class UnloadedEdits {
                             Stream.concat(revertedEdits(play, member).stream(), commandsOfKilledRun(play, member))
                                     .toList());
                     if (why.isPresent()) {
-                        return Optional.of(Failure.of(Failure.Kind.FAILED, "an edit was reverted on " + host)
-                                .why(why.get())
-                                .help(help(member)));
+                        return Optional.of(lostEdit(member, why.get()));
                     }
                 }
             }
@@ -227,6 +260,12 @@ public final class UnloadedEdits {
         } catch (Failure unknown) {
             return Optional.of(unknown);
         }
+    }
+
+    private static Failure lostEdit(AffectedMember member, String why) {
+        return Failure.of(Failure.Kind.FAILED, "an edit was reverted on " + member.host())
+                .why(why)
+                .help(help(member));
     }
 
     private static String help(AffectedMember member) {
@@ -242,12 +281,17 @@ public final class UnloadedEdits {
     }
 
     private List<Loss> revertedEdits(int play, AffectedMember member) throws Failure, InterruptedException {
+        return revertedEdits(play, member, _ -> true);
+    }
+
+    private List<Loss> revertedEdits(int play, AffectedMember member, Predicate<Entry> atRisk)
+            throws Failure, InterruptedException {
         List<Entry> changes = unloaded(member);
         // The task that has replaced an edit may have been loaded since.
         List<Entry> finished = finished(member.host());
         List<Loss> losses = new ArrayList<>();
         for (Entry edit : changes) {
-            Optional<String> file = revertedFile(edit, finished);
+            Optional<String> file = atRisk.test(edit) ? revertedFile(edit, finished) : Optional.empty();
             if (file.isPresent() && !isReplacedByProgram(play, edit, changes, member)) {
                 losses.add(new Loss(
                         edit,
