@@ -62,6 +62,7 @@ public record Reversal(
      * @param running the units that must run
      * @param ranBefore the services that must not have failed
      * @param packages those that must be as before these changes
+     * @param alreadyRestored the first change of each subject that needs no step, with its inspections
      */
     public record Expected(
             Entry change,
@@ -70,6 +71,7 @@ public record Reversal(
             List<String> running,
             Set<String> ranBefore,
             List<PackageChange> packages,
+            List<Entry> alreadyRestored,
             List<HostRecord.Check> checks,
             Duration soak) {
         /** Returns a package that is not as before, given the present states. */

@@ -118,6 +118,7 @@ public record ReversalPlanner(
                             .toList(),
                     units.ranBefore(),
                     subjects.pendingPackages(),
+                    subjects.alreadyRestored(),
                     checks(states, units, mode, notes),
                     soak(states, records, mode)));
         }

@@ -402,6 +402,14 @@ final class SubjectDecisions {
                 .toList();
     }
 
+    /** Returns the first change of each subject that is as before the run. */
+    List<Entry> alreadyRestored() {
+        return histories.values().stream()
+                .filter(history -> of(history.subject()).action() == Action.NOTHING)
+                .map(history -> history.changes().getFirst())
+                .toList();
+    }
+
     /** Returns the packages that are still to be reverted. */
     List<PackageChange> pendingPackages() {
         return histories.values().stream()

@@ -78,6 +78,7 @@ final class Rollback {
     private final Gate.Pass pass;
     private final RollbackScope scope;
     private final Set<Entry> unrecorded;
+    private final List<Entry> alreadyRestored;
     private final Map<List<String>, String> stuckHosts;
     private final List<Entry> changes;
 
@@ -106,6 +107,9 @@ final class Rollback {
         this.pass = pass;
         this.scope = reversal.scope();
         this.unrecorded = reversal.unrecorded();
+        this.alreadyRestored = reversal.expected().stream()
+                .flatMap(machine -> machine.alreadyRestored().stream())
+                .toList();
         this.stuckHosts = stuckHosts;
         this.changes = scope.reverted().stream().filter(Entry::isInEffect).toList();
         this.pending = changes.stream()
@@ -307,7 +311,7 @@ final class Rollback {
                     interrupting(change, members);
                     if (membersOf(change).stream()
                             .anyMatch(member -> member.member().handoverRewritesConfig())) {
-                        verification.requireStillRestored();
+                        verification.requireStillRestored(alreadyRestored);
                     }
                     run(change, steps, check);
                 });

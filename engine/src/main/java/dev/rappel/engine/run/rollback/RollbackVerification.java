@@ -99,10 +99,15 @@ final class RollbackVerification {
         }
     }
 
-    /** @throws Failure if a file has changed again since its oldest change was undone */
-    void requireStillRestored() throws Failure, InterruptedException {
+    /**
+     * @param alreadyRestored the changes whose files needed no step. An operator may have restored such a file while its
+     *     service still runs with the edit, which a handover then writes back
+     * @throws Failure if a file has changed again since its oldest change was undone
+     */
+    void requireStillRestored(List<Entry> alreadyRestored) throws Failure, InterruptedException {
         Set<String> seen = new HashSet<>();
-        for (Entry change : changes) {
+        for (Entry change :
+                Stream.concat(alreadyRestored.stream(), changes.stream()).toList()) {
             List<String> edited = change.acts().stream()
                     .filter(act -> seen.add(act.place()) && Operation.of(act) == Operation.OVERWRITE)
                     .flatMap(act -> Stream.of(act.subject(), act.place()))
