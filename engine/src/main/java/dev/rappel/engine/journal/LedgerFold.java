@@ -88,6 +88,9 @@ public final class LedgerFold {
     /** The hosts that are lost, or whose rollback has failed. */
     private final Set<String> needingRepair = new HashSet<>();
 
+    /** The changes that a change of leader has overwritten during this run. */
+    private final Set<Long> overwritten = new HashSet<>();
+
     /** How the current play is rolled back, if that takes a playbook. */
     private Optional<RollbackRecipe> recipe = Optional.empty();
 
@@ -136,7 +139,10 @@ public final class LedgerFold {
                         entry -> failed.lost()
                                 ? entry.with(Mark.LOST)
                                 : entry.isReverting() ? entry : entry.with(State.FAILED));
-            case Event.ChangeOverwritten lost -> entries.update(lost.entry(), entry -> entry.with(Mark.OUTDATED));
+            case Event.ChangeOverwritten lost -> {
+                overwritten.add(lost.entry());
+                entries.update(lost.entry(), entry -> entry.with(Mark.OUTDATED));
+            }
             case Event.ServicesSeen seen -> {
                 ServiceWatch watch = new ServiceWatch(seen.services(), entries.nextId(), seen.restored());
                 entries.update(seen.entry(), entry -> entry.withWatch(Optional.of(watch)));
@@ -361,7 +367,9 @@ public final class LedgerFold {
             Entry entry = attempt.state() == State.STARTED && attempt.equals(attempts.getLast()) && !tolerated
                     ? attempt.with(State.DONE)
                     : attempt;
-            entry = attempt.equals(attempts.getLast()) ? entry.without(Mark.OUTDATED) : entry;
+            // A resumed run skips a finished command as planned, even if its own handover has overwritten that since.
+            boolean isStillLost = attempt.ranProgram() && overwritten.contains(attempt.id());
+            entry = attempt.equals(attempts.getLast()) && !isStillLost ? entry.without(Mark.OUTDATED) : entry;
             entry = changed ? entry : entry.with(Mark.REPORTED_UNCHANGED);
             entries.replace(tolerated ? entry.with(Mark.TOLERATED) : entry);
         }
@@ -546,6 +554,13 @@ public final class LedgerFold {
     /** Returns every change, oldest first. */
     public synchronized List<Entry> all() {
         return entries.all();
+    }
+
+    /** Returns the changes that a change of leader has overwritten during this run. */
+    public synchronized List<Entry> overwritten() {
+        return entries.all().stream()
+                .filter(entry -> overwritten.contains(entry.id()))
+                .toList();
     }
 
     /** Whether a change was made after the run's plan, which therefore has not observed its result. */

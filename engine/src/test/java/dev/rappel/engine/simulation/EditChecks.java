@@ -1,8 +1,11 @@
 package dev.rappel.engine.simulation;
 
 import dev.rappel.engine.event.Event;
+import dev.rappel.engine.ledger.Place;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /** Checks that no run succeeds after a change of leader has reverted an edit which a member was then to load. */
@@ -16,10 +19,14 @@ record EditChecks(Scenario scenario, Trace trace, Invariant.Reporter reporter) {
     private void checkStarts(String host) {
         Optional<Operation> edit = Optional.empty();
         List<String> missed = new ArrayList<>();
+        Map<String, Place> places = new HashMap<>();
         boolean isNewRun = false;
         for (Trace.Entry entry : trace.entries()) {
             if (entry instanceof Trace.Logged(Event event) && event instanceof Event.RunStarted) {
                 isNewRun = true;
+            } else if (entry instanceof Trace.Logged(Event.ActStarted started)
+                    && started.place().host().equals(host)) {
+                places.put(started.place().title(), started.place());
             } else if (entry instanceof Trace.Logged(Event.UndoStepStarted undo)
                     && undo.place().host().equals(host)) {
                 edit = edit.filter(write -> !write.task().equals(undo.place().title()));
@@ -39,7 +46,9 @@ record EditChecks(Scenario scenario, Trace trace, Invariant.Reporter reporter) {
                         missed.clear();
                         isNewRun = false;
                     }
-                    edit.filter(write -> misses(operation, write))
+                    // A resumed run may repeat a restart, which was never meant to load the edit of a task after it.
+                    edit.filter(write -> places.get(write.task()).isBefore(places.get(operation.task())))
+                            .filter(write -> misses(operation, write))
                             .ifPresent(write -> missed.add(operation + " after " + write));
                 }
             }

@@ -78,11 +78,15 @@ final class RareScenariosTest {
         "1030045, a second rollback of two edits of one file",
         "1030288, an early handover after the command of a killed run",
         "1030597, a reverted edit that was made again and replaced",
-        "1050176, a kill after a handover that may have overwritten what a command wrote"
+        "1050176, a kill after a handover that may have overwritten what a command wrote",
+        "1050459, a repeated restart that precedes a reverted edit",
+        "1050806, an undo whose handover rewrites a file that was as before",
+        "1050821, a handover after the command of a killed run on a host without edits",
+        "1050982, a kill between two edits after a play that has stopped the leader"
     })
     void generated_scenarios_that_have_found_a_fault_still_pass(long seed, String situation) throws Exception {
         Simulation.Result result =
-                new Simulation(ScenarioGenerator.generate(seed), directory).runUntil(soFar -> soFar.trials() >= 6);
+                new Simulation(ScenarioGenerator.generate(seed), directory).runUntil(soFar -> soFar.trials() >= 7);
 
         assertThat(result.violations()).as(situation).isEmpty();
     }

@@ -216,10 +216,10 @@ final class StepChecks {
         if (command.writes(HostState.CONFIG) && sinceItsEnd.hasRevertedEdit(host)) {
             return true;
         }
-        // Nobody knows which files a command writes. Once a run has recorded that its handover may have overwritten
+        // Nobody knows which files a command writes. Once a run has recorded that its handover may overwrite
         // them, it fails, and `resume` repeats the command. A kill just before that failure must not lose the edit.
         if (sinceItsEnd.initial().rewritesConfig()
-                && sinceItsEnd.operations(host).anyMatch(later -> later.kind() == Operation.Kind.TRANSFER_LEADERSHIP)
+                && sinceItsEnd.events(Event.ActStarted.class).anyMatch(Event.ActStarted::remedy)
                 && sinceItsEnd.events(Event.ChangeOverwritten.class).findAny().isPresent()) {
             return true;
         }

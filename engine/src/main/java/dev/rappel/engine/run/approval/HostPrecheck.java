@@ -150,6 +150,12 @@ public final class HostPrecheck {
                 .filter(act -> act.kind() == Act.Kind.CHANGE && !act.disrupts() && !act.startsService())
                 .filter(act -> !known.contains(ActSignature.of(act)))
                 .forEach(act -> members.forEach(member -> approvals.recordRewritten(member, act.subject())));
+        // The leader's file shows no difference if only a follower had been edited, as by a run that was killed.
+        for (Entry edit : log.ledger().overwritten()) {
+            edit.acts().stream()
+                    .filter(HostPrecheck::overwrites)
+                    .forEach(act -> approvals.recordRewritten(edit.on(), act.subject()));
+        }
     }
 
     private void checkIdentity(Place place) throws Failure, InterruptedException {

@@ -8,7 +8,6 @@ import dev.rappel.engine.ledger.StoredValues;
 import dev.rappel.engine.module.Act;
 import dev.rappel.engine.module.GuardVerdict;
 import dev.rappel.engine.module.ModuleCall;
-import dev.rappel.engine.plan.RewritingMember;
 import dev.rappel.engine.plan.allowance.Operation;
 import dev.rappel.engine.plan.observe.AffectedMember;
 import dev.rappel.engine.plan.observe.HostObserver;
@@ -29,25 +28,15 @@ import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
  * Finds the edits that a change of leader has reverted before a member could load them. An edited file is observed
- * again. What a command has written is unknown, so it counts as reverted if the leadership has moved since.
+ * again; {@link UnloadedCommands} judges what commands have written.
  */
 public final class UnloadedEdits {
-
-    private record Loss(Entry change, String why) {}
-
-    /**
-     * A handover that the run has attempted.
-     *
-     * @param lastChange the ID of the latest change before it
-     */
-    private record Attempted(Interruption.Member leader, Place place, long lastChange) {}
 
     private record EditAndProgram(long edit, long program) {}
 
@@ -55,9 +44,8 @@ public final class UnloadedEdits {
     private final RunPlaybook playbook;
     private final RunHosts hosts;
     private final Guards guards;
-
-    // A kill loses nothing of this that is needed, because a resumed run observes its edits again.
-    private final List<Attempted> handovers = new CopyOnWriteArrayList<>();
+    private final LeaderChanges leaders;
+    private final UnloadedCommands commands;
 
     /** The later programs that must not be taken for the reason why an edit is gone. */
     private final Set<EditAndProgram> ruledOut = ConcurrentHashMap.newKeySet();
@@ -65,14 +53,13 @@ public final class UnloadedEdits {
     /** The edits that were seen to be gone right after a handover, which no later program can explain. */
     private final Set<Long> reverted = ConcurrentHashMap.newKeySet();
 
-    /** Who led each cluster after this run's latest handover, if that is known. */
-    private final Map<AffectedMember.ClusterKey, AffectedMember> successors = new ConcurrentHashMap<>();
-
     public UnloadedEdits(RunLog log, RunPlaybook playbook, RunHosts hosts, Guards guards) {
         this.log = log;
         this.playbook = playbook;
         this.hosts = hosts;
         this.guards = guards;
+        this.leaders = new LeaderChanges(log, playbook, guards);
+        this.commands = new UnloadedCommands(log, playbook, leaders);
     }
 
     /**
@@ -93,64 +80,35 @@ public final class UnloadedEdits {
         playbook.plan(place.play()).rewritingPeers(leader.identity()).forEach(peer -> names.add(peer.host()));
         List<Entry> intact = new ArrayList<>();
         for (String host : names) {
-            List<Entry> changes = finished(host);
-            long lastStart = lastStart(changes, leader);
+            commands.beforeHandover(place, leader, host);
+            FinishedChanges finished = FinishedChanges.on(host, log);
+            List<Entry> changes = finished.all();
+            long lastStart = finished.lastStart(leader);
             for (Entry edit : changes) {
                 Optional<Entry> program = lastProgramAfter(edit, changes);
                 if (edit.id() > lastStart
                         && !overwritten(edit).isEmpty()
                         && (program.isEmpty()
                                 || revertedFile(edit, changes).isEmpty()
-                                || hasFailedOver(place.play(), leader))) {
+                                || leaders.hasFailedOver(place.play(), leader))) {
                     intact.add(edit);
                     program.ifPresent(later -> ruledOut.add(new EditAndProgram(edit.id(), later.id())));
                 }
             }
         }
-        long lastChange = log.ledger().all().stream().mapToLong(Entry::id).max().orElse(-1);
-        handovers.add(new Attempted(leader.identity(), place, lastChange));
-        successors.values().removeIf(leader::mayShareClusterWith);
+        leaders.beforeHandover(place, leader);
         handover.run();
         for (Entry edit : intact) {
-            if (revertedFile(edit, finished(edit.on())).isPresent()) {
+            if (revertedFile(edit, FinishedChanges.on(edit.on(), log).all()).isPresent()) {
                 reverted.add(edit.id());
                 log.emit(new Event.ChangeOverwritten(log.now(), edit.id()));
             }
         }
     }
 
-    /** Called after an early handover, so that a later change of leader can be noticed. */
+    /** See {@link LeaderChanges#afterHandover}. */
     public void afterHandover(Place place, AffectedMember former) throws Failure, InterruptedException {
-        for (RewritingMember peer : playbook.plan(place.play()).rewritingPeers(former.identity())) {
-            Optional<AffectedMember> member = guards.find(place, peer);
-            if (member.isPresent() && guards.leads(place.play(), member.get())) {
-                successors.put(member.get().cluster(), member.get());
-                return;
-            }
-        }
-    }
-
-    /** Whether the member that should lead, by the plan or after this run's handover, does not. */
-    private boolean hasFailedOver(int play, AffectedMember member) throws Failure, InterruptedException {
-        if (handovers.stream().anyMatch(attempt -> attempt.leader().mayShareClusterWith(member.identity()))) {
-            Optional<AffectedMember> successor = Optional.ofNullable(successors.get(member.cluster()));
-            return successor.isPresent() && !guards.leads(play, successor.get());
-        }
-        for (RewritingMember peer : playbook.plan(play).rewritingPeers(member.identity())) {
-            if (peer.leads()) {
-                Optional<AffectedMember> leader = guards.find(Guards.placeOf(play, peer.host()), peer);
-                return leader.isEmpty() || !guards.leads(play, leader.get());
-            }
-        }
-        return hasCommandStoppedLeader(play, member);
-    }
-
-    /** A play that declares no interruption knows its leader only from the turns of its commands. */
-    private boolean hasCommandStoppedLeader(int play, AffectedMember member) {
-        return playbook.plan(play).turns().stream()
-                .flatMap(cluster -> cluster.leader().stream())
-                .flatMap(leader -> log.changesOn(leader).stream())
-                .anyMatch(change -> change.place().play() == play && stopsMemberByCommand(change, member));
+        leaders.afterHandover(place, former);
     }
 
     /** Returns the denial for an interruption after which a member would start without an edit. */
@@ -159,7 +117,8 @@ public final class UnloadedEdits {
         for (AffectedMember member : members) {
             if (member.member().handoverRewritesConfig()) {
                 Optional<String> why = report(Stream.concat(
-                                revertedEdits(place.play(), member).stream(), uncertainCommands(place, member).stream())
+                                revertedEdits(place.play(), member, edit -> !isAhead(edit, place)).stream(),
+                                commands.lostBefore(place, member).stream())
                         .toList());
                 if (why.isPresent()) {
                     return Optional.of(new GuardVerdict.Denied(why.get(), help(member), ModuleCall.nothing()));
@@ -182,27 +141,14 @@ public final class UnloadedEdits {
         }
         for (AffectedMember member : members) {
             if (member.member().handoverRewritesConfig()) {
-                long lastStop = lastStopByCommand(member);
-                Optional<String> why = report(revertedEdits(place.play(), member, edit -> edit.id() < lastStop));
+                long lastStop = leaders.lastStopByCommand(member);
+                Optional<String> why = report(
+                        revertedEdits(place.play(), member, edit -> edit.id() < lastStop && !isAhead(edit, place)));
                 if (why.isPresent()) {
                     throw lostEdit(member, why.get());
                 }
             }
         }
-    }
-
-    /** Returns the ID of the last command that has left a member of this cluster down, or -1. */
-    private long lastStopByCommand(AffectedMember member) {
-        return log.ledger().all().stream()
-                .filter(change -> stopsMemberByCommand(change, member))
-                .mapToLong(Entry::id)
-                .max()
-                .orElse(-1);
-    }
-
-    private static boolean stopsMemberByCommand(Entry change, AffectedMember peer) {
-        return change.interruptions().stream()
-                .anyMatch(down -> down.undeclared() && down.member().mayShareClusterWith(peer.identity()));
     }
 
     /** Returns a failure for each host on which a handover has reverted an edit that no restart has followed. */
@@ -216,30 +162,15 @@ public final class UnloadedEdits {
     }
 
     private Optional<Failure> afterPlay(int play, String host) throws InterruptedException {
-        SequencedMap<Interruption.Member, Integer> clusters = new LinkedHashMap<>();
-        playbook.plan(play)
-                .rewritingMembers()
-                .forEach(planned ->
-                        clusters.put(planned.member(), planned.tasks().getFirst()));
-        handovers.stream()
-                .filter(attempt -> attempt.place().play() == play)
-                .forEach(attempt ->
-                        clusters.putIfAbsent(attempt.leader(), attempt.place().task()));
-        // A command that stops the leader causes a failover, which the plan cannot foresee.
-        for (Entry change : log.ledger().all()) {
-            if (change.place().play() == play
-                    && change.hasUndeclaredInterruption()
-                    && guards.mayRewriteConfig(change)) {
-                change.interruptions()
-                        .forEach(interruption -> clusters.putIfAbsent(
-                                interruption.member(), change.place().task()));
-            }
-        }
+        SequencedMap<Interruption.Member, Integer> clusters = leaders.clustersAtRisk(play);
         if (clusters.isEmpty()
                 || log.changesOn(host).stream()
-                        .allMatch(change -> overwritten(change).isEmpty())) {
+                        .allMatch(change -> overwritten(change).isEmpty() && !commands.isEndangered(change))) {
             return Optional.empty();
         }
+        // A resumed run passes through plays that had finished. A file of a later play may differ only because the kill
+        // has cut off its next edit, so it counts only if a handover was seen to revert it.
+        Predicate<Entry> atRisk = edit -> edit.place().play() <= play || reverted.contains(edit.id());
         Set<String> units = new HashSet<>();
         try {
             for (Map.Entry<Interruption.Member, Integer> cluster : clusters.entrySet()) {
@@ -248,9 +179,9 @@ public final class UnloadedEdits {
                 }
                 for (AffectedMember member : guards.findRewriting(
                         Guards.placeOf(play, host), host, cluster.getKey().unit(), cluster.getValue())) {
-                    Optional<String> why = report(
-                            Stream.concat(revertedEdits(play, member).stream(), commandsOfKilledRun(play, member))
-                                    .toList());
+                    List<LostChange> losses = new ArrayList<>(revertedEdits(play, member, atRisk));
+                    losses.addAll(commands.lostIn(play, member));
+                    Optional<String> why = report(losses);
                     if (why.isPresent()) {
                         return Optional.of(lostEdit(member, why.get()));
                     }
@@ -274,26 +205,34 @@ public final class UnloadedEdits {
     }
 
     /** Journals the losses, and describes the first. */
-    private Optional<String> report(List<Loss> losses) {
+    private Optional<String> report(List<LostChange> losses) {
         losses.forEach(loss ->
                 log.emit(new Event.ChangeOverwritten(log.now(), loss.change().id())));
-        return losses.stream().findFirst().map(Loss::why);
+        return losses.stream().findFirst().map(LostChange::why);
     }
 
-    private List<Loss> revertedEdits(int play, AffectedMember member) throws Failure, InterruptedException {
-        return revertedEdits(play, member, _ -> true);
+    /**
+     * Whether an earlier run made an edit at a task that this run has yet to reach. That task will observe the file and
+     * repair it, and no restart before it is meant to load the edit.
+     */
+    private boolean isAhead(Entry edit, Place place) {
+        return !log.ledger().isSincePlan(edit) && place.isBefore(edit.place());
     }
 
-    private List<Loss> revertedEdits(int play, AffectedMember member, Predicate<Entry> atRisk)
+    private List<LostChange> revertedEdits(int play, AffectedMember member, Predicate<Entry> atRisk)
             throws Failure, InterruptedException {
-        List<Entry> changes = unloaded(member);
-        // The task that has replaced an edit may have been loaded since.
-        List<Entry> finished = finished(member.host());
-        List<Loss> losses = new ArrayList<>();
+        FinishedChanges finished = FinishedChanges.on(member.host(), log);
+        Set<Long> ids = new HashSet<>(reverted);
+        finished.unloadedBy(member).forEach(change -> ids.add(change.id()));
+        List<Entry> changes = finished.all().stream()
+                .filter(change -> ids.contains(change.id()))
+                .toList();
+        List<LostChange> losses = new ArrayList<>();
         for (Entry edit : changes) {
-            Optional<String> file = atRisk.test(edit) ? revertedFile(edit, finished) : Optional.empty();
+            // All changes count here, because the task that has replaced an edit may have been loaded since.
+            Optional<String> file = atRisk.test(edit) ? revertedFile(edit, finished.all()) : Optional.empty();
             if (file.isPresent() && !isReplacedByProgram(play, edit, changes, member)) {
-                losses.add(new Loss(
+                losses.add(new LostChange(
                         edit,
                         "%s on %s has lost the edit of \"%s\"; %s rewrites its configuration files when its leader changes"
                                 .formatted(
@@ -311,79 +250,7 @@ public final class UnloadedEdits {
                 && lastProgramAfter(edit, changes)
                         .filter(program -> !ruledOut.contains(new EditAndProgram(edit.id(), program.id())))
                         .isPresent()
-                && !hasFailedOver(play, member);
-    }
-
-    /**
-     * Returns the commands that a change of leader has followed, from the first change on that may be the reason for
-     * this interruption. A planned handover precedes all of those.
-     */
-    private List<Loss> uncertainCommands(Place place, AffectedMember member) throws Failure, InterruptedException {
-        List<Loss> losses = new ArrayList<>();
-        List<Entry> sinceReason = unloaded(member).stream()
-                .filter(change -> change.place().play() == place.play() && !change.onlyRead())
-                .dropWhile(change -> !playbook.plan(place.play())
-                        .mayRunBecauseOf(place.task(), change.place().task()))
-                .toList();
-        for (Entry change : sinceReason) {
-            if (change.ranProgram() && (hasHandedOverSince(change, member) || hasFailedOver(place.play(), member))) {
-                losses.add(possibleLoss(change, member));
-            }
-        }
-        return losses;
-    }
-
-    /** A resumed plan may make a leader hand over after its command, although no restart then follows and checks that. */
-    private Stream<Loss> commandsOfKilledRun(int play, AffectedMember member) {
-        if (handovers.stream().noneMatch(attempt -> attempt.leader().isSame(member.identity()))) {
-            return Stream.empty();
-        }
-        return unloaded(member).stream()
-                .filter(change -> change.place().play() == play && !log.ledger().isSincePlan(change))
-                .filter(change -> change.ranProgram() && !change.onlyRead() && hasHandedOverSince(change, member))
-                .map(change -> possibleLoss(change, member));
-    }
-
-    private static Loss possibleLoss(Entry command, AffectedMember member) {
-        return new Loss(
-                command,
-                "the leader has changed since \"%s\" ran on %s, so %s may have overwritten its changes"
-                        .formatted(command.place().title(), member.host(), member.service()));
-    }
-
-    private boolean hasHandedOverSince(Entry change, AffectedMember member) {
-        return handovers.stream()
-                .anyMatch(attempt ->
-                        attempt.lastChange() >= change.id() && attempt.leader().mayShareClusterWith(member.identity()));
-    }
-
-    private List<Entry> finished(String host) {
-        return log.changesOn(host).stream()
-                .filter(change -> change.state() == Entry.State.DONE)
-                .toList();
-    }
-
-    /** Returns the finished changes on a member's host that it has not loaded with a start, oldest first. */
-    private List<Entry> unloaded(AffectedMember member) {
-        List<Entry> changes = finished(member.host());
-        long lastStart = lastStart(changes, member);
-        return changes.stream()
-                .filter(change ->
-                        reverted.contains(change.id()) || (change.id() > lastStart && !change.has(Entry.Mark.OUTDATED)))
-                .toList();
-    }
-
-    /** Returns the ID of the last of a host's changes that has started its member, which is this one or a peer. */
-    private static long lastStart(List<Entry> changes, AffectedMember member) {
-        return changes.stream()
-                .filter(change -> member.isStartedBy(change)
-                        || change.interruptions().stream()
-                                .map(Interruption::member)
-                                .anyMatch(other -> other.service().equals(member.service())
-                                        && other.unit().equals(member.member().unit())))
-                .mapToLong(Entry::id)
-                .max()
-                .orElse(-1);
+                && !leaders.hasFailedOver(play, member);
     }
 
     /** Another service counts as a program, because it may rewrite a file of its own when it starts. */
