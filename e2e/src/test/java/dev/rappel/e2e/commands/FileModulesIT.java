@@ -3,6 +3,7 @@ package dev.rappel.e2e.commands;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rappel.engine.platform.LocalCommand;
+import dev.rappel.testkit.LabName;
 import dev.rappel.testkit.LabTest;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -85,7 +86,7 @@ final class FileModulesIT {
 
     @BeforeAll
     static void up() throws Exception {
-        site = Site.up("file-modules", 1, directory);
+        site = Site.up(LabName.of("file-modules"), 1, directory);
         Path tree = Files.createDirectories(directory.resolve("tree/conf"));
         Files.writeString(tree.resolve("a b"), "text\n");
         LocalCommand.Result _ = LocalCommand.of("tar", "-C", "tree", "-czf", "app.tar.gz", ".")

@@ -22,6 +22,7 @@ import dev.rappel.lab.process.ProgressListener;
 import dev.rappel.lab.release.Release;
 import dev.rappel.lab.release.ReleaseArch;
 import dev.rappel.lab.release.ReleaseStore;
+import dev.rappel.testkit.LabName;
 import dev.rappel.testkit.LabTest;
 import java.util.List;
 import java.util.Optional;
@@ -59,7 +60,7 @@ final class Downgrade34IT {
                         + "-linux-amd64.tar.gz is not available; put it and its"
                         + " SHA256SUMS into a directory and set RAPPEL_RELEASES to it");
         last = release.orElseThrow();
-        site = TestSite.up("e2e34-down", 5, HostOptions.standard());
+        site = TestSite.up(LabName.of("downgrade34"), 5, HostOptions.standard());
     }
 
     @AfterAll
