@@ -19,6 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** A command that fails: how it is reported, and how earlier changes are rolled back. */
 @LabTest
 @Tag("commands")
+@Tag("slow")
 final class FailingCommandIT {
     private static final String FAILS = """
         - name: Fails

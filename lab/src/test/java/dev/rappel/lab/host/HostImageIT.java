@@ -54,6 +54,7 @@ final class HostImageIT {
     }
 
     @Test
+    @Tag("slow")
     void a_full_disk_is_one_clear_line_and_leaves_nothing(@TempDir Path directory) throws Exception {
         DockerCli docker = DockerCli.ready(CACHE, new Shown());
         assumeTrue(

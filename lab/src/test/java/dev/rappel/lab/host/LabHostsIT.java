@@ -25,6 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Labs of hosts on a real Docker, from up to down. */
 @LabTest
 @Tag("lab")
+@Tag("slow")
 final class LabHostsIT {
     private static final String LAB = LabName.of("hosts");
     private static final CacheDirectory CACHE = CacheDirectory.ofThisUser();

@@ -130,6 +130,7 @@ final class ObservationsIT {
     }
 
     @Test
+    @Tag("slow")
     void a_member_that_stops_between_two_tasks_is_noticed() throws Throwable {
         try {
             isNoticed(
@@ -142,12 +143,14 @@ final class ObservationsIT {
     }
 
     @Test
+    @Tag("slow")
     void a_leader_that_moves_between_two_tasks_is_noticed() throws Throwable {
         roll.lead("etcd2");
         isNoticed("etcd.member: {}", () -> roll.lead("etcd1"), "etcd.is_leader");
     }
 
     @Test
+    @Tag("slow")
     void a_unit_file_that_is_edited_between_two_tasks_is_noticed() throws Throwable {
         try {
             isNoticed(
@@ -160,6 +163,7 @@ final class ObservationsIT {
     }
 
     @Test
+    @Tag("slow")
     void a_certificate_that_is_replaced_between_two_tasks_is_noticed() throws Throwable {
         try {
             isNoticed(

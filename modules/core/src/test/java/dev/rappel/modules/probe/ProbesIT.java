@@ -38,6 +38,7 @@ import org.testcontainers.junit.jupiter.Testcontainers;
 @LabTest
 @Testcontainers
 @Tag("modules")
+@Tag("slow")
 class ProbesIT {
     /** One authority, a certificate of its for the server's name, and one for a client. */
     private static final String CERTIFICATES = """

@@ -42,6 +42,7 @@ import org.testcontainers.junit.jupiter.Testcontainers;
 @LabTest
 @Testcontainers
 @Tag("modules")
+@Tag("slow")
 class SystemdIT {
     /** Runs until it is ended; what it was started with is in a file then. */
     private static final String PROGRAM = """
@@ -713,7 +714,6 @@ class SystemdIT {
     }
 
     @Test
-    @Tag("slow")
     void a_restart_may_take_as_long_as_systemd_lets_the_unit() throws Exception {
         install("slow", PROGRAM, "TimeoutStopSec=60\nTimeoutStartSec=60");
         var args = new SystemdArguments(

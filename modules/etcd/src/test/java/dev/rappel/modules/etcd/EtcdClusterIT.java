@@ -45,6 +45,7 @@ import org.junit.jupiter.api.Timeout;
 
 /** Queries three 3.7 members with TLS and SEC1 keys over SSH. */
 @Tag("modules")
+@Tag("slow")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 final class EtcdClusterIT {
     /** Arguments: the unit name, the client URL, then any other etcd flags. */

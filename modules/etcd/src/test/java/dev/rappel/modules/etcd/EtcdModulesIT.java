@@ -53,6 +53,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Runs each module against a real 3.7 cluster, and checks that it converges. */
 @Tag("modules")
+@Tag("slow")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 final class EtcdModulesIT {
     private static TestCluster cluster;
