@@ -16,8 +16,6 @@ import dev.rappel.testkit.LabTest;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Tag;
@@ -88,7 +86,7 @@ final class MemberReturnIT {
     }
 
     @Test
-    void options_are_validated_in_the_plan_and_a_peer_url_changes_after_member_update() throws Exception {
+    void options_are_validated_in_the_plan_and_a_peer_port_changes_with_the_member_list() throws Exception {
         TestRoll roll = site.cluster(ClusterSpec.of(3, TestSite.NEW).style(ConfigStyle.ENV));
         assertThat(run(roll, 4, TUNE, "-e", "{tune: options, etcd_options: {quota-backend-bytes: 8GB}}"))
                 .contains("8GB");
@@ -99,10 +97,30 @@ final class MemberReturnIT {
         Path moved = roll.written(
                 "moved.yml", "etcd: {hosts: {etcd1: {etcd_options: {listen-peer-urls: '" + url + "'}}}}\n");
         String[] arguments = {"-i", moved.toString(), "-e", "tune=options"};
-        Matcher update = Pattern.compile("member\\s+update\\s+(\\w+)").matcher(run(roll, 4, TUNE, arguments));
-        assertThat(update.find()).isTrue();
+        assertThat(run(roll, 4, TUNE, arguments)).contains("give etcd.options and etcd.start the new `peer_urls`");
+
+        Path remedy = roll.written("port.yml", """
+            - hosts: etcd2
+              become: true
+              tasks:
+                - etcd.options: {options: {listen-peer-urls: "{{url}}"}, peer_urls: "{{url}}"}
+                - etcd.start: {peer_urls: "{{url}}"}
+            """);
+        String secondUrl = "http://" + roll.host("etcd2").address() + ":2390";
+        run(roll, 0, remedy, "-e", "url=" + secondUrl);
+        assertThat(roll.cluster().etcdctl("member", "list").out()).contains(secondUrl);
+        assertThat(roll.host("etcd2").exec("ss -Hltn").out()).contains(":2390");
+
+        // An operator can also update the list first, as released versions advise.
+        String id = roll.cluster()
+                .status()
+                .members()
+                .getFirst()
+                .answer()
+                .orElseThrow()
+                .id();
         assertThat(roll.cluster()
-                        .etcdctl("member", "update", update.group(1), "--peer-urls=" + url)
+                        .etcdctl("member", "update", id, "--peer-urls=" + url)
                         .ok())
                 .isTrue();
         run(roll, 0, TUNE, arguments);
