@@ -100,13 +100,17 @@ final class MemberReturnIT {
         assertThat(run(roll, 4, TUNE, arguments)).contains("give etcd.options and etcd.start the new `peer_urls`");
 
         Path remedy = roll.written("port.yml", """
-            - hosts: etcd2
+            - hosts: etcd
               become: true
               tasks:
-                - etcd.options: {options: {listen-peer-urls: "{{url}}"}, peer_urls: "{{url}}"}
-                - etcd.start: {peer_urls: "{{url}}"}
+                - when: inventory_hostname == 'etcd2'
+                  block:
+                    - etcd.options: {options: {listen-peer-urls: "{{url}}"}, peer_urls: "{{url}}"}
+                    - etcd.start: {peer_urls: "{{url}}"}
             """);
         String secondUrl = "http://" + roll.host("etcd2").address() + ":2390";
+        assertThat(run(roll, 4, remedy, "-e", "url=" + secondUrl, "-l", "etcd2"))
+                .contains("the hosts of all members");
         run(roll, 0, remedy, "-e", "url=" + secondUrl);
         assertThat(roll.cluster().etcdctl("member", "list").out()).contains(secondUrl);
         assertThat(roll.host("etcd2").exec("ss -Hltn").out()).contains(":2390");

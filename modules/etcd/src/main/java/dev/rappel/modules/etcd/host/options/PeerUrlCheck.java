@@ -90,7 +90,7 @@ public final class PeerUrlCheck {
                 new HostProblem(
                         "with %s=%s the member would no longer listen at %s, its peer URL in the member list: its peers could not reach it"
                                 .formatted(OPTION, after, String.join(",", member.peerUrls())),
-                        "use etcd-change-address.yml or etcd-enable-tls.yml; for another port, give etcd.options and etcd.start the new `peer_urls`"));
+                        "use etcd-change-address.yml or etcd-enable-tls.yml; for another port, give etcd.options and etcd.start the new `peer_urls`, in a play on all members"));
     }
 
     /** Whether a member with these listeners accepts connections at one of the peer URLs. */

@@ -118,15 +118,21 @@ public final class MemberRestartModule implements DisruptingModule<MemberRestart
                 && (!state.isFresh() || call.args().always());
         // In a run the guards make these queries, right before the restart.
         return restarts && host.isPlanning()
-                ? state.withDenial(denial(host, state.member(), connections(call)))
+                ? state.withDenial(denial(
+                        host, state.member(), connections(call), call.args().wantedPeerUrls()))
                 : state;
     }
 
     /** Returns why the guards would deny the restart, apart from the quorum, which the plan asks them about. */
     private static Optional<RestartNeed.Denial> denial(
-            HostAccess host, DiscoveredMember member, MemberAccessByHost connections)
+            HostAccess host, DiscoveredMember member, MemberAccessByHost connections, List<String> peerUrls)
             throws Failure, InterruptedException {
         ClusterState cluster = ClusterQuery.atBriefly(host, connections);
+        Optional<HostProblem> obstacle =
+                new PeerUrlUpdate(host, connections, member, peerUrls).plannedObstacle(cluster);
+        if (obstacle.isPresent()) {
+            return Optional.of(new RestartNeed.Denial(obstacle.get(), Change.Lifted.BY_PROGRAMS));
+        }
         Optional<HostProblem> storage = RestartGuard.newerStorage(cluster, host.name(), member.installedMinor());
         if (storage.isPresent() || !cluster.hasQuorum()) {
             // An earlier task may enable the downgrade, on any host.
@@ -152,7 +158,7 @@ public final class MemberRestartModule implements DisruptingModule<MemberRestart
         Optional<HostProblem> found = blocker(host, member, connections, peerUrls);
         return found.isPresent() || member.process().isEmpty()
                 ? found
-                : denial(host, member, connections).map(RestartNeed.Denial::problem);
+                : denial(host, member, connections, peerUrls).map(RestartNeed.Denial::problem);
     }
 
     /** Returns whether the member needs a restart, and what would block it. Changes nothing. */

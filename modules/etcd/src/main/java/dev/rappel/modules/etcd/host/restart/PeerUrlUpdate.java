@@ -42,6 +42,10 @@ public record PeerUrlUpdate(
 
     private static final Duration RETRY_INTERVAL = Duration.ofSeconds(1);
 
+    private static final HostProblem MISSING_PEERS = new HostProblem(
+            "every other member must be able to connect at the new peer URL, but not all of them answer in this play",
+            "include the hosts of all members, and check them with etcd-health.yml");
+
     /** Returns the list's entry for a host's member. One that is down is identified by its name. */
     public static Optional<ListedMember> entry(ClusterState cluster, String host, DiscoveredMember member) {
         Optional<Long> id = cluster.on(host).map(answered -> answered.status().id());
@@ -91,6 +95,17 @@ public record PeerUrlUpdate(
                                         "a peer URL can change only while the cluster has a quorum; check it with etcd-health.yml"));
     }
 
+    /**
+     * Returns the {@link #obstacle} of a running member that a plan can be sure of: the play lacks a member's host. One
+     * that is only down may be started by an earlier task.
+     */
+    Optional<HostProblem> plannedObstacle(ClusterState cluster) {
+        return entry(cluster, host.name(), member)
+                .filter(entry -> !wanted.isEmpty() && !isListed(entry))
+                .filter(_ -> host.partitionHosts().size() < cluster.listed().size())
+                .map(_ -> MISSING_PEERS);
+    }
+
     /** Returns why the list must not be updated now. */
     Optional<HostProblem> obstacle(MemberDiscovery discovery) throws Failure, InterruptedException {
         ClusterState cluster = cluster();
@@ -102,9 +117,7 @@ public record PeerUrlUpdate(
         // A member that is down has nothing to lose, and the others that are down may need the same repair.
         if (cluster.on(host.name()).isPresent()
                 && peers.size() + 1 < cluster.listed().size()) {
-            return Optional.of(new HostProblem(
-                    "every other member must be able to connect at the new peer URL, but not all of them answer in this play",
-                    "include the hosts of all members, and check them with etcd-health.yml"));
+            return Optional.of(MISSING_PEERS);
         }
         boolean turnsToTls = hasTls(wanted) && !hasTls(entry.peerUrls());
         for (HostAccess peer : turnsToTls ? peers : List.<HostAccess>of()) {
