@@ -153,7 +153,13 @@ final class UrlFaultsIT {
         stallAtNewAddress(urls);
 
         FutureTask<LocalCommand.Result> run = roll.begin(CHANGE_ADDRESS);
-        roll.until(run, () -> moved.equals(urls.listed("etcd1").get("etcd2")));
+        // The run restarts etcd1 too, so a query may fail.
+        roll.until(
+                run,
+                () -> roll.host("etcd1")
+                        .exec("/usr/local/bin/etcdctl member list")
+                        .out()
+                        .contains("etcd2, " + moved + ","));
         String second = run(roll, LOCKED, CHANGE_ADDRESS);
         exec(roll, "etcd2", "touch /run/fail");
 
