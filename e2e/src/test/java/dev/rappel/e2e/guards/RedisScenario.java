@@ -185,21 +185,6 @@ abstract class RedisScenario extends GuardScenario {
         chmod +x /usr/local/bin/control
         """;
 
-    private static final String EDIT_THEN_CONTROL = """
-        - hosts: all
-          become: true
-          gather_facts: false
-          tasks:
-            - ansible.builtin.lineinfile: {path: /etc/redis/redis.conf, regexp: '^maxclients ', line: maxclients %d}
-        - hosts: %s,%s
-          become: true
-          gather_facts: false
-          serial: 1
-          tasks:
-            - ansible.builtin.command: control stop
-            - ansible.builtin.command: control start
-        """;
-
     private final String product;
 
     /** @param product the prefix of the binaries and units */
@@ -362,7 +347,20 @@ abstract class RedisScenario extends GuardScenario {
         LabHost replica = follower();
         long value = nextValue();
         lab.execEverywhere(forProduct(INSTALL_CONTROL));
-        List<String> play = playbook(EDIT_THEN_CONTROL.formatted(value, master.name(), replica.name()));
+        List<String> play = playbook("""
+            - hosts: all
+              become: true
+              gather_facts: false
+              tasks:
+                - ansible.builtin.lineinfile: {path: /etc/redis/redis.conf, regexp: '^maxclients ', line: maxclients %d}
+            - hosts: %s,%s
+              become: true
+              gather_facts: false
+              serial: 1
+              tasks:
+                - ansible.builtin.command: control stop
+                - ansible.builtin.command: control start
+            """.formatted(value, master.name(), replica.name()));
 
         assertThat(rappel(FAILED, "run", play, "--yes")).contains("an edit was reverted on " + replica.name());
         awaitHealthy();
