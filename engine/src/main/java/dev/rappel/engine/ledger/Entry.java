@@ -166,7 +166,12 @@ public record Entry(long id, Place place, Invocation invocation, int batch, Inte
         return !has(Mark.COMMITTED) && !has(Mark.PERMANENT) && !onlyRead();
     }
 
-    /** Whether no run has ended by itself since its batch, which is one of these, began. */
+    /**
+     * Whether this change belongs to the current run, or to a killed run that it continues. A run that fails or succeeds
+     * unpins all batches, so this is false for the changes that it has left behind.
+     *
+     * @param batches all batches of the ledger, which {@link #batch} indexes
+     */
     public boolean isPinnedIn(List<Ledger.Batch> batches) {
         return batch != UNKNOWN_BATCH && batches.get(batch).pinned();
     }

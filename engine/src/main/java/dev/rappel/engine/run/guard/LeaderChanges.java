@@ -29,8 +29,11 @@ final class LeaderChanges {
     private final RunPlaybook playbook;
     private final Guards guards;
 
-    // A kill loses nothing of this that is needed: a resumed run observes its edits again, and endangered commands are
-    // in the journal.
+    /**
+     * The handovers of this process. A resumed run does without the earlier ones: it observes edited files again, and
+     * the journal has the commands that were waiting for a restart. It cannot tell whether an earlier handover has
+     * followed any other command.
+     */
     private final List<Attempted> handovers = new CopyOnWriteArrayList<>();
 
     /** Who led each cluster after this run's latest handover, if that is known. */
