@@ -267,14 +267,22 @@ public final class TestRoll {
         if (status.leader().map(LabMember::name).filter(name::equals).isPresent()) {
             return;
         }
-        String id = status.members().stream()
+        LocalCommand.Result moved = cluster.etcdctl("move-leader", memberId(status, name));
+        assertThat(moved.ok()).as(moved.err()).isTrue();
+    }
+
+    /** Returns the ID of a running member, in the form that etcdctl takes. */
+    public String memberId(String name) throws Failure, InterruptedException {
+        return memberId(cluster.status(), name);
+    }
+
+    private static String memberId(ClusterStatus status, String name) {
+        return status.members().stream()
                 .filter(m -> m.member().name().equals(name))
                 .flatMap(m -> m.answer().stream())
                 .map(LabMemberStatus.Answer::id)
                 .findFirst()
                 .orElseThrow();
-        LocalCommand.Result moved = cluster.etcdctl("move-leader", id);
-        assertThat(moved.ok()).as(moved.err()).isTrue();
     }
 
     public long keys(String prefix) throws Failure, InterruptedException {

@@ -116,15 +116,8 @@ final class MemberReturnIT {
         assertThat(roll.host("etcd2").exec("ss -Hltn").out()).contains(":2390");
 
         // An operator can also update the list first, as released versions advise.
-        String id = roll.cluster()
-                .status()
-                .members()
-                .getFirst()
-                .answer()
-                .orElseThrow()
-                .id();
         assertThat(roll.cluster()
-                        .etcdctl("member", "update", id, "--peer-urls=" + url)
+                        .etcdctl("member", "update", roll.memberId("etcd1"), "--peer-urls=" + url)
                         .ok())
                 .isTrue();
         run(roll, 0, TUNE, arguments);
