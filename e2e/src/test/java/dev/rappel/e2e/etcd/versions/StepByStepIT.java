@@ -5,6 +5,7 @@ import static dev.rappel.e2e.etcd.TestSite.OLD;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rappel.e2e.etcd.Command;
+import dev.rappel.e2e.etcd.Operator;
 import dev.rappel.e2e.etcd.Outage;
 import dev.rappel.e2e.etcd.SharedLab;
 import dev.rappel.e2e.etcd.TestRoll;
@@ -180,12 +181,19 @@ final class StepByStepIT {
                     content: "[Unit]\\nConditionPathExists=/missing\\n"
                 - reboot:
             """);
+        LocalCommand.Result back = expect(8, "run", reboot, "-y");
+        assertThat(back.out() + back.err()).contains("the rollback brought etcd back");
+        assertThat(roll.cluster().status().isHealthy()).isTrue();
+
+        // If the run has not written the drop-in, its rollback has no reason to start the unit.
+        String dropIn = "/etc/systemd/system/etcd.service.d/zz-test.conf";
+        Operator.exec(
+                roll,
+                "etcd1",
+                "printf '[Unit]\\nConditionPathExists=/missing\\n' | install -D -m 644 /dev/stdin " + dropIn);
         LocalCommand.Result down = expect(9, "run", reboot, "-y");
         assertThat(down.out() + down.err()).contains("start etcd.service on etcd1");
-        assertThat(roll.host("etcd1")
-                        .exec("systemctl daemon-reload && systemctl start etcd.service")
-                        .ok())
-                .isTrue();
+        Operator.exec(roll, "etcd1", "rm " + dropIn + "; systemctl daemon-reload; systemctl start etcd.service");
 
         expect(0, "run", TUTORIAL, "-y");
         Path upgrade = roll.written("upgrade.yml", """
