@@ -11,6 +11,7 @@ import dev.rappel.engine.journal.IncrementalLedger;
 import dev.rappel.engine.journal.Journal;
 import dev.rappel.engine.journal.JournalReader;
 import dev.rappel.engine.journal.RecordedRun;
+import dev.rappel.engine.ledger.Entry;
 import dev.rappel.engine.ledger.Ledger;
 import dev.rappel.engine.ledger.UndoOptions;
 import dev.rappel.engine.module.Module;
@@ -123,6 +124,16 @@ final class EngineAdapter {
     /** Returns a function that is given a run's events in order, and returns all that a resumed run would know. */
     static Function<Event, Object> resumeInput() {
         return new IncrementalLedger()::after;
+    }
+
+    /** Returns the change that the last event of a trace reports as overwritten. */
+    static Entry overwrittenChange(Trace trace) {
+        List<Event> events = trace.lastRun().events(Event.class).toList();
+        long id = ((Event.ChangeOverwritten) events.getLast()).entry();
+        return IncrementalLedger.afterAll(events).entries().stream()
+                .filter(entry -> entry.id() == id)
+                .findFirst()
+                .orElseThrow();
     }
 
     /** Returns the trace extended by the command's run; empty if there is nothing to undo. */

@@ -186,7 +186,9 @@ final class StepChecks {
                         Event.ActEnded.class,
                         ended -> !ended.remedy() && ended.place().equals(place))
                 .max();
-        if (end.isPresent() && !isTriggeredAgain(command, task, sinceFailure.from(end.getAsInt() + 1))) {
+        if (end.isPresent()
+                && !isTriggeredAgain(command, task, sinceFailure.from(end.getAsInt() + 1))
+                && !mayBeOverwritten(place, sinceFailure, end.getAsInt() + 1)) {
             reporter.report(Invariant.FINISHED_COMMAND_RUNS_ONCE, command.toString());
             return;
         }
@@ -216,13 +218,6 @@ final class StepChecks {
         if (command.writes(HostState.CONFIG) && sinceItsEnd.hasRevertedEdit(host)) {
             return true;
         }
-        // Nobody knows which files a command writes. Once a run has recorded that its handover may overwrite
-        // them, it fails, and `resume` repeats the command. A kill just before that failure must not lose the edit.
-        if (sinceItsEnd.initial().rewritesConfig()
-                && sinceItsEnd.events(Event.ActStarted.class).anyMatch(Event.ActStarted::remedy)
-                && sinceItsEnd.events(Event.ChangeOverwritten.class).findAny().isPresent()) {
-            return true;
-        }
         boolean wasUndone = sinceItsEnd.hasRevertedEdit(host)
                 || sinceItsEnd
                         .operations(host)
@@ -232,6 +227,21 @@ final class StepChecks {
                 && sinceItsEnd
                         .operations(host)
                         .anyMatch(earlier -> earlier.kind().isChange());
+    }
+
+    /**
+     * Nobody knows which files a command writes. Once a run has recorded that its handover may overwrite those of this
+     * command, it fails, and {@code resume} repeats the command. A kill just before that failure must not lose the edit.
+     *
+     * @param since the index after the command's end
+     */
+    private static boolean mayBeOverwritten(Place command, Trace trace, int since) {
+        return trace.initial().rewritesConfig()
+                && trace.from(since).events(Event.ActStarted.class).anyMatch(Event.ActStarted::remedy)
+                && trace.indexesOf(Event.ChangeOverwritten.class, _ -> true)
+                        .filter(index -> index >= since)
+                        .mapToObj(index -> EngineAdapter.overwrittenChange(trace.prefix(index + 1)))
+                        .anyMatch(change -> change.place().equals(command));
     }
 
     private static Stream<Act> acts(List<PlannedOutcome> outcomes) {
