@@ -2,6 +2,7 @@ package dev.rappel.engine.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.rappel.engine.event.Event;
 import dev.rappel.engine.simulation.Scenario.PlaySpec;
 import dev.rappel.engine.simulation.TaskSpec.Call;
 import java.nio.file.Path;
@@ -123,6 +124,32 @@ final class RareScenariosTest {
         PlaySpec restart = play(1, call("t2", "exec", "secretly: stop"), call("t3", "exec", "secretly: start"));
 
         simulate("h1", true, List.of(edit, restart));
+    }
+
+    /** The resumed run hands over at the leader's first task, and only then skips the followers' finished second one. */
+    @Test
+    void a_second_kill_does_not_lose_a_command_that_a_resumed_run_has_overwritten_and_skipped() throws Exception {
+        PlaySpec play = play(
+                0,
+                call("t1", "exec", "item: once"),
+                call("t2", "exec", "writes: a"),
+                call("t3", "unit", "state: current"),
+                call("t4", "exec", "secretly: restart"));
+
+        List<Invariant.Violation> violations = new Simulation(scenario("h1", true, List.of(play)), directory)
+                .killTwice(RareScenariosTest::hasJustSkippedOverwrittenCommands);
+
+        assertThat(violations).isEmpty();
+    }
+
+    private static boolean hasJustSkippedOverwrittenCommands(Trace killed) {
+        Trace run = killed.lastRun();
+        return run.events(Event.ChangeOverwritten.class).findAny().isPresent()
+                && run.events(Event.TaskEnded.class)
+                        .filter(ended -> ended.place().title().equals("t2"))
+                        .map(Event.TaskEnded::end)
+                        .toList()
+                        .equals(List.of(Event.TaskEnd.SAME, Event.TaskEnd.SAME));
     }
 
     @Test

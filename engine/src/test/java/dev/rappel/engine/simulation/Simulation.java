@@ -86,6 +86,30 @@ final class Simulation {
         return List.copyOf(violations);
     }
 
+    /**
+     * Resumes after every kill of the playbook, and kills each resumed run again at every point that matches. {@link
+     * #runUntil} tries a second kill only now and then.
+     */
+    List<Invariant.Violation> killTwice(Predicate<Trace> isSecondKill) throws InterruptedException, IOException {
+        var _ = reference(
+                EngineAdapter.Command.RUN, new Trace(ClusterState.initial(scenario), List.of()), scenario.faults());
+        for (Trial trial : pending) {
+            for (KillPoints.KillPoint again : resumeAndListKillPoints(trial)) {
+                if (isSecondKill.test(again.trace())) {
+                    var _ = resume(trial.at(again));
+                }
+            }
+        }
+        if (trials == pending.size()) {
+            throw new IllegalArgumentException("no resumed run has a kill point that matches");
+        }
+        return List.copyOf(violations);
+    }
+
+    private List<KillPoints.KillPoint> resumeAndListKillPoints(Trial trial) throws InterruptedException, IOException {
+        return resume(trial).map(resumed -> KillPoints.of(resumed, random)).orElse(List.of());
+    }
+
     private Result result(Optional<Trace> run) {
         return new Result(run.flatMap(Trace::failure), killPoints, trials, List.copyOf(violations));
     }
@@ -101,8 +125,7 @@ final class Simulation {
 
     private void tryWithVariations(Trial trial) throws InterruptedException, IOException {
         Trace killed = trial.point().trace();
-        List<KillPoints.KillPoint> again =
-                resume(trial).map(resumed -> KillPoints.of(resumed, random)).orElse(List.of());
+        List<KillPoints.KillPoint> again = resumeAndListKillPoints(trial);
         if (!again.isEmpty() && random.nextInt(SECOND_KILL_ODDS) == 0) {
             var _ = resume(trial.at(new KillPoints.KillPoint(pick(again).trace(), 1)));
         }
