@@ -323,9 +323,10 @@ final class RehearsalIT {
             - hosts: etcd
               become: true
               tasks:
-                - copy: {dest: /usr/local/sbin/job, mode: "0755", content: "#!/bin/sh\\nsleep 10\\nkill -STOP $1\\nsleep 10\\nkill -CONT $1\\n"}
-                - shell: systemd-run /usr/local/sbin/job $(systemctl show --value -p MainPID etcd)
-                - pause: {seconds: 30}
+                # The false declaration lets all hosts run it at once. In turns, the cluster would keep its quorum.
+                - shell:
+                    cmd: pid=$(systemctl show --value -p MainPID etcd); kill -STOP $pid; sleep 20; kill -CONT $pid
+                    disrupts: none
             """);
 
         LocalCommand.Result result =
