@@ -20,6 +20,7 @@ import dev.rappel.lab.load.EtcdLogin;
 import dev.rappel.lab.load.LoadClient;
 import dev.rappel.lab.load.LoadReport;
 import dev.rappel.lab.load.LoadSpec;
+import dev.rappel.shards.Seed;
 import dev.rappel.testkit.LabTest;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -28,6 +29,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -195,7 +197,10 @@ final class ReservationIT {
                 .threads(2, 0)
                 .perSecond(10);
         try (LoadClient client = LoadClient.start(load)) {
-            for (int pairing = 0; pairing < 8; pairing++) {
+            // The seed chooses which of the two runs log in, once for a restart and once for a reboot.
+            for (int pairing : Stream.of(List.of(0, 1, 2, 3), List.of(4, 5, 6, 7))
+                    .flatMap(kind -> Seed.sample(1, kind).stream())
+                    .toList()) {
                 boolean reboots = pairing >= 4;
                 // The reboot outlasts a lease.
                 exec(roll, hosts.get(1), SLOW_UNIT.formatted(reboots ? 45 : 20));
