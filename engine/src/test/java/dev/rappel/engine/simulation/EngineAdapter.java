@@ -128,12 +128,15 @@ final class EngineAdapter {
 
     /** Returns the change that the last event of a trace reports as overwritten. */
     static Entry overwrittenChange(Trace trace) {
-        List<Event> events = trace.lastRun().events(Event.class).toList();
-        long id = ((Event.ChangeOverwritten) events.getLast()).entry();
-        return IncrementalLedger.afterAll(events).entries().stream()
-                .filter(entry -> entry.id() == id)
-                .findFirst()
-                .orElseThrow();
+        long id = trace.events(Event.ChangeOverwritten.class).toList().getLast().entry();
+        try {
+            return ledger(trace, new KnownSecrets()).entries().stream()
+                    .filter(entry -> entry.id() == id)
+                    .findFirst()
+                    .orElseThrow();
+        } catch (Failure e) {
+            throw new AssertionError("a trace cannot be resumed", e);
+        }
     }
 
     /** Returns the trace extended by the command's run; empty if there is nothing to undo. */

@@ -61,8 +61,7 @@ final class Simulation {
 
     /** Tries the kill points in the order that the seed gives, until none is left or the result so far is enough. */
     Result runUntil(Predicate<Result> isEnough) throws InterruptedException, IOException {
-        Trace empty = new Trace(ClusterState.initial(scenario), List.of());
-        Optional<Trace> run = reference(EngineAdapter.Command.RUN, empty, scenario.faults());
+        Optional<Trace> run = runPlaybook();
         if (run.isPresent() && !run.get().wasRefused()) {
             var _ = reference(EngineAdapter.Command.UNDO, sometimesEdited(run.get()), scenario.faults());
             if (run.get().failure().isPresent()) {
@@ -78,8 +77,7 @@ final class Simulation {
 
     /** Follows every kill of the playbook with an {@code undo}, as {@link #runUntil} does for only a few. */
     List<Invariant.Violation> undoAfterEachKill() throws InterruptedException, IOException {
-        var _ = reference(
-                EngineAdapter.Command.RUN, new Trace(ClusterState.initial(scenario), List.of()), scenario.faults());
+        var _ = runPlaybook();
         for (Trial trial : pending) {
             var _ = execute(EngineAdapter.Command.UNDO, trial.point().trace(), trial.faults());
         }
@@ -91,16 +89,17 @@ final class Simulation {
      * #runUntil} tries a second kill only now and then.
      */
     List<Invariant.Violation> killTwice(Predicate<Trace> isSecondKill) throws InterruptedException, IOException {
-        var _ = reference(
-                EngineAdapter.Command.RUN, new Trace(ClusterState.initial(scenario), List.of()), scenario.faults());
+        var _ = runPlaybook();
+        int secondKills = 0;
         for (Trial trial : pending) {
             for (KillPoints.KillPoint again : resumeAndListKillPoints(trial)) {
                 if (isSecondKill.test(again.trace())) {
+                    secondKills++;
                     var _ = resume(trial.at(again));
                 }
             }
         }
-        if (trials == pending.size()) {
+        if (secondKills == 0) {
             throw new IllegalArgumentException("no resumed run has a kill point that matches");
         }
         return List.copyOf(violations);
@@ -112,6 +111,11 @@ final class Simulation {
 
     private Result result(Optional<Trace> run) {
         return new Result(run.flatMap(Trace::failure), killPoints, trials, List.copyOf(violations));
+    }
+
+    private Optional<Trace> runPlaybook() throws InterruptedException, IOException {
+        Trace empty = new Trace(ClusterState.initial(scenario), List.of());
+        return reference(EngineAdapter.Command.RUN, empty, scenario.faults());
     }
 
     /** Runs a command without a kill, and queues its kill points. */
