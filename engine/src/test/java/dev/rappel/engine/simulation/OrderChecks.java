@@ -75,16 +75,27 @@ record OrderChecks(Trace run, Invariant.Reporter reporter) {
                 .anyMatch(act -> act.kind() == Act.Kind.INTERRUPT);
     }
 
-    /** Returns what precedes both the first interruption of a member and its own transfer of leadership. */
+    /**
+     * Returns what precedes both the first interruption of a member and the transfer of leadership that it needed.
+     *
+     * <p>A transfer for an earlier command is included. It has made another member the leader, and keeping that one for
+     * last spares the clients a further transfer, even if the plan showed it first.
+     */
     private static Trace beforeInterruption(String host, Trace trace) {
-        return new Trace(
-                trace.initial(),
-                trace.entries().stream()
-                        .takeWhile(entry -> !(entry instanceof Operation operation
-                                && operation.host().equals(host)
-                                && (isDeclaredInterruption(operation)
-                                        || operation.kind() == Operation.Kind.TRANSFER_LEADERSHIP)))
-                        .toList());
+        int transfer = trace.size();
+        for (int i = 0; i < trace.size(); i++) {
+            if (trace.entries().get(i) instanceof Operation operation
+                    && operation.host().equals(host)) {
+                if (isDeclaredInterruption(operation)) {
+                    return trace.prefix(Math.min(transfer, i));
+                } else if (operation.kind() == Operation.Kind.TRANSFER_LEADERSHIP) {
+                    transfer = Math.min(transfer, i);
+                } else if (operation.kind() == Operation.Kind.COMMAND) {
+                    transfer = trace.size();
+                }
+            }
+        }
+        return trace.prefix(transfer);
     }
 
     /** The plan does not know what a command does to the member. */

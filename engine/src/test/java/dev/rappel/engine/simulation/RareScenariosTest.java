@@ -137,12 +137,12 @@ final class RareScenariosTest {
                 call("t4", "exec", "secretly: restart"));
 
         List<Invariant.Violation> violations = new Simulation(scenario("h1", true, List.of(play)), directory)
-                .killTwice(RareScenariosTest::hasJustSkippedOverwrittenCommands);
+                .killTwice(RareScenariosTest::onlyFollowersHaveSkippedOverwrittenCommand);
 
         assertThat(violations).isEmpty();
     }
 
-    private static boolean hasJustSkippedOverwrittenCommands(Trace killed) {
+    private static boolean onlyFollowersHaveSkippedOverwrittenCommand(Trace killed) {
         Trace run = killed.lastRun();
         return run.events(Event.ChangeOverwritten.class).findAny().isPresent()
                 && run.events(Event.TaskEnded.class)
@@ -150,6 +150,22 @@ final class RareScenariosTest {
                         .map(Event.TaskEnded::end)
                         .toList()
                         .equals(List.of(Event.TaskEnd.SAME, Event.TaskEnd.SAME));
+    }
+
+    /** The third run hands over for the leader's command, which changes the order of the restarts that follow. */
+    @Test
+    void the_new_leader_restarts_last_after_a_handover_for_a_command() throws Exception {
+        PlaySpec play = play(0, call("t1", "exec", "writes: a"), call("t2", "unit", "state: current"));
+
+        List<Invariant.Violation> violations = new Simulation(scenario("h1", true, List.of(play)), directory)
+                .killTwice(RareScenariosTest::isAboutToHandOver);
+
+        assertThat(violations).isEmpty();
+    }
+
+    private static boolean isAboutToHandOver(Trace killed) {
+        return killed.lastRun().events(Event.ChangeOverwritten.class).count() == 2
+                && killed.state().leader().equals(killed.initial().leader());
     }
 
     @Test
