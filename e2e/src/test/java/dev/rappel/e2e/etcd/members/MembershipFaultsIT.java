@@ -205,6 +205,7 @@ final class MembershipFaultsIT {
         return exec(host, "/usr/local/bin/etcdctl member list").lines().toList();
     }
 
+    /** Reads the member list, because a replacement runs under this name on another host. */
     private static String memberId(String name) throws Exception {
         return members("etcd1").stream()
                 .filter(member -> member.contains(", " + name + ","))

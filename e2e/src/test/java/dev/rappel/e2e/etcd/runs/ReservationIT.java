@@ -29,7 +29,6 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -186,36 +185,46 @@ final class ReservationIT {
     @Test
     void restarts_and_slow_reboots_exclude_each_other_with_and_without_a_login(TestSite site) throws Exception {
         TestRoll roll = cluster(site, ClusterSpec.of(3, TestSite.NEW));
-        List<String> hosts = roll.hosts();
         for (String step : List.of("user add root:pw", "user grant-role root root", "auth enable")) {
             assertThat(roll.cluster().etcdctl(step.split(" ")).ok()).isTrue();
         }
-        List<String[]> logins =
-                List.of(new String[] {"-e", "etcd_auth_user=root", "-e", "etcd_auth_password=pw"}, new String[0]);
         LoadSpec load = roll.load("pairings/")
                 .login(new EtcdLogin("root", "pw"))
                 .threads(2, 0)
                 .perSecond(10);
         try (LoadClient client = LoadClient.start(load)) {
-            // The seed chooses which of the two runs log in, once for a restart and once for a reboot.
-            for (int pairing : Stream.of(List.of(0, 1, 2, 3), List.of(4, 5, 6, 7))
-                    .flatMap(kind -> Seed.sample(1, kind).stream())
-                    .toList()) {
-                boolean reboots = pairing >= 4;
+            for (Logins logins : Seed.sample(1, Logins.ALL)) {
+                assertRestartWaitsFor(roll, RESTART, 20, logins);
                 // The reboot outlasts a lease.
-                exec(roll, hosts.get(1), SLOW_UNIT.formatted(reboots ? 45 : 20));
-                FaultedRun first = start(roll, reboots ? REBOOT : RESTART, hosts.get(1), logins.get(pairing % 2));
-                assertThat(first.await(ReservationIT::isRestart, 1)).isPresent();
-                FaultedRun second = start(roll, RESTART, hosts.get(2), logins.get(pairing / 2 % 2));
-
-                assertThat(first.end()).as("%s", first.events()).isZero();
-                assertThat(second.end()).as("%s", second.events()).isZero();
-                assertThat(timeOf(second, ReservationIT::isRestart))
-                        .as("pairing %d", pairing)
-                        .isAfter(timeOf(first, event -> FaultMoment.is(event, "member_returned")));
+                assertRestartWaitsFor(roll, REBOOT, 45, logins);
             }
             assertThat(client.stop().verdict()).isEqualTo(LoadReport.Verdict.KEPT);
         }
+    }
+
+    /** Which of two competing runs log in to etcd. */
+    private record Logins(boolean first, boolean second) {
+        static final List<Logins> ALL = List.of(
+                new Logins(true, true), new Logins(true, false), new Logins(false, true), new Logins(false, false));
+
+        static String[] options(boolean logsIn) {
+            return logsIn ? new String[] {"-e", "etcd_auth_user=root", "-e", "etcd_auth_password=pw"} : new String[0];
+        }
+    }
+
+    private void assertRestartWaitsFor(TestRoll roll, String playbook, int secondsToStop, Logins logins)
+            throws Exception {
+        List<String> hosts = roll.hosts();
+        exec(roll, hosts.get(1), SLOW_UNIT.formatted(secondsToStop));
+        FaultedRun first = start(roll, playbook, hosts.get(1), Logins.options(logins.first()));
+        assertThat(first.await(ReservationIT::isRestart, 1)).isPresent();
+        FaultedRun second = start(roll, RESTART, hosts.get(2), Logins.options(logins.second()));
+
+        assertThat(first.end()).as("%s", first.events()).isZero();
+        assertThat(second.end()).as("%s", second.events()).isZero();
+        assertThat(timeOf(second, ReservationIT::isRestart))
+                .as("%s, %s", playbook, logins)
+                .isAfter(timeOf(first, event -> FaultMoment.is(event, "member_returned")));
     }
 
     private static Instant timeOf(FaultedRun run, Predicate<JsonNode> kind) {

@@ -171,26 +171,22 @@ final class StepByStepIT {
             """);
         assertThat(expect(4, "plan", coldBackup).out()).contains("remains stopped until this task");
 
+        String dropIn = "/etc/systemd/system/etcd.service.d/zz-test.conf";
+        String neverStarts = "[Unit]\\nConditionPathExists=/missing\\n";
         Path reboot = roll.written("reboot.yml", """
             - hosts: etcd1
               become: true
               tasks:
                 - file: {path: /etc/systemd/system/etcd.service.d, state: directory}
-                - copy:
-                    dest: /etc/systemd/system/etcd.service.d/zz-test.conf
-                    content: "[Unit]\\nConditionPathExists=/missing\\n"
+                - copy: {dest: %s, content: "%s"}
                 - reboot:
-            """);
+            """.formatted(dropIn, neverStarts));
         LocalCommand.Result back = expect(8, "run", reboot, "-y");
         assertThat(back.out() + back.err()).contains("the rollback brought etcd back");
         assertThat(roll.cluster().status().isHealthy()).isTrue();
 
         // If the run has not written the drop-in, its rollback has no reason to start the unit.
-        String dropIn = "/etc/systemd/system/etcd.service.d/zz-test.conf";
-        Operator.exec(
-                roll,
-                "etcd1",
-                "printf '[Unit]\\nConditionPathExists=/missing\\n' | install -D -m 644 /dev/stdin " + dropIn);
+        Operator.exec(roll, "etcd1", "printf '%s' | install -D -m 644 /dev/stdin %s".formatted(neverStarts, dropIn));
         LocalCommand.Result down = expect(9, "run", reboot, "-y");
         assertThat(down.out() + down.err()).contains("start etcd.service on etcd1");
         Operator.exec(roll, "etcd1", "rm " + dropIn + "; systemctl daemon-reload; systemctl start etcd.service");
