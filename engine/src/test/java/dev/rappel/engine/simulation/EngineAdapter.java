@@ -126,7 +126,7 @@ final class EngineAdapter {
         return new IncrementalLedger()::after;
     }
 
-    /** Returns the change that the last event of a trace reports as overwritten. */
+    /** Returns the change that a trace has most recently reported as overwritten. */
     static Entry overwrittenChange(Trace trace) {
         long id = trace.events(Event.ChangeOverwritten.class).toList().getLast().entry();
         try {

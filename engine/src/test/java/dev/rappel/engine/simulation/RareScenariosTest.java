@@ -154,7 +154,7 @@ final class RareScenariosTest {
 
     /** The third run hands over for the leader's command, which changes the order of the restarts that follow. */
     @Test
-    void the_new_leader_restarts_last_after_a_handover_for_a_command() throws Exception {
+    void a_handover_for_a_command_may_change_the_order_of_the_restarts() throws Exception {
         PlaySpec play = play(0, call("t1", "exec", "writes: a"), call("t2", "unit", "state: current"));
 
         List<Invariant.Violation> violations = new Simulation(scenario("h1", true, List.of(play)), directory)
