@@ -3,6 +3,7 @@ package dev.rappel.modules;
 import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.module.Script;
 import dev.rappel.engine.module.ScriptResult;
+import dev.rappel.engine.module.ShellResource;
 import dev.rappel.engine.text.Failure;
 import java.time.Duration;
 import java.util.List;
@@ -11,13 +12,15 @@ import java.util.List;
  * A read-only script on whose answer a safety decision rests. Its output can be read only if it has succeeded, so that
  * a script that was killed, or that lacks a program, is never taken for "no problem".
  *
- * <p>The script names the programs that it calls with {@code need}, prints its answer, and exits with 0.
+ * <p>The script names the programs that it calls with {@code need}, prints its answer, and exits with 0. It may
+ * use the functions of {@code need.sh} and {@code fallbacks.sh}.
  *
  * @param subject completes "cannot check …"
  * @param script for {@link HostAccess#prefetch}
  */
 public record SafetyQuery(String subject, Script script) {
-    private static final String FUNCTIONS = ScriptFactory.text(SafetyQuery.class, "need.sh");
+    private static final String FUNCTIONS = ShellResource.compact(SafetyQuery.class, "need.sh")
+            + ShellResource.compact(SafetyQuery.class, "fallbacks.sh");
     private static final Duration DEFAULT_TIMEOUT = Duration.ofMinutes(1);
     private static final Duration RETRY_INTERVAL = Duration.ofMillis(200);
     private static final int MAX_ATTEMPTS = 3;
@@ -34,7 +37,16 @@ public record SafetyQuery(String subject, Script script) {
     }
 
     public static SafetyQuery of(String subject, String text, Duration timeout, String... parameters) {
-        return new SafetyQuery(subject, ScriptFactory.reading(FUNCTIONS + text, timeout, parameters));
+        return new SafetyQuery(subject, ScriptFactory.reading(withFunctions(text), timeout, parameters));
+    }
+
+    /** Inserts the shell functions after a script's opening comment, which stays first to identify the script. */
+    public static String withFunctions(String text) {
+        int end = 0;
+        while (text.startsWith("#", end) && text.indexOf('\n', end) >= 0) {
+            end = text.indexOf('\n', end) + 1;
+        }
+        return text.substring(0, end) + FUNCTIONS + text.substring(end);
     }
 
     /**
@@ -43,16 +55,24 @@ public record SafetyQuery(String subject, Script script) {
      * @throws Failure with a {@link Reason} if there is no answer
      */
     public List<String> lines(HostAccess host) throws Failure, InterruptedException {
+        return output(host).lines().toList();
+    }
+
+    /** Like {@link #lines}, as one text. */
+    public String output(HostAccess host) throws Failure, InterruptedException {
         for (int attempt = 1; ; attempt++) {
             ScriptResult reply = host.run(script);
             if (reply.ok()) {
-                return reply.out().lines().toList();
+                return reply.out();
             }
             boolean missing = reply.status() == NOT_FOUND;
             if (missing || attempt == MAX_ATTEMPTS) {
                 throw Failure.of(Failure.Kind.FAILED, "cannot check " + subject + " on " + host.name())
                         .reason(missing ? Reason.MISSING_PROGRAM : Reason.SCRIPT_FAILED)
-                        .why(reply.err().isBlank() ? "exit status " + reply.status() : reply.err().strip())
+                        .why(
+                                reply.err().isBlank()
+                                        ? "exit status " + reply.status()
+                                        : reply.err().strip())
                         .help(missing ? "install the missing program" : "check the host, and run again");
             }
             host.pause(RETRY_INTERVAL);

@@ -8,3 +8,12 @@ need() {
     }
   done
 }
+
+# Runs a command whose status 1 means "no". Exits on any other error, such as a signal.
+yes_or_no() {
+  "$@" || {
+    set -- $?
+    [ "$1" = 1 ] || exit "$1"
+    return 1
+  }
+}

@@ -20,14 +20,34 @@ processes() {
 # Prints the command line of process $1, with one NAME=VALUE per flag.
 flags_of() {
   tr '\0' '\n' < "/proc/$1/cmdline" |
-    awk '/^--/ { name = substr($0, 3); if (name ~ /=/) print name; next } name != "" && name !~ /=/ { print name "=" $0; name = "" }'
+    while IFS= read -r argument; do
+      case $argument in
+      --*=*) flag_name='' && printf '%s\n' "${argument#--}" ;;
+      --*) flag_name=${argument#--} ;;
+      *) [ -z "$flag_name" ] || printf '%s\n' "$flag_name=$argument"; flag_name='' ;;
+      esac
+    done
 }
+
+# Sets age_ticks to the age of process $1 in hundredths of a second, which is the unit of /proc.
+read_age() {
+  age_ticks=0
+  read -r process_stat < "/proc/$1/stat" && read -r uptime _ < /proc/uptime || return
+  # shellcheck disable=SC2086 # split into fields
+  set -- ${process_stat##*) }
+  age_ticks=$((${uptime%.*} * 100 + 1${uptime#*.} - 100 - ${20:-0}))
+}
+
+print_ticks() { printf '%d.%02d\n' $(($1 / 100)) $((${1#-} % 100)); }
 
 # Prints how many seconds ago process $1 started.
-age_of() {
-  sed 's/.*) //' "/proc/$1/stat" |
-    awk -v ticks="$(getconf CLK_TCK)" -v up="$(cut -d ' ' -f 1 /proc/uptime)" '{ printf "%.2f\n", up - $20 / ticks }'
-}
+age_of() { read_age "$1" && print_ticks "$age_ticks"; }
 
 # Prints when process $1 started, in seconds since the epoch.
-start_of() { awk -v now="$(date +%s.%N)" -v age="$(age_of "$1")" 'BEGIN { printf "%.2f\n", now - age }'; }
+start_of() {
+  epoch=$(date +%s.%N)
+  read_age "$1"
+  # BusyBox has no %N.
+  case $epoch in *.?????????) ;; *) epoch=${epoch%.*}.000000000 ;; esac
+  print_ticks $((${epoch%.*} * 100 + 1${epoch#*.} / 10000000 - 100 - age_ticks))
+}
