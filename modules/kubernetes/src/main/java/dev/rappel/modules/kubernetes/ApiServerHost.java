@@ -7,6 +7,7 @@ import dev.rappel.engine.module.ScriptResult;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.modules.KeywordLines;
 import dev.rappel.modules.NameValueParser;
+import dev.rappel.modules.SafetyQuery;
 import dev.rappel.modules.ScriptFactory;
 import dev.rappel.modules.systemd.ProcessFinder;
 import dev.rappel.modules.systemd.ProcessSupervisors;
@@ -38,9 +39,8 @@ record ApiServerHost(
         Set<String> affectedUnits) {
     static final String BINARY = "kube-apiserver";
 
-    /** The shell functions that find control plane processes, their manifests and the host's addresses. */
-    static final String FUNCTIONS =
-            ProcessFinder.WITH_MANIFESTS + ScriptFactory.text(ApiServerHost.class, "addresses.sh");
+    /** The shell functions that find control plane processes and their manifests. */
+    static final String FUNCTIONS = ProcessFinder.WITH_MANIFESTS;
 
     private static final String SCRIPT = FUNCTIONS + ScriptFactory.text(ApiServerHost.class, "api-server.sh");
     private static final int CLUSTER_ID_LENGTH = 16;
@@ -81,13 +81,15 @@ record ApiServerHost(
 
     /** Returns the host's API server, running or not; empty if it has none. */
     static Optional<ApiServerHost> query(HostAccess host) throws Failure, InterruptedException {
-        return read(host.name(), host.run(script(List.of())));
+        return parse(
+                KeywordLines.parse(new SafetyQuery("for a Kubernetes API server", script(List.of())).output(host)));
     }
 
     /** Returns the query's script, which also lists the units that go down with the targets. */
     static Script script(List<Disruption.Target> targets) {
         return ScriptFactory.reading(
-                SCRIPT, ProcessSupervisors.unitNames(targets).toArray(String[]::new));
+                SafetyQuery.withFunctions(SCRIPT),
+                ProcessSupervisors.unitNames(targets).toArray(String[]::new));
     }
 
     /** Parses the result of {@link #script}. */

@@ -9,6 +9,7 @@ import dev.rappel.engine.module.ServiceCluster;
 import dev.rappel.engine.module.ServiceMember;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.modules.Countdown;
+import dev.rappel.modules.SafetyQuery;
 import dev.rappel.modules.ScriptFactory;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -136,6 +137,8 @@ record GuardedApiServer(String hostName, ApiServerHost server, Readiness before,
         String[] components = server.required().stream()
                 .flatMap(component -> Stream.of(component.binary(), component.supervisor()))
                 .toArray(String[]::new);
-        return host.run(ScriptFactory.reading(STOPPED, components)).status() == 3;
+        return SafetyQuery.of("whether the API server is stopped", STOPPED, components)
+                .lines(host)
+                .contains("stopped");
     }
 }

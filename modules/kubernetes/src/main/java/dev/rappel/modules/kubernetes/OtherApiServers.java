@@ -4,6 +4,7 @@ import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.module.Parallel;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.modules.KeywordLines;
+import dev.rappel.modules.SafetyQuery;
 import dev.rappel.modules.ScriptFactory;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -73,7 +74,8 @@ record OtherApiServers(List<Server> servers, List<String> unreachable) {
     /** Returns the addresses of a host that is known to have no control plane; empty for any other host. */
     private static List<String> addressesIfOnlyEtcd(HostAccess host) throws InterruptedException {
         try {
-            return KeywordLines.parse(host.run(ScriptFactory.reading(ETCD_ONLY)).out())
+            return KeywordLines.parse(
+                            SafetyQuery.of("for a control plane", ETCD_ONLY).output(host))
                     .all("address");
         } catch (Failure unknown) {
             return List.of();

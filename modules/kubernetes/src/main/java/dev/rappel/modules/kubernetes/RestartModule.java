@@ -16,6 +16,7 @@ import dev.rappel.modules.DisruptingModule;
 import dev.rappel.modules.KeywordLines;
 import dev.rappel.modules.Outputs;
 import dev.rappel.modules.ResultBuilder;
+import dev.rappel.modules.SafetyQuery;
 import dev.rappel.modules.ScriptFactory;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -67,15 +68,16 @@ public final class RestartModule implements DisruptingModule<RestartArguments, R
     public ObservationMethod<State> observe(ModuleCall<RestartArguments> call) {
         String[] parameters = Stream.concat(Stream.of(call.args().component()), call.args().watch().stream())
                 .toArray(String[]::new);
-        return new ObservationMethod.Scripted<>(ScriptFactory.reading(COMPONENT, parameters), reply -> {
-            KeywordLines lines =
-                    KeywordLines.read(reply, "cannot query " + call.args().component());
-            return new State(
-                    lines.first("pid"),
-                    lines.first("supervisor").orElse(""),
-                    lines.all("watched"),
-                    lines.all("changed"));
-        });
+        return new ObservationMethod.Scripted<>(
+                ScriptFactory.reading(SafetyQuery.withFunctions(COMPONENT), parameters), reply -> {
+                    KeywordLines lines = KeywordLines.read(
+                            reply, "cannot query " + call.args().component());
+                    return new State(
+                            lines.first("pid"),
+                            lines.first("supervisor").orElse(""),
+                            lines.all("watched"),
+                            lines.all("changed"));
+                });
     }
 
     @Override

@@ -1,9 +1,9 @@
 package dev.rappel.modules.kubernetes;
 
 import dev.rappel.engine.module.HostAccess;
-import dev.rappel.engine.module.ScriptResult;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.modules.KeywordLines;
+import dev.rappel.modules.SafetyQuery;
 import dev.rappel.modules.ScriptFactory;
 import dev.rappel.modules.file.path.HostPath;
 import java.nio.charset.StandardCharsets;
@@ -34,8 +34,8 @@ record StaticPods(boolean kubeletRuns, Set<HostPath> directories, List<Installed
     }
 
     static StaticPods query(HostAccess host) throws Failure, InterruptedException {
-        ScriptResult reply = host.run(ScriptFactory.reading(SCRIPT));
-        KeywordLines lines = KeywordLines.read(reply, "cannot list the static pods of " + host.name());
+        KeywordLines lines =
+                KeywordLines.parse(SafetyQuery.of("the static pods", SCRIPT).output(host));
         List<Installed> manifests = new ArrayList<>();
         for (String line : lines.all("manifest")) {
             String[] fields = line.split("\t", -1);

@@ -10,7 +10,8 @@
 #   peer ADDRESS              of an etcd member that the local one is connected to
 #   affected UNIT             a unit that goes down with the interrupted ones
 # The host's own server comes before that of a nested system.
-server=$(processes kube-apiserver | awk -v nested="$nested_systems" '$2 != nested { found = $0; exit } { found = $0 } END { print found }')
+need grep sed tr
+server=$(processes kube-apiserver | sed -n "/ $nested_systems\$/!{p;q;}; \$p")
 pid=${server% *}
 if [ -n "$server" ]; then
   flags=$(flags_of "$pid")
@@ -27,6 +28,7 @@ else
     exit 0
   fi
 fi
+need tail sha256sum cut sort
 echo "$flags" | sed -n 's/^\(bind-address\|secure-port\|etcd-servers\|kubelet-client-certificate\|kubelet-client-key\)=/flag &/p'
 ca=$(echo "$flags" | sed -n 's/^client-ca-file=//p' | tail -n 1)
 for file in "$ca" "/proc/$pid/root$ca"; do
@@ -35,17 +37,24 @@ for file in "$ca" "/proc/$pid/root$ca"; do
     break
   fi
 done
-processes etcd | while read -r etcd supervisor; do
+etcds=$(processes etcd | while read -r etcd supervisor; do
   echo "etcd $supervisor $(age_of "$etcd")"
   port=$(flags_of "$etcd" | sed -n 's/^listen-peer-urls=.*://p')
-  ss -Htn state established "( dport = :${port:-2380} )" 2>/dev/null |
-    awk '{ sub(/:[0-9]+$/, "", $4); gsub(/[][]/, "", $4); sub(/^::ffff:/, "", $4); print "peer " $4 }'
-done | sort -u
-print_addresses
-echo "$flags" | sed -n 's/^etcd-servers=//p' | tr , '\n' | sed -n 's|^\(.*//\)\{0,1\}\([^]:/[]*\)[:0-9/]*$|\2|p' |
+  sockets=$(ss -Htn state established "( dport = :${port:-2380} )" 2>/dev/null) || sockets=$(proc_sockets 01) || exit
+  sed -n "s/[][]//g; s/::ffff://g; s/^\([^ ]*  *\)\{3\}\([^ ]*\):${port:-2380}\( .*\)\{0,1\}\$/peer \2/p" <<X || exit
+$sockets
+X
+done) || exit
+own_addresses address
+resolved=$(echo "$flags" | sed -n 's/^etcd-servers=//p' | tr , '\n' | sed -n 's|^\(.*//\)\{0,1\}\([^]:/[]*\)[:0-9/]*$|\2|p' |
   grep '[[:alpha:]]' | while read -r name; do
-  timeout 10 getent ahosts "$name" | awk -v name="$name" '{ print "resolved", name, $1 }'
-done | sort -u
+  addresses=$(resolve_name "$name" 10) || exit
+  echo "$addresses" | while read -r address _; do [ -z "$address" ] || echo "resolved $name $address"; done
+done) || exit
+sort -u <<X || exit
+$etcds
+$resolved
+X
 owner=$(pod_owner)
 [ -z "$owner" ] || echo "owner $owner"
 print_affected "$@"

@@ -1,6 +1,7 @@
 # shellcheck shell=sh
 # Describes a running control plane component; prints nothing if the host has none.
 # $1 its binary, then more files to watch besides an API server's etcd CA.
+need grep head tr sed tail date readlink find
 process=$(processes "$1" | head -n 1)
 [ -n "$process" ] || exit 0
 pid=${process% *}

@@ -3,6 +3,7 @@
 #   kubelet running|stopped
 #   directory PATH              one that the kubelet may read, as configured and with links resolved
 #   manifest PATH TARGET BASE64 separated by tabs; TARGET is the path with links resolved
+need grep tr sed sort readlink head base64
 if kubelet_runs; then echo 'kubelet running'; else echo 'kubelet stopped'; fi
 manifest_directories | sort -u | while IFS= read -r directory; do
   printf 'directory %s\n' "${directory%/}" "$(readlink -m -- "$directory")"

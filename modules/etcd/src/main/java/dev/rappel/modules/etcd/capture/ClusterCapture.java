@@ -108,7 +108,7 @@ public final class ClusterCapture {
         for (long offset = 0; offset < file.size(); offset += CHUNK_BYTES) {
             ScriptResult result = host.run(ScriptFactory.reading(
                     READ_CHUNK, file.path(), Integer.toString(CHUNK_BYTES), Long.toString(offset / CHUNK_BYTES)));
-            byte[] chunk = Base64.getDecoder().decode(result.out().strip());
+            byte[] chunk = Base64.getDecoder().decode(result.ok() ? result.out().strip() : "");
             if (chunk.length != Math.min(CHUNK_BYTES, file.size() - offset)) {
                 throw Failure.of(Failure.Kind.FAILED, "cannot copy " + file.path() + " from " + host.name())
                         .why(

@@ -4,6 +4,7 @@ import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.module.ScriptResult;
 import dev.rappel.engine.platform.PemReader;
 import dev.rappel.engine.text.Failure;
+import dev.rappel.modules.SafetyQuery;
 import dev.rappel.modules.ScriptFactory;
 import java.security.cert.X509Certificate;
 import java.util.ArrayList;
@@ -34,7 +35,8 @@ record HostFile(String path, String sha256, String mode, String owner, String te
                 new ArrayList<>(options.stream().map(paths::get).toList());
         arguments.add((int) options.stream().filter(option -> !isKey(option)).count(), "--");
         ScriptResult reply = host.run(ScriptFactory.reading(
-                ScriptFactory.text(HostFile.class, "files.sh"), arguments.toArray(String[]::new)));
+                SafetyQuery.withFunctions(ScriptFactory.text(HostFile.class, "files.sh")),
+                arguments.toArray(String[]::new)));
         if (!reply.ok()) {
             throw Failure.of(Failure.Kind.FAILED, "the member's certificates cannot be read")
                     .why(String.join(" ", reply.lastLines()))

@@ -2,6 +2,7 @@ package dev.rappel.modules.etcd.certificates;
 
 import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.text.Failure;
+import dev.rappel.modules.SafetyQuery;
 import dev.rappel.modules.ScriptFactory;
 import dev.rappel.modules.systemd.ProcessFinder;
 import java.util.LinkedHashMap;
@@ -31,7 +32,8 @@ record KubernetesClients(Map<String, String> apiServerFlags) {
 
     static KubernetesClients on(HostAccess host) throws Failure, InterruptedException {
         return new KubernetesClients(ScriptFactory.parseOutput(
-                host.run(ScriptFactory.reading(SCRIPT)), "cannot read the API server's flags"));
+                host.run(ScriptFactory.reading(SafetyQuery.withFunctions(SCRIPT))),
+                "cannot read the API server's flags"));
     }
 
     /**

@@ -3,6 +3,7 @@ package dev.rappel.modules.etcd.certificates;
 import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.platform.PemReader;
 import dev.rappel.engine.text.Failure;
+import dev.rappel.modules.SafetyQuery;
 import dev.rappel.modules.ScriptFactory;
 import dev.rappel.modules.etcd.host.member.DiscoveredMember;
 import dev.rappel.modules.etcd.host.member.DiscoveredMember.RunningMember;
@@ -101,11 +102,12 @@ record MemberTlsFiles(
             Optional<HostFile> file = file(option);
             String backup = file.isEmpty()
                     ? ""
-                    : access.run(ScriptFactory.reading(
+                    : SafetyQuery.of(
+                                    "for a replaced CA",
                                     ScriptFactory.text(MemberTlsFiles.class, "replaced.sh"),
                                     file.get().path(),
-                                    started))
-                            .out();
+                                    started)
+                            .output(access);
             if (!backup.isBlank()) {
                 replaced.put(option, new PemReader("the backup of " + option, backup).certificates());
             }

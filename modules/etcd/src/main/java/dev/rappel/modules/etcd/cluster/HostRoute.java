@@ -2,6 +2,7 @@ package dev.rappel.modules.etcd.cluster;
 
 import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.text.Failure;
+import dev.rappel.modules.SafetyQuery;
 import dev.rappel.modules.ScriptFactory;
 import java.util.List;
 import java.util.Optional;
@@ -17,9 +18,7 @@ public record HostRoute(String address, boolean local, Optional<String> source) 
     /** Resolves a name or address on a host; empty if it does not resolve. */
     public static List<HostRoute> to(HostAccess host, String name) throws Failure, InterruptedException {
         String script = ScriptFactory.text(HostRoute.class, "routes.sh");
-        return host.run(ScriptFactory.reading(script, name))
-                .out()
-                .lines()
+        return SafetyQuery.of("the route to " + name, script, name).lines(host).stream()
                 .map(HostRoute::parse)
                 .toList();
     }

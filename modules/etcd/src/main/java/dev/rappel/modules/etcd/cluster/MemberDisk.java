@@ -3,6 +3,7 @@ package dev.rappel.modules.etcd.cluster;
 import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.text.QuantityText;
+import dev.rappel.modules.BestEffortQuery;
 import dev.rappel.modules.ScriptFactory;
 import java.math.BigInteger;
 import java.util.List;
@@ -38,7 +39,7 @@ public record MemberDisk(String path, long freeBytes, long sizeBytes, OptionalLo
                     RunningMemberOptions.of(host, connections.of(host).unit());
             String[] directories = Stream.concat(Stream.of(running.dataDir()), running.path("wal-dir").stream())
                     .toArray(String[]::new);
-            return parse(host.run(ScriptFactory.reading(SCRIPT, directories)).out());
+            return parse(BestEffortQuery.output(host, ScriptFactory.reading(SCRIPT, directories)));
         } catch (Failure unknown) {
             return List.of();
         }

@@ -2,6 +2,7 @@ package dev.rappel.modules.etcd.cluster;
 
 import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.text.Failure;
+import dev.rappel.modules.SafetyQuery;
 import dev.rappel.modules.ScriptFactory;
 import dev.rappel.modules.etcd.rpc.Endpoint;
 import dev.rappel.modules.etcd.rpc.ListedMember;
@@ -59,8 +60,8 @@ public record PeerListener(String name, List<String> listenUrls, List<String> cl
             return List.of(initial);
         }
         List<String> current = Stream.of(
-                        host.run(ScriptFactory.reading(ScriptFactory.text(PeerListener.class, "addresses.sh")))
-                                .out()
+                        SafetyQuery.of("the IP addresses", ScriptFactory.text(PeerListener.class, "addresses.sh"))
+                                .output(host)
                                 .split("\\s+", -1))
                 .filter(address -> !address.isEmpty())
                 .toList();

@@ -2,6 +2,7 @@ package dev.rappel.modules.etcd.cluster;
 
 import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.text.Failure;
+import dev.rappel.modules.SafetyQuery;
 import dev.rappel.modules.ScriptFactory;
 import java.util.List;
 import java.util.Optional;
@@ -37,9 +38,11 @@ public record PeerTlsFiles(String certificate, String key, Optional<String> trus
         String startTicks = options.process().substring(options.process().indexOf(' ') + 1);
         Stream<String> files =
                 Stream.of("peer-cert-file", "peer-client-cert-file").flatMap(option -> options.path(option).stream());
-        return host.run(ScriptFactory.reading(
+        return SafetyQuery.of(
+                        "the age of the peer certificate",
                         ScriptFactory.text(PeerTlsFiles.class, "newer.sh"),
-                        Stream.concat(Stream.of(startTicks), files).toArray(String[]::new)))
-                .ok();
+                        Stream.concat(Stream.of(startTicks), files).toArray(String[]::new))
+                .lines(host)
+                .contains("newer");
     }
 }

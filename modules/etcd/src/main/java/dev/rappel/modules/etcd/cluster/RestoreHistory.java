@@ -3,6 +3,7 @@ package dev.rappel.modules.etcd.cluster;
 import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.module.Parallel;
 import dev.rappel.engine.text.Failure;
+import dev.rappel.modules.SafetyQuery;
 import dev.rappel.modules.ScriptFactory;
 import java.util.List;
 import java.util.Map;
@@ -54,7 +55,7 @@ public record RestoreHistory(
     public static RestoreHistory read(HostAccess host, List<String> dataDirs) throws Failure, InterruptedException {
         Map<String, String> files = ScriptFactory.parseOutput(
                 host.run(ScriptFactory.reading(
-                        ScriptFactory.text(RestoreHistory.class, "restore-history.sh"),
+                        SafetyQuery.withFunctions(ScriptFactory.text(RestoreHistory.class, "restore-history.sh")),
                         dataDirs.toArray(String[]::new))),
                 "cannot inspect the etcd data directory");
         return new RestoreHistory(

@@ -5,6 +5,7 @@ import dev.rappel.engine.module.Script;
 import dev.rappel.engine.module.ScriptResult;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.value.Value;
+import dev.rappel.modules.SafetyQuery;
 import dev.rappel.modules.ScriptFactory;
 import dev.rappel.modules.etcd.rpc.Endpoint;
 import dev.rappel.modules.systemd.StartLimitHelp;
@@ -51,9 +52,9 @@ record RunningMemberOptions(
 
     private static final long MAX_FILE_SIZE = 1 << 20;
 
-    private static final String FIND =
-            "# Reads the options of the running member\n" + EtcdProcessScript.SCRIPT + EtcdProcessScript.CONTAINERS
-                    + EtcdProcessScript.EMBEDDED + ScriptFactory.text(RunningMemberOptions.class, "running-options.sh");
+    private static final String FIND = SafetyQuery.withFunctions("# Reads the options of the running member\n"
+            + EtcdProcessScript.SCRIPT + EtcdProcessScript.CONTAINERS + EtcdProcessScript.EMBEDDED
+            + ScriptFactory.text(RunningMemberOptions.class, "running-options.sh"));
 
     RunningMemberOptions {
         options = Map.copyOf(options);

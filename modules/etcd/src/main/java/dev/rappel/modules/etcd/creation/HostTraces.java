@@ -3,6 +3,7 @@ package dev.rappel.modules.etcd.creation;
 import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.modules.KeywordLines;
+import dev.rappel.modules.SafetyQuery;
 import dev.rappel.modules.ScriptFactory;
 import dev.rappel.modules.etcd.cluster.OtherEtcdInstances;
 import dev.rappel.modules.etcd.config.BootstrapFile;
@@ -46,8 +47,8 @@ record HostTraces(
                     .help("add `become: true` to the task");
         }
         Optional<String> wal = settings.option("wal-dir");
-        KeywordLines lines = KeywordLines.read(
-                host.run(ScriptFactory.reading(
+        KeywordLines lines = KeywordLines.parse(SafetyQuery.of(
+                        "for existing etcd data",
                         ScriptFactory.text(HostTraces.class, "traces.sh"),
                         Stream.concat(
                                         Stream.of(
@@ -55,8 +56,8 @@ record HostTraces(
                                                 wal.orElse(""),
                                                 BootstrapModule.walDirectory(member)),
                                         NewMember.paths(unit))
-                                .toArray(String[]::new))),
-                "cannot determine whether " + host.name() + " has etcd data");
+                                .toArray(String[]::new))
+                .output(host));
         Map<String, String> files = byPath(lines.all("file"));
         Map<String, Long> free = new HashMap<>();
         byPath(lines.all("free")).forEach((path, kib) -> free.put(path, Long.parseLong(kib) * KIB));

@@ -3,6 +3,7 @@ package dev.rappel.modules.etcd.downgrade;
 import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.module.ScriptResult;
 import dev.rappel.engine.text.Failure;
+import dev.rappel.modules.SafetyQuery;
 import dev.rappel.modules.ScriptFactory;
 import dev.rappel.modules.etcd.cluster.MemberAccessByHost;
 import dev.rappel.modules.etcd.cluster.MemberConnector;
@@ -14,7 +15,8 @@ import java.time.Duration;
  */
 record NewestRaftSnapshot(HostAccess host, String dataDir, long index) {
     private static final String NEWEST = """
-        ls "$1/member/snap" >/dev/null || exit 1
+        need ls sed sort tail
+            ls "$1/member/snap" >/dev/null || exit 1
         ls "$1/member/snap" | sed -n 's/^[0-9a-f]*-\\([0-9a-f]\\{16\\}\\)\\.snap$/\\1/p' | sort | tail -n 1
         """;
 
@@ -30,7 +32,8 @@ record NewestRaftSnapshot(HostAccess host, String dataDir, long index) {
 
     /** Returns the log index of the newest snapshot; 0 if there is none. */
     private static long newest(HostAccess host, String dataDir) throws Failure, InterruptedException {
-        ScriptResult reply = host.run(ScriptFactory.reading(NEWEST, Duration.ofSeconds(15), dataDir));
+        ScriptResult reply =
+                host.run(ScriptFactory.reading(SafetyQuery.withFunctions(NEWEST), Duration.ofSeconds(15), dataDir));
         if (!reply.ok()) {
             throw Failure.of(Failure.Kind.REFUSED, "the raft snapshots of etcd on " + host.name() + " cannot be listed")
                     .why(reply.err().strip())

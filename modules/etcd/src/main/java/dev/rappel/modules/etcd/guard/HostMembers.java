@@ -6,6 +6,7 @@ import dev.rappel.engine.module.Script;
 import dev.rappel.engine.module.ScriptResult;
 import dev.rappel.engine.module.ShutdownState;
 import dev.rappel.engine.text.Failure;
+import dev.rappel.modules.SafetyQuery;
 import dev.rappel.modules.ScriptFactory;
 import dev.rappel.modules.etcd.cluster.EtcdProcessScript;
 import dev.rappel.modules.etcd.host.member.Supervisor;
@@ -33,6 +34,7 @@ record HostMembers(List<Member> members, Set<String> affectedUnits, Set<String> 
                     + EtcdProcessScript.EMBEDDED
                     + ScriptFactory.text(HostMembers.class, "members.sh");
 
+    private static final String SUBJECT = "whether etcd is running";
     private static final String IF_ANY = ScriptFactory.text(HostMembers.class, "present.sh") + SCRIPT;
 
     /** How a member is supervised. */
@@ -75,18 +77,18 @@ record HostMembers(List<Member> members, Set<String> affectedUnits, Set<String> 
     }
 
     static HostMembers query(HostAccess host, String configuredUnit) throws Failure, InterruptedException {
-        return read(host.name(), host.run(script(configuredUnit, List.of())));
+        return parse(new SafetyQuery(SUBJECT, script(configuredUnit, List.of())).output(host));
     }
 
     /** Like {@link #query}, but cheap on a host without a trace of etcd. */
     static HostMembers ifAny(HostAccess host, String configuredUnit) throws Failure, InterruptedException {
-        return read(host.name(), host.run(ScriptFactory.reading(IF_ANY, configuredUnit, "")));
+        return parse(SafetyQuery.of(SUBJECT, IF_ANY, configuredUnit, "").output(host));
     }
 
     /** Returns the query's script, which also lists the units that go down with the targets. */
     static Script script(String configuredUnit, List<Disruption.Target> targets) {
         return ScriptFactory.reading(
-                SCRIPT,
+                SafetyQuery.withFunctions(SCRIPT),
                 Stream.concat(
                                 Stream.of(configuredUnit),
                                 Stream.concat(

@@ -1,10 +1,10 @@
 package dev.rappel.modules.etcd.guard;
 
 import dev.rappel.engine.module.HostAccess;
-import dev.rappel.engine.module.ScriptResult;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.value.Value;
 import dev.rappel.modules.ResultBuilder;
+import dev.rappel.modules.SafetyQuery;
 import dev.rappel.modules.ScriptFactory;
 import java.util.List;
 import java.util.Optional;
@@ -22,9 +22,9 @@ record MemberDirectory(String path, String mount, String inode) {
 
     /** Returns the directory at each path, in order; empty where there is none. */
     static List<Optional<MemberDirectory>> at(HostAccess host, String... paths) throws Failure, InterruptedException {
-        ScriptResult reply = host.run(ScriptFactory.reading(DESCRIBE, paths));
-        List<Optional<MemberDirectory>> found = reply.out()
-                .lines()
+        List<String> lines =
+                SafetyQuery.of("the directories of etcd", DESCRIBE, paths).lines(host);
+        List<Optional<MemberDirectory>> found = lines.stream()
                 .map(LINE::matcher)
                 .map(line -> line.matches()
                         ? Optional.of(new MemberDirectory(line.group(3), line.group(2), line.group(1)))
@@ -32,7 +32,7 @@ record MemberDirectory(String path, String mount, String inode) {
                 .toList();
         if (found.size() != paths.length) {
             throw Failure.of(Failure.Kind.FAILED, "cannot inspect the directories of etcd on " + host.name())
-                    .evidence(reply.lastLines());
+                    .evidence(lines);
         }
         return found;
     }
@@ -45,9 +45,7 @@ record MemberDirectory(String path, String mount, String inode) {
     /** Returns the backup from which a rollback restores this directory, if a task has removed it. */
     Optional<String> backup(HostAccess host) throws Failure, InterruptedException {
         String script = ScriptFactory.text(MemberDirectory.class, "set-aside.sh");
-        return host.run(ScriptFactory.reading(script, path, inode))
-                .out()
-                .lines()
+        return SafetyQuery.of("for a backup of the data", script, path, inode).lines(host).stream()
                 .findFirst();
     }
 

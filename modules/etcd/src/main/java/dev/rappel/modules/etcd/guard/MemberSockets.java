@@ -1,8 +1,9 @@
 package dev.rappel.modules.etcd.guard;
 
 import dev.rappel.engine.module.HostAccess;
-import dev.rappel.engine.module.ScriptResult;
 import dev.rappel.engine.text.Failure;
+import dev.rappel.modules.Failures;
+import dev.rappel.modules.SafetyQuery;
 import dev.rappel.modules.ScriptFactory;
 import java.util.HashSet;
 import java.util.List;
@@ -28,8 +29,13 @@ final class MemberSockets {
                 .map(HostMembers.Member::pids)
                 .orElse(List.of());
         for (String pid : pids) {
-            ScriptResult reply = host.run(ScriptFactory.reading(SCRIPT, pid));
-            if (!reply.ok() || !onlyAccepts(reply.out())) {
+            try {
+                if (!onlyAccepts(
+                        SafetyQuery.of("the member's connections", SCRIPT, pid).output(host))) {
+                    return false;
+                }
+            } catch (Failure unknown) {
+                Failures.throwIfUnreachable(unknown);
                 return false;
             }
         }

@@ -3,6 +3,7 @@ package dev.rappel.modules.etcd.membership;
 import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.module.Step;
 import dev.rappel.engine.text.Failure;
+import dev.rappel.modules.SafetyQuery;
 import dev.rappel.modules.ScriptFactory;
 import dev.rappel.modules.etcd.config.ReferencedFiles;
 import dev.rappel.modules.etcd.host.member.DiscoveredMember;
@@ -47,8 +48,9 @@ record DataDirectories(String data, String wal) {
 
     /** Returns the directories that currently hold data. */
     List<String> held(HostAccess host) throws Failure, InterruptedException {
-        return host.run(ScriptFactory.reading(ScriptFactory.text(DataDirectories.class, "holds.sh"), data, wal))
-                .lines();
+        return SafetyQuery.of(
+                        "for existing etcd data", ScriptFactory.text(DataDirectories.class, "holds.sh"), data, wal)
+                .lines(host);
     }
 
     /** Returns the step that moves the data to {@link #kept}, and prints that directory. */

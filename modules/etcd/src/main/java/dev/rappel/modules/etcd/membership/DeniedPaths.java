@@ -2,6 +2,7 @@ package dev.rappel.modules.etcd.membership;
 
 import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.text.Failure;
+import dev.rappel.modules.SafetyQuery;
 import dev.rappel.modules.ScriptFactory;
 import java.util.Collection;
 import java.util.HashSet;
@@ -68,7 +69,8 @@ record DeniedPaths(Set<String> emptyDirectories, Set<String> others) {
         Set<String> empty = new HashSet<>();
         Set<String> others = new HashSet<>();
         String script = ScriptFactory.text(DeniedPaths.class, "denied.sh");
-        for (String line : host.run(ScriptFactory.reading(script, arguments)).lines()) {
+        for (String line : SafetyQuery.of("the permissions of the member's user", script, arguments)
+                .lines(host)) {
             String[] parts = line.split(" ", 2);
             (parts[0].equals("empty") ? empty : others).add(parts[1]);
         }

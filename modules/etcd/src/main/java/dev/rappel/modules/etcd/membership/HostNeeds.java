@@ -3,6 +3,7 @@ package dev.rappel.modules.etcd.membership;
 import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.text.QuantityText;
+import dev.rappel.modules.SafetyQuery;
 import dev.rappel.modules.ScriptFactory;
 import dev.rappel.modules.etcd.config.UnitSettings;
 import java.util.ArrayList;
@@ -100,10 +101,11 @@ final class HostNeeds {
                 .toArray(String[]::new);
         List<String> problems = new ArrayList<>();
         List<String> helps = new ArrayList<>();
-        for (String line : host.run(ScriptFactory.reading(ScriptFactory.text(HostNeeds.class, "needs.sh"), arguments))
-                .out()
-                .lines()
-                .toList()) {
+        for (String line : SafetyQuery.of(
+                        "the requirements of the new member",
+                        ScriptFactory.text(HostNeeds.class, "needs.sh"),
+                        arguments)
+                .lines(host)) {
             String[] fields = line.split(" ", 2);
             Need need = all.get(Integer.parseInt(fields[0]));
             problems.add(need.kind.problem.formatted(

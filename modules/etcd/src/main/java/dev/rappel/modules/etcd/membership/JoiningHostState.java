@@ -2,6 +2,7 @@ package dev.rappel.modules.etcd.membership;
 
 import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.text.Failure;
+import dev.rappel.modules.SafetyQuery;
 import dev.rappel.modules.ScriptFactory;
 import java.util.Collection;
 import java.util.HashMap;
@@ -29,8 +30,8 @@ record JoiningHostState(boolean user, Map<String, String> files, Set<String> dir
         Map<String, String> files = new HashMap<>();
         Set<String> directories = new HashSet<>();
         String script = ScriptFactory.text(JoiningHostState.class, "present.sh");
-        for (String line :
-                host.run(ScriptFactory.reading(script, arguments)).out().lines().toList()) {
+        for (String line : SafetyQuery.of("for existing files of the member", script, arguments)
+                .lines(host)) {
             String rest = line.substring(line.indexOf(' ') + 1);
             switch (line.substring(0, line.indexOf(' '))) {
                 case "user" -> known = true;

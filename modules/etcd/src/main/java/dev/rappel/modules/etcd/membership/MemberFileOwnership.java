@@ -2,6 +2,7 @@ package dev.rappel.modules.etcd.membership;
 
 import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.text.Failure;
+import dev.rappel.modules.SafetyQuery;
 import dev.rappel.modules.ScriptFactory;
 import dev.rappel.modules.etcd.host.member.DiscoveredMember;
 import java.util.Collection;
@@ -36,8 +37,8 @@ record MemberFileOwnership(Optional<List<String>> user, Map<String, Permissions>
         Optional<List<String>> user = Optional.empty();
         Map<String, Permissions> permissions = new HashMap<>();
         String script = ScriptFactory.text(MemberFileOwnership.class, "source.sh");
-        for (String line :
-                host.run(ScriptFactory.reading(script, arguments)).out().lines().toList()) {
+        for (String line : SafetyQuery.of("the owners of the member's files", script, arguments)
+                .lines(host)) {
             String[] part = line.split(" ", 4);
             if (part[0].equals("path")) {
                 permissions.put(part[3], new Permissions(part[1], part[2]));

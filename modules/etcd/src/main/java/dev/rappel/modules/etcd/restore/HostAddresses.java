@@ -3,6 +3,7 @@ package dev.rappel.modules.etcd.restore;
 import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.modules.KeywordLines;
+import dev.rappel.modules.SafetyQuery;
 import dev.rappel.modules.ScriptFactory;
 import dev.rappel.modules.etcd.rpc.Endpoint;
 import java.net.InetAddress;
@@ -17,8 +18,6 @@ import java.util.stream.Stream;
 
 /**
  * A host's IP addresses, and what host names resolve to there.
- *
- * @param own empty if the host has no tool that lists them
  */
 record HostAddresses(Set<InetAddress> own, Map<String, Set<InetAddress>> names) {
     HostAddresses {
@@ -29,8 +28,8 @@ record HostAddresses(Set<InetAddress> own, Map<String, Set<InetAddress>> names) 
     /** @param hosts host names and IP addresses */
     static HostAddresses on(HostAccess host, Stream<String> hosts) throws Failure, InterruptedException {
         String[] names = hosts.filter(HostAddresses::isName).distinct().sorted().toArray(String[]::new);
-        return parse(host.run(ScriptFactory.reading(ScriptFactory.text(HostAddresses.class, "addresses.sh"), names))
-                .out());
+        return parse(SafetyQuery.of("the IP addresses", ScriptFactory.text(HostAddresses.class, "addresses.sh"), names)
+                .output(host));
     }
 
     /** Parses the output of {@code addresses.sh}. */

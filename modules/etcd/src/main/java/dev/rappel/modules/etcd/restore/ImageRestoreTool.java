@@ -3,6 +3,7 @@ package dev.rappel.modules.etcd.restore;
 import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.value.VersionNumber;
+import dev.rappel.modules.SafetyQuery;
 import dev.rappel.modules.ScriptFactory;
 import dev.rappel.modules.etcd.host.member.DiscoveredMember;
 import dev.rappel.modules.etcd.host.member.MemberScripts;
@@ -35,8 +36,14 @@ record ImageRestoreTool(String image, VersionNumber version, Optional<String> en
         String query = engine.isPresent()
                 ? "\"$3\" image inspect \"$2\" > /dev/null 2>&1"
                 : "find_tool \"$1\" || can_mount \"$2\"";
-        return host.run(ScriptFactory.reading(POD_FUNCTIONS + query, minor(), image, engine.orElse("")))
-                .ok();
+        return SafetyQuery.of(
+                        "for the restore tool",
+                        POD_FUNCTIONS + "if " + query + "; then echo available; fi",
+                        minor(),
+                        image,
+                        engine.orElse(""))
+                .lines(host)
+                .contains("available");
     }
 
     boolean canBumpRevision() {

@@ -1,8 +1,8 @@
 package dev.rappel.modules.etcd.snapshot;
 
 import dev.rappel.engine.module.HostAccess;
-import dev.rappel.engine.module.ScriptResult;
 import dev.rappel.engine.text.Failure;
+import dev.rappel.modules.SafetyQuery;
 import dev.rappel.modules.ScriptFactory;
 import java.io.EOFException;
 import java.io.IOException;
@@ -19,6 +19,7 @@ public final class HostDatabase {
     private static final int MAX_ATTEMPTS = 3;
 
     private static final int BLOCK = 512;
+    private static final String SIZE = "[ ! -r \"$1\" ] || stat -L -c %s -- \"$1\"";
 
     private HostDatabase() {}
 
@@ -28,11 +29,16 @@ public final class HostDatabase {
         T read(BackendSummary.Source source, long length) throws IOException;
     }
 
-    /** Returns the decoded value; empty if the database is missing, unreadable or damaged. */
+    /**
+     * Returns the decoded value; empty if the database is missing, damaged, or closed to the user.
+     *
+     * @throws Failure if a query has no answer
+     */
     public static <T> Optional<T> read(HostAccess host, String path, Decoder<T> decoder)
             throws Failure, InterruptedException {
-        ScriptResult size = host.run(ScriptFactory.reading("stat -L -c %s -- \"$1\"", path));
-        return size.ok() ? read(host, path, Long.parseLong(size.out().strip()), decoder) : Optional.empty();
+        String size =
+                SafetyQuery.of("the database " + path, SIZE, path).output(host).strip();
+        return size.isEmpty() ? Optional.empty() : read(host, path, Long.parseLong(size), decoder);
     }
 
     /** Like {@link #read(HostAccess, String, Decoder)}, for a file whose length is known. */
@@ -65,12 +71,14 @@ public final class HostDatabase {
 
     private static byte[] readRange(HostAccess host, String path, long offset, int count) throws IOException {
         try {
-            ScriptResult reply = host.run(ScriptFactory.reading(
-                    ScriptFactory.text(HostDatabase.class, "blocks.sh"),
-                    path,
-                    Long.toString(offset / BLOCK),
-                    Integer.toString(Math.ceilDiv(count, BLOCK))));
-            byte[] bytes = Base64.getMimeDecoder().decode(reply.out());
+            String encoded = SafetyQuery.of(
+                            "the database " + path,
+                            ScriptFactory.text(HostDatabase.class, "blocks.sh"),
+                            path,
+                            Long.toString(offset / BLOCK),
+                            Integer.toString(Math.ceilDiv(count, BLOCK)))
+                    .output(host);
+            byte[] bytes = Base64.getMimeDecoder().decode(encoded);
             if (bytes.length < count) {
                 throw new EOFException(path);
             }

@@ -17,6 +17,7 @@ import dev.rappel.engine.value.Value;
 import dev.rappel.modules.DisruptingModule;
 import dev.rappel.modules.Outputs;
 import dev.rappel.modules.ResultBuilder;
+import dev.rappel.modules.SafetyQuery;
 import dev.rappel.modules.ScriptFactory;
 import dev.rappel.modules.etcd.cluster.ClusterSurvey;
 import dev.rappel.modules.etcd.cluster.MemberAccessByHost;
@@ -114,8 +115,8 @@ public final class DefragModule implements DisruptingModule<DefragArguments, Def
     private static OptionalLong free(HostAccess host, MemberAccessByHost connections) throws InterruptedException {
         try {
             String dataDir = MemberConnector.dataDir(host, connections);
-            String output = host.run(ScriptFactory.reading(FREE_SPACE_SCRIPT, dataDir))
-                    .out()
+            String output = SafetyQuery.of("the free disk space", FREE_SPACE_SCRIPT, dataDir)
+                    .output(host)
                     .strip();
             return output.matches("[0-9]+") ? OptionalLong.of(Long.parseLong(output) * KIB) : OptionalLong.empty();
         } catch (Failure unknown) {
@@ -199,6 +200,13 @@ public final class DefragModule implements DisruptingModule<DefragArguments, Def
     /** Gives the reason if the database is left as it is. */
     @Override
     public Optional<Message> message(State state, ModuleCall<DefragArguments> call) {
+        if (state.due
+                && state.free.isEmpty()
+                && call.done().isEmpty()
+                && !call.args().readOnly()) {
+            return Optional.of(
+                    new Message(new Value.Text("cannot check the free disk space for a copy of the database"), 0));
+        }
         if (state.due || call.done().isPresent() || call.args().readOnly()) {
             return Optional.empty();
         }

@@ -6,9 +6,9 @@ import dev.rappel.engine.module.ModuleCall;
 import dev.rappel.engine.module.ModuleSpec;
 import dev.rappel.engine.module.ObservationMethod;
 import dev.rappel.engine.module.Parallel;
-import dev.rappel.engine.module.ScriptResult;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.value.Value;
+import dev.rappel.modules.BestEffortQuery;
 import dev.rappel.modules.Outputs;
 import dev.rappel.modules.ReadOnlyModule;
 import dev.rappel.modules.ResultBuilder;
@@ -144,10 +144,12 @@ public record MeasureModule(MemberDiscovery discovery)
                 peers.addAll(List.of(url.host(), String.valueOf(url.port())));
             }
         }
-        ScriptResult reply = host.run(ScriptFactory.reading(
-                ScriptFactory.text(MeasureModule.class, "ping.sh"), peers.toArray(String[]::new)));
-        return reply.out()
-                .lines()
+        // Fails below unless at least one peer was measured.
+        String times = BestEffortQuery.output(
+                host,
+                ScriptFactory.reading(
+                        ScriptFactory.text(MeasureModule.class, "ping.sh"), peers.toArray(String[]::new)));
+        return times.lines()
                 .mapToDouble(Double::parseDouble)
                 .max()
                 .orElseThrow(() -> Failure.of(Failure.Kind.FAILED, "cannot measure the round trip to any peer")

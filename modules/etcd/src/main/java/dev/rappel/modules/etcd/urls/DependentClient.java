@@ -1,10 +1,10 @@
 package dev.rappel.modules.etcd.urls;
 
 import dev.rappel.engine.module.HostAccess;
-import dev.rappel.engine.module.ScriptResult;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.modules.KeywordLines;
 import dev.rappel.modules.NameValueParser;
+import dev.rappel.modules.SafetyQuery;
 import dev.rappel.modules.ScriptFactory;
 import dev.rappel.modules.etcd.rpc.Endpoint;
 import dev.rappel.modules.systemd.ProcessFinder;
@@ -33,13 +33,9 @@ record DependentClient(String name, String host, List<Endpoint.Url> endpoints, O
     private static final String SCRIPT = ProcessFinder.SCRIPT + ScriptFactory.text(DependentClient.class, "clients.sh");
 
     static List<DependentClient> on(HostAccess host) throws Failure, InterruptedException {
-        ScriptResult reply = host.run(ScriptFactory.reading(SCRIPT));
-        if (!reply.ok()) {
-            // Its standard output may contain passwords.
-            throw Failure.of(Failure.Kind.FAILED, "cannot look for clients of etcd on " + host.name())
-                    .evidence(reply.err().lines().toList());
-        }
-        return parse(host.name(), KeywordLines.parse(reply.out()));
+        return parse(
+                host.name(),
+                KeywordLines.parse(SafetyQuery.of("for clients of etcd", SCRIPT).output(host)));
     }
 
     static List<DependentClient> parse(String host, KeywordLines lines) throws Failure {

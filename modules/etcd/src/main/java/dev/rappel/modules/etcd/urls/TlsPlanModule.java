@@ -14,9 +14,11 @@ import dev.rappel.engine.value.ExampleValue;
 import dev.rappel.engine.value.FlattenedRecord;
 import dev.rappel.engine.value.Value;
 import dev.rappel.engine.value.ValueType;
+import dev.rappel.modules.Failures;
 import dev.rappel.modules.Outputs;
 import dev.rappel.modules.ReadOnlyModule;
 import dev.rappel.modules.ResultBuilder;
+import dev.rappel.modules.SafetyQuery;
 import dev.rappel.modules.ScriptFactory;
 import dev.rappel.modules.etcd.cluster.ClusterHealthCheck;
 import dev.rappel.modules.etcd.cluster.ClusterProblem;
@@ -192,10 +194,18 @@ public record TlsPlanModule(MemberDiscovery discovery)
                 .map(url -> Integer.toString(url.port()))
                 .distinct()
                 .toArray(String[]::new);
-        List<String> addresses = member.host()
-                .run(ScriptFactory.reading(ScriptFactory.text(TlsPlanModule.class, "connected.sh"), ports))
-                .out()
-                .lines()
+        List<String> clients;
+        try {
+            clients = SafetyQuery.of(
+                            "which clients are connected",
+                            ScriptFactory.text(TlsPlanModule.class, "connected.sh"),
+                            ports)
+                    .lines(member.host());
+        } catch (Failure unknown) {
+            Failures.throwIfUnreachable(unknown);
+            return unknown.getMessage() + "; clients are locked out unless they use TLS and a client certificate";
+        }
+        List<String> addresses = clients.stream()
                 .map(address -> address.replaceAll("[\\[\\]]|::ffff:", ""))
                 .distinct()
                 .sorted()

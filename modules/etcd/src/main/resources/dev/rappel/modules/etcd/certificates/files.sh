@@ -1,5 +1,6 @@
 # Tells of files, each in a line: its SHA-256, its mode, owner and ctime, where it really lies, and for those before -- what is in
 # it. One that is not there has an empty line
+need readlink sha256sum grep sed base64 stat
 text=yes
 for f do
   if [ "$f" = -- ]; then text=; continue; fi

@@ -198,7 +198,7 @@ find_created_container() {
 only_container_unit() {
   container_unit=
   command -v docker > /dev/null || command -v podman > /dev/null || return 1
-  for candidate in $(systemctl list-unit-files --no-legend '*etcd*.service' 2>/dev/null | awk '$2 ~ /^(enabled|generated)/ { print $1 }'); do
+  for candidate in $(systemctl list-unit-files --no-legend '*etcd*.service' 2>/dev/null | sed -n 's/^\([^ ]*\)  *\(enabled\|generated\).*/\1/p'); do
     starts_container "$candidate" || continue
     case $unit_commands in *etcd[cu]tl*) ;; *"$1"*) container_unit="$container_unit $candidate" ;; esac
   done

@@ -1,4 +1,5 @@
 # Prints what restores have recorded in a member's data directory. The parameters are paths at which it may be found.
+need cat
 say() { printf '%s=%s\n' "$1" "$(cat -- "$2" 2>/dev/null)"; }
 for d; do
   [ -d "$d" ] || continue

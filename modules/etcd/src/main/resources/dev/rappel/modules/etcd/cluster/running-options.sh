@@ -1,5 +1,6 @@
 # How the member runs
 # $1 is its unit. RunningMemberOptions parses the output and explains each exit status.
+need cat readlink tr grep sed head tail date stat ls timeout
 show() {
   unit=${1%.service}.service main='' group='' began=0 state='' active=''
   while IFS= read -r l; do # systemd 219 knows no --value

@@ -9,6 +9,7 @@
 #   directory PATH     a data, WAL or certificate directory that exists
 #   free KIB PATH      the space on the file system of the data directory, and on that of the binaries
 #   user etcd          the account exists
+need ls sha256sum dirname df sed tr cut
 data=$1 wal=$2
 for segment in "$3"/*.wal; do
   if [ -f "$segment" ]; then echo "log $segment"; fi

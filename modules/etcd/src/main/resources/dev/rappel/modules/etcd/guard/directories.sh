@@ -1,9 +1,11 @@
 # shellcheck shell=sh
 # Describes directories of a member. Prints one line for each of $@: "INODE MOUNT_POINT<tab>REAL_PATH", or "-" if the
 # directory does not exist.
+need stat
 for directory; do
   if cd -P -- "$directory"; then
-    printf '%s\t%s\n' "$(stat -c '%i %m' .)" "$PWD"
+    place=$(stat -c '%i %m' .) || exit
+    printf '%s\t%s\n' "$place" "$PWD"
   else
     echo -
   fi

@@ -12,6 +12,7 @@
 #     that member runs in a Docker or Podman container
 #   affected UNIT
 #     a unit that goes down with the interrupted ones; printed only if there is a member
+need tr head sed grep cut date stat
 configured=$1 stopping_containers=$2
 shift 2
 nl='
@@ -23,6 +24,7 @@ for p in /proc/[0-9]*; do
   etcd | etcd[0-9]* | etcd[-_.][0-9]* | etcd-v[0-9]*) client= ;;
   docker | docker-compose | podman) client=yes ;;
   k3s | k3s?server)
+    need find 2>&3
     # k3s may use another datastore. Without privileges its open files are invisible, so it counts as a member.
     if [ -n "$(embedded_data "${p##*/}")" ] || { [ "$name" != k3s ] && [ ! -r "$p/fd" ]; }; then embedded="$embedded ${p##*/}"; fi
     continue
@@ -45,15 +47,21 @@ for p in /proc/[0-9]*; do
     case $nl$servers in *"$nl$where$nl"*) ;; *) servers=$servers$where$nl ;; esac
     ;;
   esac
-done 2>/dev/null
+done 3>&2 2>/dev/null
 
 # Sets id, load and state.
 show() {
   id=$1 load='' active='' job=''
+  shown=$(systemctl show -p Id,LoadState,ActiveState,Job -- "$1") || {
+    # A host may have no systemd, and without D-Bus only root can query it.
+    status=$?
+    [ ! -w /run/systemd/system ] || exit "$status"
+    case $servers in *.service*) [ "$status" -lt 126 ] || exit "$status" ;; esac
+  }
   while IFS='=' read -r key value; do
     case $key in Id) id=$value ;; LoadState) load=$value ;; ActiveState) active=$value ;; Job) job=$value ;; esac
   done <<X
-$(systemctl show -p Id,LoadState,ActiveState,Job -- "$1" 2>/dev/null)
+$shown
 X
   case $active/${job:-0} in
   active/0 | reloading/0) state=active ;;
@@ -128,6 +136,7 @@ pids_in() {
 
 # Succeeds if the container named $1 runs one of the servers with PIDs $2.
 runs_server() {
+  need timeout
   for runtime in docker podman; do
     container_id=$(timeout 10 "$runtime" container inspect -f '{{.Id}}' "$1" 2>/dev/null) || continue
     for pid in $(echo "$2" | tr , ' '); do

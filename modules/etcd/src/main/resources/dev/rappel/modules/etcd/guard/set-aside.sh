@@ -6,4 +6,6 @@ while [ -n "$parent" ]; do
   parent=${parent%/*}
   set -- "$@" "$parent"/.rappel-backup*
 done
-find "$@" -type d -inum "$inode" 2>/dev/null | head -n 1
+need find
+# find exits with 1 because most of these directories do not exist.
+find "$@" -type d -inum "$inode" -print -quit 2>/dev/null || [ $? = 1 ]

@@ -12,16 +12,17 @@ is_met() {
   case $1 in
     USER) getent passwd "$2" > /dev/null ;;
     GROUP) getent group "$2" > /dev/null ;;
-    UNIT) [ "$(systemctl show -p LoadState -- "$2")" != LoadState=not-found ] ;;
+    UNIT) state=$(systemctl show -p LoadState -- "$2") || exit; [ "$state" != LoadState=not-found ] ;;
     PATH) [ -e "$2" ] ;;
     VACANT) [ ! -e "$2" ] && [ ! -L "$2" ] ;;
     WRITABLE) nearest "$2" && [ -w "$at" ] ;;
-    NO_MOUNT) ! mountpoint -q -- "$2" 2> /dev/null ;;
+    NO_MOUNT) need mountpoint; mountpoint -q -- "$2" 2> /dev/null; case $? in 0) false ;; 1 | 32) true ;; *) exit 1 ;; esac ;;
     LINKABLE) [ -L "$2" ] || [ ! -e "$2" ] || [ ! -e "/var/lib/private/${2#/var/lib/}" ] ;;
     RENAMABLE) [ -L "$2" ] || is_met NO_MOUNT "$2" ;;
     SPACE)
       nearest "$2"
-      free=$(($(stat -f -c '%a * %S' -- "$at")))
+      free=$(stat -f -c '%a %S' -- "$at") || exit
+      free=$((${free% *} * ${free#* }))
       # Some file systems report no size.
       [ "$free" -ge "$3" ] || [ "$(stat -f -c %b -- "$at")" = 0 ]
       ;;

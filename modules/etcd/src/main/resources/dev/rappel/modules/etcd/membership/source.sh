@@ -1,6 +1,7 @@
 # shellcheck shell=sh
 # Prints the member's user, and the permissions of its files and directories. $1 its user, $2 its group, $3… paths
 # systemd allocates a dynamic user from this range, and only while its unit runs, so no other host knows it by name.
+need id stat
 is_dynamic() { [ "$1" -ge 61184 ] && [ "$1" -le 65519 ]; }
 name_or_id() { if [ "$1" = UNKNOWN ] || is_dynamic "$2"; then echo "$2"; else printf '%s\n' "$1"; fi; }
 if [ -n "$1" ]; then

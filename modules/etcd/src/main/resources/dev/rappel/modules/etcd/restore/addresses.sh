@@ -1,7 +1,14 @@
 # shellcheck shell=sh
 # Prints "own ADDRESS" for each address of this host, and "name NAME ADDRESS" for each address of the host names $1…
-{ ip -o addr show 2>/dev/null | awk '{ sub("/.*", "", $4); print $4 }'; hostname -I 2>/dev/null | tr ' ' '\n'; } | sed -n 's/^./own &/p'
+own_addresses own
+lookups=
 for name; do
-  timeout 10 getent ahosts "$name" | while read -r address _; do printf 'name %s %s\n' "$name" "$address"; done &
+  {
+    addresses=$(resolve_name "$name" 10) || exit
+    while read -r address _; do [ -z "$address" ] || printf 'name %s %s\n' "$name" "$address"; done <<X
+$addresses
+X
+  } &
+  lookups="$lookups $!"
 done
-wait
+for lookup in $lookups; do wait "$lookup" || exit; done

@@ -1,5 +1,6 @@
 # How far a member's data is restored, and whether there is room for that. $1 the data directory, $2 the program that
 # restores, if there is one, $3 the directory of the write-ahead log where it has one of its own
+need readlink df cat stat head base64 grep
 d=$1
 say() { printf '%s=%s\n' "$1" "$2"; }
 free() {

@@ -4,6 +4,7 @@
 #   apiserver NAME=VALUE   an etcd flag of the API server
 #   patroni PID BASE64     a configuration file of a Patroni process
 #   variable PID NAME=VALUE   one of that process's variables about etcd
+need grep head tr sed base64
 server=$(processes kube-apiserver | head -n 1)
 if [ -n "$server" ]; then
   flags_of "${server% *}"

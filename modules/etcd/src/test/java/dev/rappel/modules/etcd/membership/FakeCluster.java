@@ -4,6 +4,7 @@ import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.module.Script;
 import dev.rappel.engine.module.ScriptResult;
 import dev.rappel.engine.value.Value;
+import dev.rappel.modules.SafetyQuery;
 import dev.rappel.modules.ScriptFactory;
 import dev.rappel.modules.etcd.cluster.ClusterState;
 import dev.rappel.modules.etcd.cluster.HostRoute;
@@ -22,7 +23,7 @@ import java.util.stream.IntStream;
 
 /** The hosts of a play, for tests. Member N is named mN, has the address 10.0.0.N, and runs on hN. */
 final class FakeCluster {
-    private static final String ROUTES = ScriptFactory.text(HostRoute.class, "routes.sh");
+    private static final String ROUTES = SafetyQuery.withFunctions(ScriptFactory.text(HostRoute.class, "routes.sh"));
 
     private final List<HostAccess> hosts = new ArrayList<>();
     private final List<MemberReport> reports = new ArrayList<>();

@@ -3,6 +3,7 @@ package dev.rappel.modules.etcd.restore;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rappel.engine.module.Script;
+import dev.rappel.modules.SafetyQuery;
 import dev.rappel.modules.ScriptFactory;
 import dev.rappel.testkit.LocalHost;
 import java.io.IOException;
@@ -71,8 +72,8 @@ final class StoredDataTest {
 
     private StoredData read() throws Exception {
         LocalHost host = new LocalHost();
-        Script look =
-                ScriptFactory.reading(ScriptFactory.text(StoredData.class, "look.sh"), dataDir.toString(), "", "");
+        Script look = ScriptFactory.reading(
+                SafetyQuery.withFunctions(ScriptFactory.text(StoredData.class, "look.sh")), dataDir.toString(), "", "");
         return StoredData.read(host, dataDir.toString(), ScriptFactory.parseOutput(host.run(look), "no answer"));
     }
 }

@@ -6,6 +6,7 @@ import dev.rappel.engine.module.Script;
 import dev.rappel.engine.module.ScriptResult;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.modules.KeywordLines;
+import dev.rappel.modules.SafetyQuery;
 import dev.rappel.modules.ScriptFactory;
 import dev.rappel.modules.systemd.ProcessSupervisors;
 import java.nio.charset.StandardCharsets;
@@ -69,7 +70,7 @@ public record HostInstances(
 
     /** Queries a host in one round trip. */
     public static HostInstances query(HostAccess host) throws Failure, InterruptedException {
-        return read(host.name(), host.run(script(List.of())));
+        return query(host, Optional.empty());
     }
 
     /** Also finds an instance in a nested system, if that is what {@code unit} stands for. */
@@ -77,13 +78,14 @@ public record HostInstances(
         List<Disruption.Target> targets =
                 unit.<Disruption.Target>map(Disruption.Unit::new).filter(Disruption.NESTED_SYSTEMS::equals).stream()
                         .toList();
-        return read(host.name(), host.run(script(targets)));
+        return parse(new SafetyQuery("whether Patroni is running", script(targets)).output(host));
     }
 
     /** Returns the query's script, which also lists the units that go down with the targets. */
     public static Script script(List<Disruption.Target> targets) {
         return ScriptFactory.reading(
-                SCRIPT, ProcessSupervisors.unitNames(targets).toArray(String[]::new));
+                SafetyQuery.withFunctions(SCRIPT),
+                ProcessSupervisors.unitNames(targets).toArray(String[]::new));
     }
 
     /** Parses the result of {@link #script}. */

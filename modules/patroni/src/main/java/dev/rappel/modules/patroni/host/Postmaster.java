@@ -4,6 +4,7 @@ import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.module.ScriptResult;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.modules.KeywordLines;
+import dev.rappel.modules.SafetyQuery;
 import dev.rappel.modules.ScriptFactory;
 import java.util.HashMap;
 import java.util.Locale;
@@ -25,7 +26,8 @@ import java.util.stream.Stream;
 public record Postmaster(boolean oldBinary, String arguments, boolean hasWalReceiver, Map<String, String> settings) {
     private static final Pattern SETTING = Pattern.compile("\\s*(\\w+)\\s*=?\\s*(?:'(.*?)'(?!')|([^\\s#]*)).*");
     private static final Pattern QUORUM = Pattern.compile("(?i)\\s*any\\s+(\\d{1,9})\\s*\\(.*");
-    private static final String SCRIPT = ScriptFactory.text(Postmaster.class, "postmaster.sh");
+    private static final String SCRIPT =
+            SafetyQuery.withFunctions(ScriptFactory.text(Postmaster.class, "postmaster.sh"));
 
     /**
      * Queries the server; empty if it is not running.
@@ -38,6 +40,7 @@ public record Postmaster(boolean oldBinary, String arguments, boolean hasWalRece
         ScriptResult reply = host.run(ScriptFactory.reading(SCRIPT, Long.toString(patroni.pid()), directory));
         if (!reply.ok() || directory.isEmpty()) {
             throw Failure.of(Failure.Kind.FAILED, "cannot inspect PostgreSQL's data directory on " + host.name())
+                    .why(reply.err().strip())
                     .help("set `become: true`");
         }
         return parse(reply.out());

@@ -10,6 +10,7 @@
 #   enabled UNIT STATE a Patroni unit that starts at boot; STATE is the unit's ActiveState
 #   user UID           who ran this script; /proc may hide processes from all but root
 #   affected UNIT      a unit that goes down with the interrupted ones; printed only if Patroni was found
+need grep tr sed base64 id cut
 found=
 
 encode() {
@@ -72,6 +73,7 @@ done 2>/dev/null
 
 for link in /etc/systemd/system/*.wants/patroni.service /etc/systemd/system/*.wants/patroni@*.service; do
   [ -L "$link" ] || continue
+  need systemctl
   # Debian enables patroni.service even where only instances of patroni@.service are configured.
   case $(systemctl show -p ConditionResult,ActiveState -- "${link##*/}" 2>/dev/null) in
   *ActiveState=active*) state=active ;;

@@ -6,6 +6,7 @@
 #   arguments TEXT     the content of postmaster.opts
 #   receiver PID       its WAL receiver, if it has one
 #   setting LINE       a replication setting that Patroni's API does not report; later lines override earlier ones
+need readlink sed grep
 root=/proc/$1/root
 case $2 in /*) data=$root$2 ;; *) data=/proc/$1/cwd/$2 ;; esac
 [ -d "$root/" ] || exit 1

@@ -7,6 +7,7 @@ import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.value.Value;
 import dev.rappel.engine.value.VersionNumber;
 import dev.rappel.modules.NameValueParser;
+import dev.rappel.modules.SafetyQuery;
 import dev.rappel.modules.ScriptFactory;
 import dev.rappel.modules.etcd.cluster.EtcdProcessScript;
 import dev.rappel.modules.etcd.host.member.DiscoveredMember.Binary;
@@ -67,12 +68,12 @@ public final class MemberDiscovery {
 
     private Script query(String unit, Duration age) {
         return Script.of(
-                        "# Discovers the member\n" + DependentUnits.SCRIPT
+                        SafetyQuery.withFunctions("# Discovers the member\n" + DependentUnits.SCRIPT
                                 + MemberScripts.POD_FUNCTIONS
                                 + UnreadUnitFiles.SCRIPT
                                 + EtcdProcessScript.CONTAINERS
                                 + text("container.sh")
-                                + text("discover.sh"),
+                                + text("discover.sh")),
                         TIMEOUT,
                         new Value.Text(fullName(unit)),
                         new Value.Text(digests.text()))
@@ -93,7 +94,9 @@ public final class MemberDiscovery {
     public DiscoveredMember on(HostAccess host, String unit) throws Failure, InterruptedException {
         ScriptResult reply = host.run(query(unit));
         // A member in a crash loop can exit while its process is read, which leaves its options incomplete.
-        for (int attempt = 1; attempt < MAX_ATTEMPTS && reply.lines().contains("exited yes"); attempt++) {
+        for (int attempt = 1;
+                attempt < MAX_ATTEMPTS && (!reply.ok() || reply.lines().contains("exited yes"));
+                attempt++) {
             reply = host.run(askNow(unit));
         }
         return answer(unit, reply);

@@ -1,8 +1,10 @@
 package dev.rappel.modules.etcd.host.member;
 
+import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.module.Script;
 import dev.rappel.engine.module.ScriptResult;
-import dev.rappel.modules.ScriptFactory;
+import dev.rappel.engine.text.Failure;
+import dev.rappel.modules.SafetyQuery;
 import java.time.Duration;
 import java.util.List;
 
@@ -19,17 +21,31 @@ public record PackagedBinary(String path, String name, boolean held, String mana
 
     /** Returns a script that finds the packages that own a member's binaries. */
     public static Script query(DiscoveredMember member) {
+        return owners(member).script();
+    }
+
+    /** Returns the member's binaries that belong to a package. */
+    public static List<PackagedBinary> on(HostAccess host, DiscoveredMember member)
+            throws Failure, InterruptedException {
+        return parse(owners(member).output(host));
+    }
+
+    private static SafetyQuery owners(DiscoveredMember member) {
         String[] paths = member.binaries().values().stream()
                 .map(DiscoveredMember.Binary::path)
                 .sorted()
                 .toArray(String[]::new);
-        return ScriptFactory.reading(MemberDiscovery.text("packages.sh"), TIMEOUT, paths);
+        return SafetyQuery.of(
+                "whether a package owns the etcd binaries", MemberDiscovery.text("packages.sh"), TIMEOUT, paths);
     }
 
     /** Parses the result of {@link #query}. A failed query yields no packages. */
     public static List<PackagedBinary> answer(ScriptResult reply) {
-        return reply.out()
-                .lines()
+        return parse(reply.out());
+    }
+
+    private static List<PackagedBinary> parse(String output) {
+        return output.lines()
                 .map(line -> line.split(" ", 4))
                 .filter(part -> part.length == 4)
                 .map(part -> new PackagedBinary(part[3], part[2], part[1].equals("held"), part[0]))

@@ -7,6 +7,7 @@ import dev.rappel.engine.module.ScriptResult;
 import dev.rappel.engine.module.Step;
 import dev.rappel.engine.module.Undo;
 import dev.rappel.engine.text.Failure;
+import dev.rappel.modules.BestEffortQuery;
 import dev.rappel.modules.ScriptFactory;
 import dev.rappel.modules.etcd.cluster.JournalExplainer;
 import java.time.Duration;
@@ -85,8 +86,8 @@ public record StandaloneContainer(String engine, String container) implements Su
     @Override
     public Failure crashFailure(HostAccess host, String name, String start, String why)
             throws Failure, InterruptedException {
-        String lines = host.run(ScriptFactory.reading("\"$1\" logs --tail 200 \"$2\" 2>&1", engine, container))
-                .out();
+        String lines = BestEffortQuery.output(
+                host, ScriptFactory.reading("\"$1\" logs --tail 200 \"$2\" 2>&1", engine, container));
         return JournalExplainer.failure(
                 host.name(), container, log(name), new ScriptResult(1, "why " + why + "\n" + lines, ""));
     }

@@ -7,6 +7,7 @@ import dev.rappel.engine.module.ScriptResult;
 import dev.rappel.engine.module.Step;
 import dev.rappel.engine.module.Undo;
 import dev.rappel.engine.text.Failure;
+import dev.rappel.modules.BestEffortQuery;
 import dev.rappel.modules.ScriptFactory;
 import dev.rappel.modules.etcd.cluster.JournalExplainer;
 import dev.rappel.modules.etcd.cluster.OtherEtcdInstances;
@@ -129,8 +130,8 @@ public final class StaticPod implements Supervisor {
     @Override
     public Failure crashFailure(HostAccess host, String name, String start, String why)
             throws Failure, InterruptedException {
-        String lines = host.run(ScriptFactory.reading("tail -n 200 -- \"$1\" | cut -d ' ' -f 4-", start))
-                .out();
+        String lines =
+                BestEffortQuery.output(host, ScriptFactory.reading("tail -n 200 -- \"$1\" | cut -d ' ' -f 4-", start));
         return JournalExplainer.failure(
                 host.name(), "etcd", log(name), new ScriptResult(1, "why " + why + "\n" + lines, ""));
     }

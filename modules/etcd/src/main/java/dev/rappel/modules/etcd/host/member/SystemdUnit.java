@@ -9,6 +9,7 @@ import dev.rappel.engine.module.Undo;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.value.Value;
 import dev.rappel.engine.value.VersionNumber;
+import dev.rappel.modules.BestEffortQuery;
 import dev.rappel.modules.ScriptFactory;
 import dev.rappel.modules.etcd.cluster.JournalExplainer;
 import java.time.Duration;
@@ -113,8 +114,8 @@ public sealed class SystemdUnit implements Supervisor permits ContainerUnit {
     @Override
     public Failure crashFailure(HostAccess host, String name, String start, String why)
             throws Failure, InterruptedException {
-        String lines = host.run(ScriptFactory.reading("journalctl -q -o cat --no-pager -n 200 -u \"$1\"", name))
-                .out();
+        String lines = BestEffortQuery.output(
+                host, ScriptFactory.reading("journalctl -q -o cat --no-pager -n 200 -u \"$1\"", name));
         return JournalExplainer.failure(
                 host.name(), name, log(name), new ScriptResult(1, "why " + why + "\n" + lines, ""));
     }

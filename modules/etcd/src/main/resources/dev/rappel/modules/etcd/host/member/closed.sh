@@ -2,6 +2,7 @@
 # Prints the files that a process could not open if it was started now. Root may open any, so this switches to the
 # process's own user and groups, and to those that the user has joined since.
 # $1 the process, then the files to read; after a "--", the files to write, which are printed after "written "
+need tr id stat grep
 pid=$1
 shift
 while read -r k v; do
@@ -10,24 +11,32 @@ while read -r k v; do
   Gid:) gid=${v%%[!0-9]*} ;;
   Groups:) groups=$(printf %s "$v" | tr ' ' ,) ;;
   esac
-done < "/proc/$pid/status"
-setpriv=$(command -v setpriv) || exit 0
+done < "/proc/$pid/status" || exit
 name=$(getent passwd "$uid")
 for g in $(id -G -- "${name%%:*}" 2>/dev/null); do groups=${groups:+$groups,}$g; done
-if [ -n "$groups" ]; then groups=--groups=$groups; else groups=--clear-groups; fi
 # shellcheck disable=SC2016 # expanded by the inner shell
-set -- "$setpriv" --reuid="$uid" --regid="$gid" "$groups" sh -c '
+set -- sh -c '
   for f; do
     if [ "$f" = -- ]; then writes=yes
     elif [ -z "$writes" ]; then [ -r "$f" ] || printf "%s\n" "$f"
     else [ -w "$f" ] || { [ ! -e "$f" ] && [ -w "${f%/*}/" ]; } || printf "written %s\n" "$f"
     fi
   done' sh "$@"
-closed=$("$@")
+# nsenter needs a program, not the function that stands in for a missing setpriv.
+setpriv=$(command -v setpriv)
+case $setpriv in
+/*) set -- "$setpriv" --reuid="$uid" --regid="$gid" --groups="${groups:-$gid}" "$@" ;;
+*)
+  need chroot
+  setpriv=$(command -v chroot)
+  set -- "$setpriv" --userspec="$uid:$gid" --groups="${groups:-$gid}" / "$@"
+  ;;
+esac
+closed=$("$@") || exit
 [ -n "$closed" ] || exit 0
 # A dynamic user reaches its directories below /var/lib/private only in its own mount namespace.
 if [ "$(stat -L -c %d:%i "/proc/$pid/root$setpriv" 2>/dev/null)" = "$(stat -L -c %d:%i "$setpriv")" ] &&
-  inside=$(nsenter -t "$pid" -m -- "$@" 2>/dev/null); then
-  closed=$(printf '%s\n' "$closed" | grep -Fx -e "$inside")
+  need nsenter && inside=$(nsenter -t "$pid" -m -- "$@" 2>/dev/null); then
+  closed=$(printf '%s\n' "$closed" | grep -Fx -e "$inside") || [ $? = 1 ] || exit
 fi
 [ -z "$closed" ] || printf '%s\n' "$closed"

@@ -105,17 +105,19 @@ created_command() {
 {{end}}{{range .Config.Env}}environ {{.}}
 {{end}}' "$(container_field name)" 2>/dev/null < /dev/null)
   entrypoint=${created%%"$nl"*}
-  printf '%s\n' "$created" | awk '
-    function argument(word) {
-      if (found) print "cmdline " word
-      else if (word ~ /(^|\/)etcd$/) found = 1
-    }
-    BEGIN { print "cmdline etcd" }
-    /^environ / { variables = 1; if ($2 ~ /^ETCD_/) print; next }
-    variables || /^$/ { next }
-    # The script of `sh -c`
-    script || (!found && / /) { script = 1; for (i = 1; i <= NF; i++) if ($i != "\\") argument($i); next }
-    { argument($0) }'
+  printf '%s\n' "$created" | {
+    set -f
+    found='' variables='' script=''
+    argument() { if [ -n "$found" ]; then say cmdline "$1"; else case /$1 in */etcd) found=yes ;; esac; fi; }
+    say cmdline etcd
+    while IFS= read -r entry; do
+      case $entry in 'environ ETCD_'*) variables=yes && printf '%s\n' "$entry" ;; 'environ '*) variables=yes ;; esac
+      if [ -n "$variables" ] || [ -z "$entry" ]; then continue; fi
+      # The script of `sh -c`
+      case $found/$entry in /*' '*) script=yes ;; esac
+      if [ -z "$script" ]; then argument "$entry"; else for word in $entry; do [ "$word" = "\\" ] || argument "$word"; done; fi
+    done
+  }
   case /$entrypoint in */etcd) ;; *) say entrypoint "$entrypoint" ;; esac
 }
 
@@ -125,7 +127,7 @@ mounted_data() {
     case $kind:$origin in "mount "*:/?*) ;; *) continue ;; esac
     timeout 5 find "$origin/" -xdev -maxdepth 5 -path '*/member/snap/db' ! -path '*/restoring/*' -printf '/%P\n' 2>/dev/null |
       while IFS= read -r f; do printf '%s\n' "${destination%/}${f%/member/snap/db}"; done
-  done | awk '{ directory = $0 } END { if (NR == 1) print directory }'
+  done | sed -n '1{$p;}'
 }
 
 # Reports the options and the version of a container that exists, but has no process.

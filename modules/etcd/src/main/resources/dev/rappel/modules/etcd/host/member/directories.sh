@@ -7,6 +7,7 @@
 read_account() {
   unit_user='' unit_group='' unit_groups='' dynamic='' prepared='' state_directory=''
   [ -n "$1" ] || return 0
+  account=$(systemctl show -p User -p Group -p SupplementaryGroups -p DynamicUser -p ExecStartPre -p AmbientCapabilities -p StateDirectory -- "$1") || exit
   while IFS='=' read -r key value; do
     case $key=$value in
     User=root | User=0) ;;
@@ -22,7 +23,7 @@ read_account() {
       ;;
     esac
   done <<X
-$(systemctl show -p User -p Group -p SupplementaryGroups -p DynamicUser -p ExecStartPre -p AmbientCapabilities -p StateDirectory -- "$1")
+$account
 X
   # A dynamic user exists only while its unit runs, and may have another ID next time.
   [ -z "$dynamic" ] || unit_user=
@@ -41,11 +42,13 @@ as_unit_user() (
   "$@"
 ) 2>/dev/null
 
-# Succeeds if the unit's user certainly fails test $1 on $2.
+# Succeeds if the unit's user fails test $1 on $2. Exits if that is unknown.
 is_denied() {
   [ -n "$unit_user" ] || return 1
   as_unit_user test "$1" "$2"
-  [ $? = 1 ]
+  case $? in 0) return 1 ;; 1) return 0 ;; esac
+  echo "cannot run a command as $unit_user" >&2
+  exit 1
 }
 
 # Succeeds if directory $1 holds nothing of etcd's, like the mount point of a new disk.
@@ -101,7 +104,7 @@ directory_problem() (
   path=$(readlink -m -- "$2")
   above=$path
   while [ -n "$above" ]; do
-    if findmnt --fstab --mountpoint "$above" > /dev/null 2>&1 && ! mountpoint -q -- "$above"; then report unmounted "$above"; fi
+    if yes_or_no findmnt --fstab --mountpoint "$above" > /dev/null 2>&1 && ! mountpoint -q -- "$above"; then report unmounted "$above"; fi
     above=${above%/*}
   done
   find_existing "$path"

@@ -1,6 +1,7 @@
 # What a host knows of its member, one thing a line: a word, and the rest of the line as it is; files in base64.
 # Asked five times in a member's turn, so it starts few programs: each of them costs a millisecond or two.
 # $1 unit, $2 what is known of files already
+need uname env sed head stat nice sha256sum id date systemctl sort cut readlink base64 grep cat tr df timeout
 u=$1 sums=$2
 nl='
 '
@@ -123,6 +124,8 @@ fi
 pid= exe= cwd=
 find_etcd "$main" "$group"
 [ -n "$manifest$standalone" ] || unit_container
+[ -z "$container" ] || need find chroot
+[ -z "$manifest" ] || need tac
 [ -z "$container" ] || ask() { ask_as_nobody "$@"; }
 age=0
 if [ -n "$pid" ]; then
@@ -174,7 +177,8 @@ text() {
   trusted* | 'script that runs') say text "$1 $t  $file" ;;
   *)
     texts="$texts $file"
-    say text "$1 $t $(base64 -w0 < "$file") $file"
+    encoded=$(base64 -w0 < "$file") || exit
+    say text "$1 $t $encoded $file"
     ;;
   esac
 }
@@ -249,6 +253,8 @@ if [ -n "$pid" ]; then
   say exe "$exe"
   say cwd "$cwd"
   next=
+  arguments=$(tr '\0' '\n' < "/proc/$pid/cmdline") || [ $? -lt 126 ] || exit
+  variables=$(tr '\0' '\n' < "/proc/$pid/environ") || [ $? -lt 126 ] || exit
   while IFS= read -r a; do
     say cmdline "$a"
     [ -z "$next" ] || given "$next" "$a"
@@ -258,7 +264,7 @@ if [ -n "$pid" ]; then
     -*) next=${a#-} next=${next#-} ;;
     esac
   done <<X
-$(tr '\0' '\n' < "/proc/$pid/cmdline")
+$arguments
 X
   loose=
   while IFS= read -r a; do
@@ -269,7 +275,7 @@ X
     esac
     case $show in *"${a%%=*}="*) ;; *) loose=yes ;; esac
   done <<X
-$(tr '\0' '\n' < "/proc/$pid/environ")
+$variables
 X
   while read -r k _ a _; do
     case $k in Uid:) uid=$a ;; Gid:) say owner "$uid:$a"; break ;; esac
@@ -441,10 +447,11 @@ data() {
   seen="$seen$1 "
   newest= at=0 db=0
   for g in "$1"/member/snap/*-*.snap; do if [ -f "$g" ]; then newest=$g; fi; done
+  sizes=$(stat -c '%.3Y %s %n' -- ${newest:+"$newest"} "$1/member/snap/db" 2>/dev/null) || [ $? = 1 ] || exit
   while read -r since size g; do
     case $g in *.snap) at=$since ;; */db) db=$size ;; esac
   done <<X
-$(stat -c '%.3Y %s %n' -- ${newest:+"$newest"} "$1/member/snap/db" 2>/dev/null)
+$sizes
 X
   newest=${newest##*/}
   if [ "$1" -ef "$open" ]; then its=open; else its=-; fi
@@ -460,6 +467,7 @@ folders=$#
 ready=
 [ -n "$manifest$container" ] || ready=/var/lib/rappel/etcd
 while [ -n "$ready" ] && [ ! -d "$ready" ]; do ready=${ready%/*}; done
+[ -z "$ready" ] || need findmnt
 [ -z "$ready" ] || case ,$(findmnt -n -o OPTIONS -T "$ready" 2>/dev/null), in *,noexec,*) say barred "$ready" ;; esac
 for f in "${etcd%/*}" "$ready"; do if [ -d "$f" ]; then set -- "$@" "$f"; fi; done
 df -Pk -- "$@" | {

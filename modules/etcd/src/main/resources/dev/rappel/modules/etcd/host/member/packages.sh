@@ -1,5 +1,7 @@
 # Which of these programs belong to a package, a line each: the package, whether it is held, and the program.
 # "$@" programs
+need readlink grep
+[ ! -d /var/lib/dpkg/info ] || need dpkg-query
 for p in "$@"; do
   real=$(readlink -f -- "$p")
   if command -v dpkg-query >/dev/null; then
@@ -7,7 +9,7 @@ for p in "$@"; do
     grep -qxF -e "$p" -e "$real" -e "${real#/usr}" /var/lib/dpkg/info/*.list 2>/dev/null
     [ $? != 1 ] || continue
     # All names at once: each call reads the lists of all packages. It fails where one name is nobody's.
-    said=$(dpkg-query -S -- "$p" "$real" "${real#/usr}" 2>/dev/null)
+    said=$(dpkg-query -S -- "$p" "$real" "${real#/usr}" 2>/dev/null) || [ $? = 1 ] || exit
     # A diversion has taken the package's own file out of the way.
     case $said in '' | *diversion*) continue ;; esac
     name=${said%%: *}
@@ -18,7 +20,7 @@ for p in "$@"; do
     # It says on the same output that a file is nobody's.
     name=$(rpm -qf --qf '%{NAME}' -- "$p" 2>/dev/null) ||
       name=$(rpm -qf --qf '%{NAME}' -- "$real" 2>/dev/null) ||
-      name=$(rpm -qf --qf '%{NAME}' -- "${real#/usr}" 2>/dev/null) || continue
+      name=$(rpm -qf --qf '%{NAME}' -- "${real#/usr}" 2>/dev/null) || { [ $? = 1 ] || exit; continue; }
     printf 'rpm free %s %s\n' "$name" "$p"
   fi
 done

@@ -4,25 +4,37 @@
 # nothing; then each address with its port
 pid=$1 unit=
 case $pid in *[!0-9]*) pid=self unit=$1 ;; esac
-files=$(ls -l "/proc/$pid/fd" 2>/dev/null)
-open=$(printf '%s\n' "$files" | sed -n 's,.* -> \(/.*\)/[^/]*\.wal$,\1,p' | head -n 1)
+need ls sed grep
+# ls exits with 1 if a file is closed meanwhile.
+files=$(ls -l "/proc/$pid/fd") || { [ $? = 1 ] && [ -n "$files" ]; } || { [ -z "$2" ] && [ $# -gt 2 ]; } || exit
+open=$(printf '%s\n' "$files" | sed -n '\,.* -> \(/.*\)/[^/]*\.wal$,{s,,\1,p;q;}') || exit
 if [ -z "$open" ]; then
-  printf '%s\n' "$files" | sed -n 's,.* -> \(/.*\)/[^/]*\.wal (deleted)$,deleted \1,p'
+  printf '%s\n' "$files" | sed -n 's,.* -> \(/.*\)/[^/]*\.wal (deleted)$,deleted \1,p' || exit
 elif [ -n "$2" ]; then
   [ "/proc/$pid/root$open" -ef "/proc/$pid/root$2" ] || printf 'log %s\n' "$open"
 fi
 shift 2
-[ $# -gt 0 ] && [ "/proc/$pid/ns/net" -ef /proc/self/ns/net ] && command -v ip > /dev/null || exit 0
+[ $# -gt 0 ] && [ "/proc/$pid/ns/net" -ef /proc/self/ns/net ] || exit 0
 absent() {
   case $(ip route get "$1" 2>/dev/null) in local*) return 1 ;; esac
   # With routes of its own an interface is in no table that was looked at.
-  has=$(ip -o addr show to "$1" 2>/dev/null) || return 1
+  has=$(ip -o addr show to "$1" 2>/dev/null) || {
+    ip_text=$1
+    case $1 in
+    127.*) return 1 ;;
+    *:*) ip_text=$(echo "$1" | sed y/ABCDEF/abcdef/) || exit; canonical_ipv6 "$ip_text" ;;
+    esac
+    addresses=$(proc_addresses) || exit
+    for address in $addresses; do [ "$address" != "$ip_text" ] || return 1; done
+  }
   [ -z "$has" ] || return 1
   # With this, addresses may come later, as of a service that wanders between hosts.
   ! grep -qsx 1 /proc/sys/net/ipv4/ip_nonlocal_bind /proc/sys/net/ipv6/ip_nonlocal_bind
 }
 # Once for all: to name the programs it looks at every open file of the host.
-listeners=$(ss -Hltnp 2>/dev/null)
+listeners=$(ss -Hltnp 2>/dev/null) || {
+  listeners=$(proc_sockets 0A) && listeners=$(printf '%s\n' "$listeners" | sed 's/^/LISTEN /') || exit
+}
 while [ $# -gt 1 ]; do
   at=$1
   case $at in

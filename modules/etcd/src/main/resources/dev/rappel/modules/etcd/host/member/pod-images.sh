@@ -57,9 +57,11 @@ has_image() {
 
 # Prints the tags that the node has of repository $1, as image names.
 tags_of() {
-  if has_crictl; then cri 60 images | awk '{ print $1 ":" $2 }'; else containerd_cli 60 images ls -q; fi 2>/dev/null |
-    awk -v stored="$(qualified "$1"):" -v written="$1:" \
-      'index($0, stored) == 1 { print written substr($0, length(stored) + 1) }'
+  if has_crictl; then cri 60 images | sed 's/  */:/; s/ .*//'; else containerd_cli 60 images ls -q; fi 2>/dev/null |
+    {
+      stored=$(qualified "$1")
+      while read -r listed; do case $listed in "$stored":*) printf '%s\n' "$1${listed#"$stored"}" ;; esac; done
+    }
 }
 
 # Prints the first non-empty value of a setting in containerd's configuration. containerd 2 writes single quotes.
@@ -92,8 +94,12 @@ images() {
   # Of two images with one version the later counts, so the recorded ones come last.
   for candidate in $(
     tags_of "$(repository_of "$image")"
-    awk '{ latest[$2] = $1 } END { for (version in latest) print latest[version] }' "$image_versions" 2>/dev/null |
-      while read -r recorded; do if has_image "$recorded"; then echo "$recorded"; fi; done
+    versions_seen=' '
+    tac "$image_versions" 2>/dev/null | while read -r recorded version _; do
+      [ "${versions_seen#*" $version "}" = "$versions_seen" ] || continue
+      versions_seen="$versions_seen$version "
+      if has_image "$recorded"; then echo "$recorded"; fi
+    done
   ); do
     version=$(version_of "$candidate")
     [ -n "$version" ] || continue

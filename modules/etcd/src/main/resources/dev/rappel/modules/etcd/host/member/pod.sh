@@ -16,7 +16,7 @@ image_of() { sed -n "s/^ *-* *image: *[\"']*\([^\"' ]*\).*/\1/p" "$1" | head -n 
 drafts=/var/lib/rappel/etcd/manifests
 draft_of() {
   draft=$drafts/${1##*/}
-  { read -r l < "$draft.of"; } 2>/dev/null && [ "$l" = "$(sha256sum < "$1")" ] && ! cmp -s "$draft" "$1"
+  { read -r l < "$draft.of"; } 2>/dev/null && [ "$l" = "$(sha256sum < "$1")" ] && [ "$l" != "$(sha256sum 2>/dev/null < "$draft")" ]
 }
 # The unit that returns a parked manifest at the next boot, and the file that marks an unfinished stop
 boot_unit=/etc/systemd/system/rappel-etcd-manifest.service
@@ -50,7 +50,7 @@ Kubelet=$kubelet
 Manifest=$folder/${manifest##*/}
 Parked=$parked
 Owner=$(managed_by | head -n 1)
-ApiServer=$(if [ ! -e "$folder/kube-apiserver.yaml" ]; then echo none; elif pgrep -x kube-apiserver > /dev/null; then echo runs; else echo down; fi)
+ApiServer=$(if [ ! -e "$folder/kube-apiserver.yaml" ]; then echo none; elif grep -qsx kube-apiserver /proc/[0-9]*/comm; then echo runs; else echo down; fi)
 Rivals=${rivals# }"
 }
 # Sets since to when a file's text changed, and when anything of it did, in seconds since 1970. The stat of Ubuntu 25.10

@@ -5,31 +5,50 @@
 #   manual    nothing mounts its file system at boot
 #   source    /etc/fstab mounts something else there
 #   hidden    /etc/fstab mounts a file system over it that is not mounted now
+need readlink stat findmnt
 report() {
   printf '%s\n' "$1" "$2" "$dir"
   exit 0
 }
-fstab() { findmnt --fstab -n -f -o "$1" --mountpoint "$2" 2>/dev/null; }
-property() { systemctl show -p "$1" -- "$2" 2>/dev/null | sed -n 's/^[^=]*=\(..*\)/\1/p'; }
-unit_of() { systemd-escape --path --suffix="$1" -- "$2"; }
+# These set value. They run outside of command substitutions, so that a program that fails ends the check.
+fstab() {
+  [ -e /etc/fstab ] || return 1
+  value=$(findmnt --fstab -n -f -o "$1" --mountpoint "$2") || { [ $? = 1 ] || exit; return 1; }
+}
+# Of several mounts on one point, the last is visible.
+topmost() {
+  value=$(findmnt -n "$@") || exit
+  value=${value##*'
+'}
+}
+# Succeeds if one of the properties $1 of unit $2 has a value.
+property() {
+  value=$(systemctl show -p "$1" -- "$2") || exit
+  while IFS='=' read -r _ value; do [ -z "$value" ] || return 0; done <<X
+$value
+X
+  return 1
+}
+set_unit() { unit=$(systemd-escape --path --suffix="$1" -- "$2") || exit; }
 
 # Whether fstab has mount point $1, and it is mounted at boot or on demand.
 in_fstab() {
-  options=$(fstab OPTIONS "$1") || return 1
-  case ,$options, in
+  fstab OPTIONS "$1" || return 1
+  case ,$value, in
   *,x-systemd.automount,*) ;;
-  *,noauto,*) [ -n "$(property WantedBy,RequiredBy "$(unit_of mount "$1")")" ] ;;
+  *,noauto,*) set_unit mount "$1" && property WantedBy,RequiredBy "$unit" ;;
   esac
 }
 
 # Whether a mount unit that survives a reboot is pulled in for mount point $1.
 has_unit() {
   for suffix in mount automount; do
-    unit=$(unit_of "$suffix" "$1")
-    case $(property FragmentPath "$unit") in
-    /run/systemd/generator*) [ "$(property SourcePath "$unit")" = /etc/fstab ] || return 0 ;;
+    set_unit "$suffix" "$1"
+    property FragmentPath "$unit"
+    case $value in
+    /run/systemd/generator*) property SourcePath "$unit"; [ "$value" = /etc/fstab ] || return 0 ;;
     '' | /run/*) ;;
-    *) [ -z "$(property WantedBy,RequiredBy "$unit")" ] || return 0 ;;
+    *) ! property WantedBy,RequiredBy "$unit" || return 0 ;;
     esac
   done
   return 1
@@ -37,39 +56,45 @@ has_unit() {
 
 # Whether the host is a container whose runtime set up mount point $1 before it booted.
 by_runtime() {
-  systemd-detect-virt -q -c || return 1
-  mounted=$(property ActiveEnterTimestampMonotonic "$(unit_of mount "$1")")
-  booted=$(property ActiveEnterTimestampMonotonic sysinit.target)
-  [ "${mounted:-0}" -le "${booted:-0}" ]
+  yes_or_no systemd-detect-virt -q -c || return 1
+  set_unit mount "$1"
+  property ActiveEnterTimestampMonotonic "$unit"
+  mounted=$value
+  property ActiveEnterTimestampMonotonic sysinit.target
+  [ "${mounted:-0}" -le "${value:-0}" ]
 }
 
 # Checks path $1, and the source of the bind mount that it is on.
 check() {
-  path=$(readlink -e -- "$1") || return 0
-  case $(stat -f -c %T -- "$path") in tmpfs | ramfs) report memory "$path" ;; esac
-  point=$(findmnt -n -o TARGET --target "$path" 2>/dev/null | tail -n 1)
-  [ -n "$point" ] || return 0
+  [ -e "$1" ] || return 0
+  path=$(readlink -e -- "$1") && type=$(stat -f -c %T -- "$path") || exit
+  case $type in tmpfs | ramfs) report memory "$path" ;; esac
+  topmost -o TARGET --target "$path"
+  point=$value
   while [ -n "$path" ] && [ "$path" != "$point" ]; do
     if in_fstab "$path"; then report hidden "$path"; fi
     path=${path%/*}
   done
   [ "$point" != / ] || return 0
-  type=$(findmnt -n -o FSTYPE --mountpoint "$point" | tail -n 1)
+  topmost -o FSTYPE --mountpoint "$point"
+  type=$value
   if ! in_fstab "$point"; then
     # ZFS mounts its datasets itself.
     [ "$type" = zfs ] || has_unit "$point" || by_runtime "$point" || report manual "$point"
     return 0
   fi
-  source=$(fstab SOURCE "$point")
+  fstab SOURCE "$point" || exit
+  source=$value
   if [ -d "$source" ]; then
     [ "$(stat -L -c %d:%i -- "$source")" = "$(stat -L -c %d:%i -- "$point")" ] || report source "$point"
     [ "$(readlink -e -- "$source")" = "$point" ] || check "$source"
   elif [ "$type" != btrfs ]; then # it may span several devices
-    device=$(findmnt -n -v -o SOURCE --mountpoint "$point" | tail -n 1)
-    case $source in *=*) source=$(findfs "$source" 2>/dev/null) || [ $? = 1 ] || return 0 ;; esac
+    topmost -v -o SOURCE --mountpoint "$point"
+    device=$value
+    case $source in *=*) source=$(findfs "$source") || [ $? = 1 ] || exit ;; esac
     [ ! -b "$device" ] || [ "$(stat -L -c %t:%T -- "$device")" = "$(stat -L -c %t:%T -- "$source" 2>/dev/null)" ] ||
       report source "$point"
   fi
 }
 
-for dir; do (check "$dir"); done
+for dir; do (check "$dir") || exit; done
