@@ -1,0 +1,276 @@
+package dev.rappel.modules.etcd;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import dev.rappel.engine.module.ShutdownState;
+import dev.rappel.modules.SafetyQuery;
+import dev.rappel.modules.ScriptFactory;
+import dev.rappel.modules.etcd.cluster.EtcdProcessScript;
+import dev.rappel.modules.etcd.host.member.MemberDiscovery;
+import dev.rappel.modules.etcd.host.member.MemberScripts;
+import dev.rappel.modules.etcd.snapshot.HostDatabase;
+import dev.rappel.modules.systemd.DependentUnits;
+import dev.rappel.modules.systemd.ProcessFinder;
+import dev.rappel.modules.systemd.UnreadUnitFiles;
+import dev.rappel.testkit.QueryFaults;
+import java.nio.file.Path;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** Each safety query gives its usual answer or none under the faults of {@link QueryFaults}. */
+@Tag("full")
+final class SafetyQueriesTest {
+    private static final String MEMBER = """
+            process 7 etcd --data-dir="$PWD/data"
+            put data/member/snap/db database; put data/member/wal/0.wal log; put opt/etcd; put proc/7/maps
+            mkdir -p var/lib; ln -s "$PWD/data/member/wal/0.wal" proc/7/fd/3; ln -s "$PWD/opt/etcd" proc/7/exe
+            """;
+    private static final String NETWORK = """
+            process 7 etcd; process 8 nginx; put proc/7/ns/net; ln -s 7 proc/self; ln -s ../net proc/8/net
+            ln -s 'socket:[123456789]' proc/8/fd/3; ln -s 'socket:[6]' proc/8/fd/4
+            put proc/net/tcp '0: 010200C0:094B 00000000:0000 0A 0:0 0:0 0 0 0 123456789 1' \\
+              '1: 010200C0:094B 090200C0:9C40 01 0:0 0:0 0 0 0 5 1'
+            put proc/net/tcp6 \\
+              '0: B80D0120000000000000000001000000:094C 00000000000000000000000000000000:0000 0A 0:0 0:0 0 0 0 6 1'
+            put proc/net/fib_trie '|-- 192.0.2.1' '/32 host LOCAL'
+            put proc/net/if_inet6 '20010db8000000000000000000000001 02 40 00 80 eth0'
+            put etc/hosts '192.0.2.1 a'; tool getent 'echo 192.0.2.1 STREAM a'
+            """;
+    private static final String OTHER_USER = """
+            put data/key; chmod 600 data/key; tool systemctl 'echo User=nobody'; tool nsenter 'shift 4; "$@"'
+            mkdir -p etc; cp /etc/passwd /etc/group etc
+            """;
+    private static final String WALS = """
+            mkdir a b c; printf 'x\\0\\0\\0' > a/0.wal; printf 'xy\\0\\0' > b/0.wal; : > c/1.wal
+            """;
+    private static final String MOUNT = """
+            put data/db; put etc/fstab; tool stat 'echo ext4'; tool systemctl 'echo FragmentPath='
+            tool systemd-escape 'echo data.mount'; tool systemd-detect-virt 'exit 1'
+            tool findmnt 'case $* in *fstab*) exit 1 ;; *TARGET*) echo "$PWD/data" ;; *) echo ext4 ;; esac'
+            """;
+    private static final String API_SERVER = """
+            process 9 kube-apiserver --etcd-servers https://a:2379
+            """;
+
+    /** Appends an absolute path to the parameters, because the fallback for setpriv leaves the working directory. */
+    private static final String WITH_KEY = "set -- \"$@\" \"$PWD/data/key\"\n";
+
+    /** Each row has a name, a fixture, a query, a pattern of its answer, and whether its programs are killed too. */
+    static Stream<Arguments> queries() {
+        return Stream.of(
+                row("moved WAL", MEMBER, script("host/member/places.sh", "7", "/other"), "log /data/member/wal", true),
+                row(
+                        "listeners",
+                        NETWORK,
+                        script(
+                                "host/member/places.sh",
+                                "7",
+                                "",
+                                "192.0.2.1",
+                                "2379",
+                                "192.0.2.2",
+                                "1",
+                                "2001:db8::1",
+                                "2380",
+                                "2001:DB8:0::01",
+                                "1"),
+                        "taken 2379 nginx\nabsent 192.0.2.2\ntaken 2380 nginx",
+                        true),
+                row("clients", NETWORK, script("urls/connected.sh", "2379"), "192.0.2.9", true),
+                row(
+                        "clients by ss",
+                        NETWORK + "tool ss 'echo 0 0 192.0.2.1:2379 192.0.2.9:40000'",
+                        script("urls/connected.sh", "2379"),
+                        "192.0.2.9",
+                        true),
+                row("sockets", NETWORK, script("guard/sockets.sh", "8"), "0A 094B.*", false),
+                row("addresses", NETWORK, script("cluster/addresses.sh"), "192.0.2.1\n2001:db8::1", true),
+                row("names", NETWORK, script("restore/addresses.sh", "a"), "own 192.*name a 192.0.2.1", true),
+                row("routes", NETWORK, script("cluster/routes.sh", "a"), "192.0.2.1 local .*", true),
+                row("manual mount", MOUNT, script("host/restart/mounts.sh", "data"), "manual\n/data\ndata", true),
+                row("WAL ahead", WALS, script("guard/wal-continues.sh", "a", "b"), "ahead", true),
+                row("WAL behind", WALS, script("guard/wal-continues.sh", "b", "a"), "", true),
+                row("new segment", WALS, script("guard/wal-continues.sh", "a", "c"), "ahead", true),
+                row(
+                        "database",
+                        MEMBER,
+                        host -> HostDatabase.read(
+                                        host,
+                                        "data/member/snap/db",
+                                        (source, length) -> source.read(0, 4)[0] + "/" + length)
+                                .orElse("none"),
+                        "100/9",
+                        true),
+                row("directories", MEMBER, script("guard/directories.sh", "data"), "\\d+ .*/data", true),
+                row(
+                        "backup",
+                        "mkdir -p var/lib/rappel/backup/x",
+                        after("set -- '' $(/usr/bin/stat -c %i /var/lib/rappel/backup/x)\n", "guard/set-aside.sh"),
+                        ".*/backup/x",
+                        true),
+                row("held data", MEMBER, script("membership/holds.sh", "data", ""), "data/member", true),
+                row(
+                        "needs",
+                        "put etc/passwd; tool systemctl 'echo LoadState=not-found'; tool stat 'echo 1 2'",
+                        script(
+                                "membership/needs.sh",
+                                "USER",
+                                "no-such-user",
+                                "0",
+                                "UNIT",
+                                "a",
+                                "0",
+                                "NO_MOUNT",
+                                "/",
+                                "0",
+                                "SPACE",
+                                "/",
+                                "9"),
+                        "0 0\n1 0\n2 0\n3 2",
+                        true),
+                row(
+                        "present files",
+                        "put etc/passwd root:x:0:0",
+                        script("membership/present.sh", "root", "etc/passwd"),
+                        "user root\nfile .*",
+                        false),
+                row("owners", MEMBER, script("membership/source.sh", "", "", "data"), "path .* data", false),
+                row(
+                        "denied",
+                        OTHER_USER,
+                        after(WITH_KEY, "membership/denied.sh", "nobody", "none", "r"),
+                        "other /data/key",
+                        true),
+                row("closed", MEMBER + OTHER_USER, after(WITH_KEY, "host/member/closed.sh", "7"), "/data/key", true),
+                row(
+                        "unreadable",
+                        OTHER_USER,
+                        after(WITH_KEY + MemberScripts.DIRECTORY_FUNCTIONS, "host/member/unreadable.sh", "etcd"),
+                        "/data/key",
+                        true),
+                row(
+                        "restore target",
+                        OTHER_USER,
+                        after(MemberScripts.DIRECTORY_FUNCTIONS, "restore/directory-problems.sh", "etcd", "data", ""),
+                        "denied /data",
+                        false),
+                row(
+                        "restore state",
+                        MEMBER + "tool df 'echo; echo a 1 1 5'",
+                        script("restore/look.sh", "data", "", ""),
+                        "free=5.*db_size=9.*",
+                        false),
+                row(
+                        "restore history",
+                        "put data/member/restored x",
+                        script("cluster/restore-history.sh", "data"),
+                        "token=x.*",
+                        false),
+                row(
+                        "traces",
+                        MEMBER + "put etc/passwd; tool getent 'exit 2'; tool df 'echo a 1 1 5'",
+                        script("creation/traces.sh", "data", "", "data"),
+                        "data data.*",
+                        false),
+                row(
+                        "packages",
+                        "put var/lib/dpkg/info/a.list /a; tool dpkg-query 'echo etcd: /a'",
+                        script("host/member/packages.sh", "/a"),
+                        "dpkg free etcd /a",
+                        true),
+                row(
+                        "newer file",
+                        "put proc/stat 'btime 1'",
+                        script("cluster/newer.sh", "1", "proc/stat"),
+                        "newer",
+                        false),
+                row("certificates", "put ./ca x", script("certificates/files.sh", "ca"), ".* eAo= /ca", false),
+                row(
+                        "replaced CA",
+                        "put ./.ca.rappel-before '-----BEGIN CERTIFICATE-----'",
+                        script("certificates/replaced.sh", "./ca", "1"),
+                        "-+BEGIN.*",
+                        false),
+                row(
+                        "dependent clients",
+                        API_SERVER,
+                        after(ProcessFinder.SCRIPT, "urls/clients.sh"),
+                        "apiserver etcd-servers=https://a:2379",
+                        false),
+                row(
+                        "API server",
+                        API_SERVER + "tool date 'echo 1000.090000000'",
+                        after(ProcessFinder.SCRIPT, "certificates/api-server.sh"),
+                        "etcd-servers.*started=905.01",
+                        false),
+                row(
+                        "members",
+                        MEMBER,
+                        after(
+                                ShutdownState.FUNCTION + ProcessFinder.WITH_MANIFESTS,
+                                "guard/members.sh",
+                                "etcd",
+                                "",
+                                "etcd"),
+                        "member unit etcd.service active 7\naffected.*",
+                        false),
+                row(
+                        "running options",
+                        MEMBER,
+                        after(
+                                EtcdProcessScript.SCRIPT + EtcdProcessScript.CONTAINERS,
+                                "cluster/running-options.sh",
+                                "etcd"),
+                        "7 500.*--data-dir=/data",
+                        false),
+                row(
+                        "discovery",
+                        MEMBER + "tool date 'echo 1.0'; tool df 'echo; echo a 1 1 5'",
+                        after(
+                                DependentUnits.SCRIPT
+                                        + MemberScripts.POD_FUNCTIONS
+                                        + UnreadUnitFiles.SCRIPT
+                                        + EtcdProcessScript.CONTAINERS
+                                        + MemberDiscovery.text("container.sh"),
+                                "host/member/discover.sh",
+                                "etcd.service",
+                                ""),
+                        ".*cmdline --data-dir=/data.*data - 0 9 - /data.*",
+                        false));
+    }
+
+    @ParameterizedTest(name = "{0}")
+    @MethodSource("queries")
+    void a_fault_never_changes_the_answer(
+            String name,
+            String fixture,
+            QueryFaults.Query query,
+            String answer,
+            boolean killPrograms,
+            @TempDir Path root)
+            throws Exception {
+        assumeTrue(!fixture.contains(OTHER_USER) || "root".equals(System.getProperty("user.name")), "needs root");
+        assertThat(new QueryFaults(root, fixture).violations(query, answer, killPrograms))
+                .as(name)
+                .isEmpty();
+    }
+
+    private static Arguments row(
+            String name, String fixture, QueryFaults.Query query, String answer, boolean killPrograms) {
+        return Arguments.of(name, fixture, query, answer, killPrograms);
+    }
+
+    private static QueryFaults.Query script(String resource, String... parameters) {
+        return after("", resource, parameters);
+    }
+
+    private static QueryFaults.Query after(String functions, String resource, String... parameters) {
+        return SafetyQuery.of(resource, functions + ScriptFactory.text(SafetyQueriesTest.class, resource), parameters)
+                ::output;
+    }
+}
