@@ -23,7 +23,7 @@ final class DisruptingCommandFinder {
     /** The depth of wrappers and nested scripts beyond which a command may do anything. */
     private static final int MAX_DEPTH = 50;
 
-    private static final Set<String> CONTAINER_VALUED = options("-t --time --timeout -s --signal -n --namespace");
+    static final Set<String> CONTAINER_VALUED = options("-t --time --timeout -s --signal -n --namespace");
 
     private static final Set<String> SYSTEMCTL_VALUED = options("-s --signal -t --type -p --property -P -H --host -M"
             + " --machine -n --lines -o --output --kill-who --kill-whom --job-mode --root --message --when --state");
@@ -205,7 +205,7 @@ final class DisruptingCommandFinder {
     }
 
     /** Returns the script that a shell is given with {@code -c}. */
-    private static Optional<String> scriptOption(List<String> arguments) {
+    static Optional<String> scriptOption(List<String> arguments) {
         return arguments.stream()
                 .dropWhile(SCRIPT_OPTION.asMatchPredicate().negate())
                 .filter(argument -> !argument.startsWith("-"))

@@ -234,6 +234,7 @@ public final class AnsibleCommandModule<A extends Record & AnsibleCommand>
         boolean secret = AnsibleCommandScript.isSecret(call);
         List<Effect> effects = new ArrayList<>(
                 disruptions.effects(state.script().map(LocalScript::text).orElse(args.text())));
+        effects.addAll(disruptions.outline(args, state.script()));
         if (disruptions.declared().isEmpty() && !args.safety().readOnly()) {
             effects.add(new UndeclaredDisruption());
         }

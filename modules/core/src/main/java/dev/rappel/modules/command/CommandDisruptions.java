@@ -1,5 +1,6 @@
 package dev.rappel.modules.command;
 
+import dev.rappel.engine.command.CommandOutliner;
 import dev.rappel.engine.command.DisruptingCommand;
 import dev.rappel.engine.command.InferredEffects;
 import dev.rappel.engine.command.InferredReload;
@@ -160,6 +161,24 @@ record CommandDisruptions(List<DisruptingCommand> found, Optional<String> declar
             effects.add(new Disruption.MayReboot());
         }
         return effects;
+    }
+
+    /** Returns the effects that the start checks read. */
+    List<Effect> outline(List<String> commandLine, String input) {
+        return CommandOutliner.effects(commandLine, input, interrupted(declared).map(_ -> target(declaredUnit())));
+    }
+
+    List<Effect> outline(AnsibleCommand command, Optional<LocalScript> script) {
+        return outline(
+                command.style() == AnsibleCommand.Style.COMMAND
+                        ? command.commandLine()
+                        : List.of(
+                                "sh",
+                                "-c",
+                                script.filter(LocalScript::isForShell)
+                                        .map(LocalScript::text)
+                                        .orElse(command.text())),
+                command.streams().stdin());
     }
 
     /** Returns the reloads that a rollback must repeat, although they interrupt nothing and name no unit. */

@@ -21,6 +21,7 @@ import dev.rappel.modules.command.CommandState.Need;
 import dev.rappel.modules.command.CommandState.Ran;
 import dev.rappel.modules.host.EarlierReboot;
 import dev.rappel.modules.systemd.UnitName;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -183,7 +184,11 @@ public final class CommandOrShellModule<A extends Record & CommandOrShellArgumen
     }
 
     private static List<Effect> textEffects(CommandOrShellArguments command) {
-        return disruptions(command).nativeEffects(String.join(" ", command.commandLine()));
+        CommandDisruptions disruptions = disruptions(command);
+        List<Effect> effects = new ArrayList<>(disruptions.nativeEffects(String.join(" ", command.commandLine())));
+        effects.addAll(disruptions.outline(
+                command.commandLine(), command.options().stdin().orElse("")));
+        return effects;
     }
 
     private static CommandDisruptions disruptions(CommandOrShellArguments command) {

@@ -49,6 +49,10 @@ record LocalScript(String name, String text) {
 
     /** Returns what the script starts and interrupts, as far as it is written for a shell. */
     List<DisruptingCommand> disruptingCommands() {
-        return OTHER_INTERPRETER.matcher(text).lookingAt() ? List.of() : DisruptingCommand.inScript(text);
+        return isForShell() ? DisruptingCommand.inScript(text) : List.of();
+    }
+
+    boolean isForShell() {
+        return !OTHER_INTERPRETER.matcher(text).lookingAt();
     }
 }
