@@ -158,6 +158,12 @@ final class UnitWatch {
                                     .formatted(unit))
                     .evidence(journal);
         }
+        if ("resources".equals(properties.get("Result"))) {
+            return Failure.of(Failure.Kind.FAILED, unit + " could not be started")
+                    .why("systemd could not set up its process, for example because an environment file is missing")
+                    .help("journalctl -u " + unit + StartLimitHelp.help(unit, journal))
+                    .evidence(journal);
+        }
         // If systemd has already restarted it, only the journal records the exit.
         Optional<UnitProcessExit> known = UnitProcessExit.last(journal).or(() -> UnitProcessExit.of(properties));
         // The output of the restarted process may have pushed that record out of the last lines.
