@@ -119,6 +119,16 @@ public interface ServiceGuard {
             throws Failure, InterruptedException {}
 
     /**
+     * Checks that the members will start again, as themselves and with their data. Called by the plan, before each
+     * start or restart, before a stop that a start follows, and by rollbacks, also in a play that allows an outage.
+     * That includes the starts of all other services, so it must not query a host where no member can be affected.
+     */
+    default StartReview reviewStart(HostAccess host, UpcomingStart start, GuardSettings settings)
+            throws Failure, InterruptedException {
+        return StartReview.NONE;
+    }
+
+    /**
      * Describes the data of a running member. Called during planning if an Ansible play interrupts several members
      * together, which the guard turns into a roll.
      *

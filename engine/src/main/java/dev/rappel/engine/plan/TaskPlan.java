@@ -3,6 +3,8 @@ package dev.rappel.engine.plan;
 import dev.rappel.engine.ledger.TaskIndex;
 import dev.rappel.engine.module.Act;
 import dev.rappel.engine.module.ModuleSpec;
+import dev.rappel.engine.module.PendingChange;
+import dev.rappel.engine.module.UpcomingStart;
 import dev.rappel.engine.plan.allowance.Allowance;
 import java.util.List;
 import java.util.Optional;
@@ -123,6 +125,38 @@ public record TaskPlan(
 
     public Optional<HostPlan> on(String host) {
         return HostPlans.of(hostPlans).on(host);
+    }
+
+    /** Returns the work that one of its outcomes stands for; empty if there is none. */
+    public Optional<PendingChange> pendingChange(PlannedOutcome outcome) {
+        return switch (outcome) {
+            case PlannedOutcome.Acts _
+            when outcome.changes() ->
+                Optional.of(new PendingChange(module, outcome.changingActs(), !outcome.isUnpredictable()));
+            case PlannedOutcome.Later _
+            when !readOnly && !onFailure -> Optional.of(new PendingChange(module, List.of(), false));
+            default -> Optional.empty();
+        };
+    }
+
+    /** Returns its work on the first host that has any. */
+    public List<PendingChange> sampleChanges() {
+        return hostPlans.stream()
+                .map(host -> host.iterations().stream()
+                        .flatMap(outcome -> pendingChange(outcome).stream())
+                        .toList())
+                .filter(changes -> !changes.isEmpty())
+                .findFirst()
+                .orElse(List.of());
+    }
+
+    /** Whether it starts or restarts something for another host of a partition. */
+    public boolean startsBesides(String host, List<String> partition) {
+        return partition.stream()
+                .filter(other -> !other.equals(host))
+                .flatMap(other -> on(other).stream())
+                .anyMatch(other ->
+                        !UpcomingStart.startsOf(other.changingActs().toList()).isEmpty());
     }
 
     /** Returns everything that the task may do for a host. */

@@ -32,6 +32,7 @@ import dev.rappel.engine.run.guard.BatchQueue;
 import dev.rappel.engine.run.guard.ClusterReservations;
 import dev.rappel.engine.run.guard.Gate;
 import dev.rappel.engine.run.guard.Guards;
+import dev.rappel.engine.run.guard.StartGate;
 import dev.rappel.engine.run.guard.UnloadedEdits;
 import dev.rappel.engine.run.rollback.HostFailure;
 import dev.rappel.engine.run.rollback.HostRollback;
@@ -190,7 +191,8 @@ public final class PlanRunner {
             Guards guards = new Guards(log, control, playbook, hosts, calls, connections);
             reservations = new ClusterReservations(log, control, playbook, connections, guards);
             edits = new UnloadedEdits(log, playbook, hosts, guards);
-            Gate gate = new Gate(log, control, guards, reservations, edits);
+            Gate gate =
+                    new Gate(log, control, guards, reservations, edits, new StartGate(log, playbook, hosts, guards));
 
             Approvals approvals = new Approvals(log, playbook);
             precheck = new HostPrecheck(

@@ -14,7 +14,7 @@ import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/** Describes for a plan what reverting an act does. Nothing but the plan's text depends on these descriptions. */
+/** Describes for a plan what reverting an act does. No decision reads these descriptions. */
 final class ReversedActs {
     /** A value may be a list. Only a comma with a space behind it separates two aspects of a description. */
     private static final String VALUE = "([^\\s,](?:\\S*[^\\s,])?(?: [KMGT]?i?B)?)";
@@ -69,7 +69,7 @@ final class ReversedActs {
                 .withEffects(act.effects(HiddenContent.class).toList()));
     }
 
-    private static Act.Kind opposite(Act.Kind kind) {
+    static Act.Kind opposite(Act.Kind kind) {
         return switch (kind) {
             case CREATE -> Act.Kind.REMOVE;
             case REMOVE -> Act.Kind.CREATE;

@@ -13,6 +13,8 @@ import dev.rappel.engine.module.GuardVerdict;
 import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.module.Parallel;
 import dev.rappel.engine.module.ServiceMember;
+import dev.rappel.engine.module.StartReview;
+import dev.rappel.engine.module.UpcomingStart;
 import dev.rappel.engine.plan.GuardedCluster;
 import dev.rappel.engine.plan.observe.AffectedMember;
 import dev.rappel.engine.plan.observe.HostAccessWithPeers;
@@ -129,6 +131,13 @@ record UndoCheck(List<Play> plays, Inventory inventory, CallResolver calls, Host
         List<Affected> affected = new ArrayList<>();
         for (Entry entry : pending) {
             HostAccess access = access(entry);
+            Optional<UpcomingStart> start = new ReversalStarts(reversal).beforeRestore(entry);
+            if (start.isPresent()) {
+                StartReview review = finder(entry).reviewStart(start.get(), access, settings(entry));
+                review.denial()
+                        .ifPresent(denied -> lines.add(Reversal.Line.blocked(entry, denied.why(), denied.help())));
+                review.warnings().forEach(warning -> lines.add(Reversal.Line.note(entry, "warning: " + warning)));
+            }
             for (AffectedMember member : finder(entry).affectedByUndo(entry, access, settings(entry))) {
                 affected.add(new Affected(entry, member, member.member().isLeader(access)));
                 if (entry.interruptions().stream()

@@ -12,6 +12,8 @@ import dev.rappel.engine.module.Script;
 import dev.rappel.engine.module.ScriptResult;
 import dev.rappel.engine.module.ServiceCluster;
 import dev.rappel.engine.module.ServiceMember;
+import dev.rappel.engine.module.StartReview;
+import dev.rappel.engine.module.UpcomingStart;
 import dev.rappel.engine.registry.DeclaredGuard;
 import dev.rappel.engine.registry.GuardReport;
 import dev.rappel.engine.text.Failure;
@@ -57,6 +59,23 @@ final class MemoryGuard implements DeclaredGuard {
 
     ServiceMember memberOf(String cluster) {
         return new MemoryMember(cluster, "db");
+    }
+
+    /** The key {@code fault} keeps a member from starting, unless a task on that key or a command comes first. */
+    @Override
+    public StartReview reviewStart(HostAccess host, UpcomingStart start, GuardSettings settings) {
+        if (!"yes".equals(hosts.of(host.name()).get("fault"))) {
+            return StartReview.NONE;
+        }
+        boolean mayBeFixed = start.before().stream()
+                .anyMatch(change -> !change.predictable()
+                        || change.acts().stream().anyMatch(act -> act.subject().equals("fault")));
+        return mayBeFixed
+                ? new StartReview(List.of(), List.of("it may not start"), List.of("a note"))
+                : new StartReview(
+                        List.of(new GuardVerdict.Denied("it would not start", "fix it", ModuleCall.nothing())),
+                        List.of(),
+                        List.of());
     }
 
     @Override

@@ -12,6 +12,8 @@ enum Invariant {
     JOURNAL_COMES_FIRST,
     /** No act that declares it interrupts a member unless a majority keeps serving. */
     QUORUM_IS_KEPT,
+    /** No task, rollback or undo starts a member unless the guard has reviewed that start since the last edit. */
+    START_IS_REVIEWED,
     /** No command interrupts a member while another one that a command has taken down is not back. */
     COMMANDS_TAKE_TURNS,
     /** A task interrupts the leader only after it has transferred leadership. */

@@ -31,6 +31,8 @@ record Operation(
         RESPAWN,
         /** A query has got a shared answer from before the latest command or probe. */
         STALE_ANSWER,
+        /** The member was started with files that the guard had not reviewed. */
+        UNREVIEWED_START,
         DISCONNECT;
 
         /** Whether a task does this to reach its desired state. */

@@ -81,6 +81,10 @@ final class SimulatedCluster implements Hosts {
     private final Consumer<Operation> recorder;
     private final Set<String> lostHosts = new HashSet<>();
     private final Observations observations = new Observations();
+
+    /** The hosts whose start the guard has reviewed since the run has last changed them. */
+    private final Set<String> reviewed = new HashSet<>();
+
     private ClusterState state;
 
     /** How many commands and probes have run. */
@@ -108,6 +112,21 @@ final class SimulatedCluster implements Hosts {
         Operation operation = new Operation(kind, host, task, subject, succeeded, state.host(host), after);
         state = state.after(operation);
         recorder.accept(operation);
+        boolean starts = kind.isStart()
+                || (kind == Operation.Kind.RESTORE_SERVICE
+                        && after.isRunning()
+                        && after.invocation() != operation.before().invocation());
+        if (starts && !reviewed.contains(host)) {
+            record(Operation.Kind.UNREVIEWED_START, host, "");
+        } else if (kind == Operation.Kind.WRITE
+                || kind == Operation.Kind.RESTORE_FILE
+                || kind == Operation.Kind.COMMAND) {
+            reviewed.remove(host);
+        }
+    }
+
+    synchronized void markReviewed(String host) {
+        reviewed.add(host);
     }
 
     synchronized void requireReachable(String host) throws Failure {

@@ -12,6 +12,8 @@ import dev.rappel.engine.module.ScriptResult;
 import dev.rappel.engine.module.ServiceCluster;
 import dev.rappel.engine.module.ServiceGuard;
 import dev.rappel.engine.module.ServiceMember;
+import dev.rappel.engine.module.StartReview;
+import dev.rappel.engine.module.UpcomingStart;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.value.Value;
 import java.time.Duration;
@@ -80,6 +82,14 @@ record SimulatedGuard(SimulatedCluster cluster, Optional<String> id, ServiceClus
         return cluster.state().canReadData(SimulatedModule.content(checkpoint))
                 ? GuardVerdict.UNCONDITIONAL
                 : new GuardVerdict.Denied("the old binary cannot read the data", "", ModuleCall.nothing());
+    }
+
+    @Override
+    public StartReview reviewStart(HostAccess host, UpcomingStart start, GuardSettings settings) {
+        if (start.purpose() != ServiceMember.Purpose.PLAN && start.before().isEmpty()) {
+            cluster.markReviewed(host.name());
+        }
+        return StartReview.NONE;
     }
 
     private HostState observe(HostAccess host) throws Failure {

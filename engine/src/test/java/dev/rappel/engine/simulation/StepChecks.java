@@ -47,6 +47,9 @@ final class StepChecks {
                     if (operation.kind() == Operation.Kind.STALE_ANSWER) {
                         reporter.report(Invariant.ANSWERS_FOLLOW_PROBES, operation.toString());
                     }
+                    if (operation.kind() == Operation.Kind.UNREVIEWED_START) {
+                        reporter.report(Invariant.START_IS_REVIEWED, operation.toString());
+                    }
                     if (operation.kind().isChange()) {
                         checkChange(operation, runningActs.get(operation.host()), plan, trace.prefix(i));
                     }

@@ -7,6 +7,7 @@ import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.module.Parallel;
 import dev.rappel.engine.plan.PlannedOutcome;
 import dev.rappel.engine.plan.PlayPlan;
+import dev.rappel.engine.plan.observe.AffectedMember;
 import dev.rappel.engine.plan.observe.MemberFinder;
 import dev.rappel.engine.plan.observe.ReservationOutlook;
 import dev.rappel.engine.plan.order.HostOrder;
@@ -50,8 +51,8 @@ public final class DisruptionPlanner {
     private final ReservationOutlook reservations;
     private final PlannedStops stops = new PlannedStops();
 
-    /** The services whose members each step that has been examined interrupts. */
-    private final Map<Place, List<String>> services = new ConcurrentHashMap<>();
+    /** The members that each step that has been examined interrupts. */
+    private final Map<Place, List<AffectedMember>> interrupted = new ConcurrentHashMap<>();
 
     public DisruptionPlanner(CallResolver resolver, Parallel parallel, ReservationOutlook reservations) {
         this.resolver = resolver;
@@ -136,7 +137,7 @@ public final class DisruptionPlanner {
             throws Failure, InterruptedException {
         MemberFindings findings = new MemberFindings(resolver, finder, access, steps);
         var _ = parallel.map(findings.hosts(), findings::findMembers);
-        services.putAll(findings.services());
+        interrupted.putAll(findings.members());
         Set<String> interrupting = findings.interruptingHosts();
         // The hosts that a task which is known later, or which runs only after a failure, may interrupt.
         Set<String> interruptedLater = steps.stream()
@@ -168,7 +169,14 @@ public final class DisruptionPlanner {
 
     /** Returns the services whose guards have found a member among what a step's acts interrupt. */
     List<String> servicesInterruptedBy(Place step) {
-        return services.getOrDefault(step, List.of());
+        return membersInterruptedBy(step).stream()
+                .map(AffectedMember::service)
+                .distinct()
+                .toList();
+    }
+
+    List<AffectedMember> membersInterruptedBy(Place step) {
+        return interrupted.getOrDefault(step, List.of());
     }
 
     private boolean mayInterrupt(PlayPlan plan, PlannedStep step) {

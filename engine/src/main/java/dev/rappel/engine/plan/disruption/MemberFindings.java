@@ -64,17 +64,13 @@ final class MemberFindings {
         return findings.getOrDefault(step, List.of());
     }
 
-    /** Returns the services whose members each examined step interrupts. */
-    Map<Place, List<String>> services() {
-        Map<Place, List<String>> services = new HashMap<>();
-        findings.forEach((step, found) -> services.put(
+    /** Returns the members that each examined step interrupts. */
+    Map<Place, List<AffectedMember>> members() {
+        Map<Place, List<AffectedMember>> members = new HashMap<>();
+        findings.forEach((step, found) -> members.put(
                 step,
-                found.stream()
-                        .flatMap(finding -> finding.members().stream())
-                        .map(AffectedMember::service)
-                        .distinct()
-                        .toList()));
-        return services;
+                found.stream().flatMap(finding -> finding.members().stream()).toList()));
+        return members;
     }
 
     /** Returns the hosts that interrupt a cluster member. */

@@ -3,6 +3,7 @@ package dev.rappel.engine.plan.observe;
 import dev.rappel.engine.command.InferredEffects;
 import dev.rappel.engine.host.RunAs;
 import dev.rappel.engine.module.Act;
+import dev.rappel.engine.module.Disruption;
 import dev.rappel.engine.module.GuardSettings;
 import dev.rappel.engine.module.GuardVerdict;
 import dev.rappel.engine.module.HostAccess;
@@ -14,6 +15,7 @@ import dev.rappel.engine.text.Failure;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Decides how a call is protected whose acts do not declare all that they interrupt. The plan and the run share it.
@@ -102,6 +104,11 @@ public record CommandRules(MemberFinder finder, Task task, String on, RunAs priv
         return act.withAddedEffects(act.effects(InferredEffects.class)
                 .flatMap(inferred -> inferred.effects().stream())
                 .toList());
+    }
+
+    /** Returns what these acts interrupt, including what their text suggests. */
+    public static Stream<Disruption.Target> interruptedTargets(List<Act> acts) {
+        return acts.stream().flatMap(act -> MemberFinder.guardedTargets(withInferredEffects(act)).stream());
     }
 
     /** Returns the serving members that an act takes down; none if a guard fails, which the survey has recorded. */

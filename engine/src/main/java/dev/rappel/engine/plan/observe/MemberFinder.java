@@ -12,6 +12,8 @@ import dev.rappel.engine.module.GuardVerdict;
 import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.module.ServiceGuard;
 import dev.rappel.engine.module.ServiceMember;
+import dev.rappel.engine.module.StartReview;
+import dev.rappel.engine.module.UpcomingStart;
 import dev.rappel.engine.plan.resolve.CallResolution;
 import dev.rappel.engine.plan.resolve.CallResolver;
 import dev.rappel.engine.plan.resolve.LearnedValues;
@@ -255,6 +257,16 @@ public final class MemberFinder {
             }
         }
         return Optional.empty();
+    }
+
+    /** Asks all guards of a host about a start. */
+    public StartReview reviewStart(UpcomingStart start, HostAccess host, GuardSettings settings)
+            throws Failure, InterruptedException {
+        StartReview review = StartReview.NONE;
+        for (ServiceGuard guard : guardsOn(host.name())) {
+            review = review.and(guard.reviewStart(host, start, settings));
+        }
+        return review;
     }
 
     /** All members of the selected services on a host, for ordering hosts before their tasks are evaluated. */

@@ -21,6 +21,7 @@ import dev.rappel.engine.plan.disruption.FailurePaths;
 import dev.rappel.engine.plan.disruption.InterruptionForecast;
 import dev.rappel.engine.plan.disruption.LockstepReview;
 import dev.rappel.engine.plan.disruption.PlannedStep;
+import dev.rappel.engine.plan.disruption.StartPlanner;
 import dev.rappel.engine.plan.disruption.TurnPlanner;
 import dev.rappel.engine.plan.observe.HostAccessWithPeers;
 import dev.rappel.engine.plan.observe.HostObserver;
@@ -97,6 +98,7 @@ public final class Planner {
 
     private final ReservationOutlook reservations;
     private final DisruptionPlanner disruptions;
+    private final StartPlanner starts;
     private final TurnPlanner turns;
     private final PredictedValues predicted;
     private final LockstepReview lockstep;
@@ -155,6 +157,7 @@ public final class Planner {
         this.allowances = new AllowancePlanner(machines::of);
         this.reservations = new ReservationOutlook(hosts, parallel);
         this.disruptions = new DisruptionPlanner(calls, parallel, reservations);
+        this.starts = new StartPlanner(parallel, disruptions, machines::of);
         this.turns = new TurnPlanner(calls, parallel);
         this.files = new TaskFiles(calls);
         this.sideEffectWork = new SideEffectWork(calls);
@@ -243,7 +246,8 @@ public final class Planner {
                 .withAddedWarnings(List.copyOf(warnings));
         plan = disruptions.guard(
                 plan, finder, partitions, commands.steps(), access, partition -> tiers(play, partition));
-        plan = PredictedLedger.mark(lockstep.review(plan, steps, finder, interrupted, partitions, access), steps);
+        plan = lockstep.review(plan, steps, finder, interrupted, partitions, access);
+        plan = PredictedLedger.mark(starts.review(plan, finder, partitions, steps, access), steps);
         return interruptions.addTo(plan, new MemberFinder(calls, play, values), access);
     }
 

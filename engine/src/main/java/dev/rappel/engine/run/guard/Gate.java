@@ -11,6 +11,7 @@ import dev.rappel.engine.module.Step;
 import dev.rappel.engine.plan.observe.AffectedMember;
 import dev.rappel.engine.plan.observe.DisruptedMembers;
 import dev.rappel.engine.run.access.GuardVerdictExpiry;
+import dev.rappel.engine.run.access.RunHosts;
 import dev.rappel.engine.run.access.TaskHostAccess;
 import dev.rappel.engine.run.control.RunControl;
 import dev.rappel.engine.run.control.TimeSource;
@@ -28,6 +29,7 @@ import java.util.SequencedMap;
  * The only way to interrupt a host or a member, for acts, handovers, rollbacks and {@code undo} alike.
  *
  * <ol>
+ *   <li>An act passes the {@link StartGate}.
  *   <li>The members' clusters are reserved, which excludes other runs. That includes the clusters of members that are
  *       down, because those can come back at any moment.
  *   <li>The play's and the module's guards are asked. They share only answers from after this point.
@@ -56,6 +58,7 @@ public final class Gate {
     private final Guards guards;
     private final ClusterReservations reservations;
     private final UnloadedEdits edits;
+    private final StartGate starts;
     private final DisruptionMutex mutex;
     private final SurveyedMembers surveys = new SurveyedMembers();
 
@@ -66,12 +69,19 @@ public final class Gate {
         void run(DisruptedMembers members, TaskHostAccess.Check check) throws Failure, InterruptedException;
     }
 
-    public Gate(RunLog log, RunControl control, Guards guards, ClusterReservations reservations, UnloadedEdits edits) {
+    public Gate(
+            RunLog log,
+            RunControl control,
+            Guards guards,
+            ClusterReservations reservations,
+            UnloadedEdits edits,
+            StartGate starts) {
         this.log = log;
         this.control = control;
         this.guards = guards;
         this.reservations = reservations;
         this.edits = edits;
+        this.starts = starts;
         this.mutex = new DisruptionMutex(control::expireObservations);
     }
 
@@ -152,6 +162,11 @@ public final class Gate {
         public void run(Request.ForAct request, TaskHostAccess host, Allowed allowed)
                 throws Failure, InterruptedException {
             exclusive = false;
+            Optional<GuardVerdict.Denied> unfit =
+                    waitFor(request, () -> RunHosts.retryOnce(() -> starts.denial(request)));
+            if (unfit.isPresent()) {
+                require(request, unfit.get());
+            }
             if (!request.act().disrupts()) {
                 allowed.run(request.found(), TaskHostAccess.Check.NONE);
                 return;

@@ -14,6 +14,8 @@ import dev.rappel.engine.module.Handover;
 import dev.rappel.engine.module.Parallel;
 import dev.rappel.engine.module.ServiceCluster;
 import dev.rappel.engine.module.ServiceMember;
+import dev.rappel.engine.module.StartReview;
+import dev.rappel.engine.module.UpcomingStart;
 import dev.rappel.engine.plan.RewritingMember;
 import dev.rappel.engine.plan.observe.AffectedMember;
 import dev.rappel.engine.plan.observe.CommandRules;
@@ -77,7 +79,7 @@ public final class Guards {
         this.connections = connections;
     }
 
-    private MemberFinder finder(int play) {
+    MemberFinder finder(int play) {
         return new MemberFinder(calls, playbook.play(play), playbook.values());
     }
 
@@ -379,6 +381,12 @@ public final class Guards {
     public Optional<GuardVerdict.Denied> refusalToRevert(Entry change) throws Failure, InterruptedException {
         return finder(change.place().play())
                 .refusalToRevert(change.intent().checkpoint().orElseThrow(), hosts.open(change), settings(change));
+    }
+
+    /** Asks the guards about a start of a rollback. */
+    public StartReview reviewStart(Entry change, UpcomingStart start) throws Failure, InterruptedException {
+        return RunHosts.retryOnce(
+                () -> finder(change.place().play()).reviewStart(start, hosts.open(change), settings(change)));
     }
 
     /** Waits for the members that a host has interrupted up to a place, if any act has started them again. */

@@ -10,8 +10,10 @@ import dev.rappel.engine.ledger.Subject;
 import dev.rappel.engine.ledger.Subjects;
 import dev.rappel.engine.module.GuardVerdict;
 import dev.rappel.engine.module.HostAccess;
+import dev.rappel.engine.module.StartReview;
 import dev.rappel.engine.module.Step;
 import dev.rappel.engine.module.Undo;
+import dev.rappel.engine.module.UpcomingStart;
 import dev.rappel.engine.plan.observe.AffectedMember;
 import dev.rappel.engine.plan.observe.DisruptedMembers;
 import dev.rappel.engine.run.access.RunHosts;
@@ -23,6 +25,7 @@ import dev.rappel.engine.run.state.HostAliases;
 import dev.rappel.engine.run.state.RunLog;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.undo.Reversal;
+import dev.rappel.engine.undo.ReversalStarts;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -77,6 +80,7 @@ final class Rollback {
     private final Guards guards;
     private final Gate.Pass pass;
     private final RollbackScope scope;
+    private final ReversalStarts starts;
     private final Set<Entry> unrecorded;
     private final List<Entry> alreadyRestored;
     private final Map<List<String>, String> stuckHosts;
@@ -106,6 +110,7 @@ final class Rollback {
         this.guards = guards;
         this.pass = pass;
         this.scope = reversal.scope();
+        this.starts = new ReversalStarts(reversal);
         this.unrecorded = reversal.unrecorded();
         this.alreadyRestored = reversal.expected().stream()
                 .flatMap(machine -> machine.alreadyRestored().stream())
@@ -185,6 +190,11 @@ final class Rollback {
         requireDataUsable();
         Map<Entry, DisruptedMembers> found = new HashMap<>();
         for (Entry change : pending) {
+            Optional<GuardVerdict.Denied> unfit =
+                    review(change, starts.beforeRestore(change)).denial();
+            if (unfit.isPresent()) {
+                throw new Request.ForRollback(change, false).refusal(unfit.get());
+            }
             DisruptedMembers members = guards.disruptedByUndo(change);
             found.put(change, members);
             affected.put(change, members.guarded());
@@ -230,6 +240,10 @@ final class Rollback {
         }
     }
 
+    private StartReview review(Entry change, Optional<UpcomingStart> start) throws Failure, InterruptedException {
+        return start.isEmpty() ? StartReview.NONE : guards.reviewStart(change, start.get());
+    }
+
     private void restore() throws Failure, InterruptedException {
         for (int i = changes.size() - 1; i >= 0; i--) {
             Entry change = changes.get(i);
@@ -266,8 +280,10 @@ final class Rollback {
     private List<Failure> restart() throws Failure, InterruptedException {
         List<Failure> failures = new ArrayList<>();
         for (Entry change : pending.reversed()) {
+            List<String> warnings = List.of();
             try {
                 if (!change.restartSteps().isEmpty()) {
+                    warnings = requireStartable(change).warnings();
                     restart(change, change.restartSteps());
                     reached(List.of(change), State.RESTARTED);
                 }
@@ -275,7 +291,8 @@ final class Rollback {
                 if (failure.kind() == Failure.Kind.UNREACHABLE) {
                     throw failure;
                 }
-                failures.add(withUnitState(failure, change));
+                Failure described = failure.is(Request.Reason.NOT_ALLOWED) ? failure : withUnitState(failure, change);
+                failures.add(described.help((String.join("\n", warnings) + "\n" + described.help()).strip()));
             }
         }
         return failures;
@@ -296,6 +313,20 @@ final class Rollback {
         } catch (Failure unknown) {
             return failure;
         }
+    }
+
+    /** The first check could not predict every restored file, such as a binary or one with a secret. */
+    private StartReview requireStartable(Entry change) throws Failure, InterruptedException {
+        StartReview review = review(change, starts.afterRestore(change));
+        Optional<GuardVerdict.Denied> unfit = review.denial();
+        if (unfit.isPresent()) {
+            throw Failure.of(Failure.Kind.STUCK, "the restored files were not loaded on " + change.on())
+                    .reason(Request.Reason.NOT_ALLOWED)
+                    .why(unfit.get().why())
+                    .help(unfit.get().help());
+        }
+        review.warnings().forEach(warning -> log.report(change.place(), "warning: " + warning));
+        return review;
     }
 
     private void restart(Entry change, List<Step> steps) throws Failure, InterruptedException {

@@ -6,6 +6,7 @@ import dev.rappel.engine.inventory.Inventory;
 import dev.rappel.engine.ledger.Entry;
 import dev.rappel.engine.ledger.Ledger;
 import dev.rappel.engine.ledger.Place;
+import dev.rappel.engine.ledger.TaskIndex;
 import dev.rappel.engine.module.Module;
 import dev.rappel.engine.module.RollbackRecipe;
 import dev.rappel.engine.module.ServiceGuard;
@@ -109,6 +110,11 @@ public final class RunPlaybook {
 
     public Task task(Place place) {
         return play(place.play()).tasks().get(place.task());
+    }
+
+    /** Returns a task of any play, also of one that has not begun. */
+    public Task writtenTask(TaskIndex index) {
+        return written.get(index.play()).tasks().get(index.task());
     }
 
     public Module<?, ?> module(Task task) {
