@@ -24,11 +24,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 
 /** This machine as a host: scripts run in a real sh, files are put in place by rename. */
 public class LocalHost implements HostAccess {
-    private final List<Script> scripts = new ArrayList<>();
+    private final List<Script> scripts = new CopyOnWriteArrayList<>();
     private final ConnectionCache kept = new ConnectionCache();
     private final Optional<Path> notes;
 

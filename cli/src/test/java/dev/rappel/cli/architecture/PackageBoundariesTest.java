@@ -47,13 +47,14 @@ final class PackageBoundariesTest {
     @ArchTest
     static final ArchRule etcd_host = boundary(
             "modules.etcd.host",
-            "ArchiveArchitectureReader ArchiveVersionReader BinaryVersionCache ConfigFileInstaller"
-                    + " ConfigValidator ContainerDataCheck CrashLoopWatch ImageName MemberContainer"
-                    + " DataMountCheck DirectoryProblem DiscoveredMember FileRevert HostProblem LocalReleaseCache MemberDiscovery MemberModules"
-                    + " MemberRebootArguments MemberRestartArguments MemberRestartModule MemberScripts MemberTimeouts"
-                    + " OptionConflicts OutageRestart PackagedBinary PeerConnections PeerHandshake PeerMemberList PeerReachability PeerUrlCheck PeerUrlUpdate KeepsStartConditions RestartBlockers"
-                    + " RestartGuard RestartNeed RevocationListCheck RollbackVersion StartupFilesCheck"
-                    + " StartupPlacesCheck Supervisor SystemdUnit UnreadableWalEntries V2KeysCheck VersionChangeCheck");
+            "ArchiveArchitectureReader ArchiveVersionReader BinaryTrial BinaryVersionCache ConfigFileInstaller"
+                    + " ContainerDataCheck CrashLoopWatch DirectoryProblem DiscoveredMember FileRevert HostProblem ImageName"
+                    + " KeepsStartConditions LoadedUnit LocalReleaseCache MemberContainer MemberDiscovery MemberModules"
+                    + " MemberRebootArguments MemberRestartArguments MemberRestartModule MemberScripts MemberStart MemberTimeouts"
+                    + " Occasion OptionConflicts OutageRestart PackagedBinary PeerConnections PeerHandshake PeerMemberList"
+                    + " PeerReachability PeerUrlCheck PeerUrlUpdate RestartGuard RestartNeed RollbackVersion StartCheck StartChecks"
+                    + " StartFindings StartForecast Supervisor SystemdUnit TlsFiles UnreadableWalEntries V2KeysCheck"
+                    + " VersionChangeCheck Waivers WalComparison");
 
     @ArchTest
     static final ArchRule jinja = boundary(

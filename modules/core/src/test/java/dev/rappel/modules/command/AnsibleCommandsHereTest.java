@@ -4,7 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rappel.engine.module.Act;
 import dev.rappel.engine.module.Change;
+import dev.rappel.engine.module.CommandOutline;
 import dev.rappel.engine.module.Disruption;
+import dev.rappel.engine.module.MayStart;
 import dev.rappel.engine.module.ModuleCall;
 import dev.rappel.engine.module.ModuleSpec;
 import dev.rappel.engine.module.UndeclaredDisruption;
@@ -140,7 +142,7 @@ class AnsibleCommandsHereTest {
                 .contains(new UndeclaredDisruption());
         assertThat(plan(AnsibleCommandModule.SHELL, "{cmd: pkill b, disrupts: none}")
                         .effects())
-                .isEmpty();
+                .hasOnlyElementsOfTypes(CommandOutline.class, MayStart.class);
         assertThat(plan(AnsibleCommandModule.SHELL, "{cmd: service a restart, disrupts: none}")
                         .disrupts())
                 .isTrue();

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.rappel.engine.command.InferredEffects;
 import dev.rappel.engine.module.Act;
 import dev.rappel.engine.module.Change;
+import dev.rappel.engine.module.CommandOutline;
 import dev.rappel.engine.module.Disruption;
 import dev.rappel.engine.module.Effect;
 import dev.rappel.engine.module.HostAccess;
@@ -202,10 +203,12 @@ class CommandsHereTest {
 
     @Test
     void a_command_that_declares_nothing_may_disrupt_anything() throws Exception {
-        assertThat(act("{cmd: 'true'}").effects()).containsExactly(new UndeclaredDisruption());
+        assertThat(act("{cmd: 'true'}").effects())
+                .filteredOn(effect -> !(effect instanceof CommandOutline))
+                .containsExactly(new UndeclaredDisruption());
         assertThat(act("{cmd: 'true', disrupts: a}").effects()).doesNotContain(new UndeclaredDisruption());
         Act harmless = act("{cmd: 'true', disrupts: none}");
-        assertThat(harmless.effects()).isEmpty();
+        assertThat(harmless.effects()).hasOnlyElementsOfType(CommandOutline.class);
         assertThat(harmless.kind()).isEqualTo(Act.Kind.CHANGE);
     }
 

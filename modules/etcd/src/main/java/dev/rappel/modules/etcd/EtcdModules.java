@@ -70,7 +70,7 @@ public final class EtcdModules implements ModuleSource {
                 all,
                 new ModuleRegistration(HealthSpecs.MEMBER, MemberFactsModule::new),
                 new ModuleRegistration(HealthSpecs.HEALTH, HealthModule::new),
-                new ModuleRegistration(StatusModule.SPEC, () -> new StatusModule(host.start())),
+                new ModuleRegistration(StatusModule.SPEC, () -> new StatusModule(host.discovery())),
                 new ModuleRegistration(CompareModule.SPEC, CompareModule::new),
                 new ModuleRegistration(HealthSpecs.VERIFY, VerifyModule::new),
                 new ModuleRegistration(HealthSpecs.CERTIFICATES, CertificateExpiryModule::new),

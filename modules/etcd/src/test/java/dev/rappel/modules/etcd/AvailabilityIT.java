@@ -20,6 +20,7 @@ import dev.rappel.modules.etcd.availability.AvailabilityModule;
 import dev.rappel.modules.etcd.cluster.MemberAccess;
 import dev.rappel.modules.etcd.cluster.MemberConnector;
 import dev.rappel.modules.etcd.host.MemberModules;
+import dev.rappel.modules.etcd.host.start.Waivers;
 import dev.rappel.modules.etcd.preflight.PreflightArguments;
 import dev.rappel.modules.etcd.preflight.PreflightModule;
 import dev.rappel.modules.etcd.rpc.EtcdClient;
@@ -152,6 +153,7 @@ final class AvailabilityIT {
                 false,
                 false,
                 Optional.empty(),
+                Waivers.NONE,
                 new MemberAccess(
                         unit,
                         Optional.empty(),

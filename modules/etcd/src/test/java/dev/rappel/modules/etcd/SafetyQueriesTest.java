@@ -7,9 +7,10 @@ import dev.rappel.engine.module.ShutdownState;
 import dev.rappel.modules.SafetyQuery;
 import dev.rappel.modules.ScriptFactory;
 import dev.rappel.modules.etcd.cluster.EtcdProcessScript;
+import dev.rappel.modules.etcd.database.HostDatabase;
 import dev.rappel.modules.etcd.host.member.MemberDiscovery;
 import dev.rappel.modules.etcd.host.member.MemberScripts;
-import dev.rappel.modules.etcd.snapshot.HostDatabase;
+import dev.rappel.modules.etcd.host.member.V2KeysCheck;
 import dev.rappel.modules.systemd.DependentUnits;
 import dev.rappel.modules.systemd.ProcessFinder;
 import dev.rappel.modules.systemd.UnreadUnitFiles;
@@ -92,10 +93,61 @@ final class SafetyQueriesTest {
                 row("addresses", NETWORK, script("cluster/addresses.sh"), "192.0.2.1\n2001:db8::1", true),
                 row("names", NETWORK, script("restore/addresses.sh", "a"), "own 192.*name a 192.0.2.1", true),
                 row("routes", NETWORK, script("cluster/routes.sh", "a"), "192.0.2.1 local .*", true),
-                row("manual mount", MOUNT, script("host/restart/mounts.sh", "data"), "manual\n/data\ndata", true),
-                row("WAL ahead", WALS, script("guard/wal-continues.sh", "a", "b"), "ahead", true),
-                row("WAL behind", WALS, script("guard/wal-continues.sh", "b", "a"), "", true),
-                row("new segment", WALS, script("guard/wal-continues.sh", "a", "c"), "ahead", true),
+                row("manual mount", MOUNT, script("host/start/mounts.sh", "data"), "manual\n/data\ndata", true),
+                row(
+                        "stores",
+                        MEMBER,
+                        script("host/start/stores.sh", "data", "data/member/wal", "data"),
+                        "database yes\nwal yes\nprevious same",
+                        true),
+                row(
+                        "binary",
+                        "put ./etcd '#!/bin/sh' 'echo bad flag; exit 2'; chmod +x etcd",
+                        after("set -- \"$PWD/etcd\"\n", "host/start/try-binary.sh"),
+                        "bad flag",
+                        true),
+                row(
+                        "unit needs",
+                        MEMBER,
+                        script(
+                                "host/start/unit-needs.sh",
+                                "user",
+                                "root",
+                                "user",
+                                "no-such-user",
+                                "writable",
+                                "/a",
+                                "data",
+                                "/a/b",
+                                "data",
+                                "/ab"),
+                        "user no-such-user\ndata /ab",
+                        true),
+                row("changed files", MEMBER, script("host/start/changed-since.sh", "1", "opt/etcd"), "opt/etcd", true),
+                row(
+                        "unwritable",
+                        MEMBER + OTHER_USER,
+                        after(
+                                "set -- etcd nobody written \"$PWD/data/member/snap/db\"\n"
+                                        + MemberScripts.DIRECTORY_FUNCTIONS,
+                                "host/start/denied.sh"),
+                        "written /data/member/snap/db",
+                        true),
+                row(
+                        "v2 request",
+                        "put wal/0-0.wal " + "x".repeat(40) + "PUT",
+                        script("host/member/last-request.sh", "wal", "PUT", "0"),
+                        "(78\\s*){40}",
+                        true),
+                row(
+                        "v2 keys",
+                        "put data/member/snap/1.snap '\"Path\":\"/1/a\"'",
+                        host -> String.valueOf(V2KeysCheck.isInSnapshot(host, "data", "1.snap")),
+                        "true",
+                        true),
+                row("WAL ahead", WALS, script("host/start/wal-continues.sh", "a", "b"), "ahead", true),
+                row("WAL behind", WALS, script("host/start/wal-continues.sh", "b", "a"), "", true),
+                row("new segment", WALS, script("host/start/wal-continues.sh", "a", "c"), "ahead", true),
                 row(
                         "database",
                         MEMBER,

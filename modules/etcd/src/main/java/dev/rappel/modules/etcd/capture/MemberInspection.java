@@ -9,8 +9,9 @@ import dev.rappel.modules.etcd.config.MemberConfig;
 import dev.rappel.modules.etcd.config.ReferencedFiles;
 import dev.rappel.modules.etcd.host.member.DiscoveredMember;
 import dev.rappel.modules.etcd.host.member.MemberScripts;
-import dev.rappel.modules.etcd.host.restart.RevocationListCheck;
-import dev.rappel.modules.etcd.host.restart.StartupFilesCheck;
+import dev.rappel.modules.etcd.host.start.MemberStart;
+import dev.rappel.modules.etcd.host.start.Occasion;
+import dev.rappel.modules.etcd.host.start.StartChecks;
 import dev.rappel.modules.etcd.rpc.ListedMember;
 import dev.rappel.modules.etcd.version.MinorVersion;
 import java.util.ArrayList;
@@ -75,7 +76,7 @@ record MemberInspection(HostAccess host, MemberAccessByHost connections, Discove
         List<String> notes = new ArrayList<>(selection.notes());
         pendingRestart().ifPresent(notes::add);
         if (blockers.isEmpty()) {
-            notes.addAll(tlsProblems(minor));
+            notes.addAll(tlsProblems());
             notes.addAll(TrustDifferences.of(keyMaterial, paths));
         }
         return new InspectedMember(
@@ -109,10 +110,11 @@ record MemberInspection(HostAccess host, MemberAccessByHost connections, Discove
     }
 
     /** Reports what would block a restart. A copy lacks some of it, such as a key that does not match. */
-    private List<String> tlsProblems(MinorVersion minor) throws Failure, InterruptedException {
-        return Stream.concat(
-                        StartupFilesCheck.findings(host, member, connections).stream(),
-                        RevocationListCheck.findings(host, member, minor).stream())
+    private List<String> tlsProblems() throws Failure, InterruptedException {
+        return StartChecks.run(
+                        host, MemberStart.of(Occasion.HEALTH, member).with(MemberStart.Trait.STRICT), connections)
+                .tlsProblems()
+                .stream()
                 .map(problem -> "in production, " + problem.what().lines().collect(Collectors.joining(": ")))
                 .toList();
     }

@@ -21,8 +21,10 @@ import dev.rappel.modules.etcd.cluster.MemberConnector;
 import dev.rappel.modules.etcd.host.member.FileRevert;
 import dev.rappel.modules.etcd.host.member.HostProblem;
 import dev.rappel.modules.etcd.host.member.MemberDiscovery;
-import dev.rappel.modules.etcd.host.restart.PeerConnections;
-import dev.rappel.modules.etcd.host.restart.StartupFilesCheck;
+import dev.rappel.modules.etcd.host.peer.PeerConnections;
+import dev.rappel.modules.etcd.host.start.MemberStart;
+import dev.rappel.modules.etcd.host.start.Occasion;
+import dev.rappel.modules.etcd.host.start.StartChecks;
 import dev.rappel.modules.etcd.rpc.EtcdClient;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -133,7 +135,12 @@ public record CertificateFilesModule(MemberDiscovery discovery)
             var _ = rpc.status();
         }
         String unit = call.args().access().unit();
-        List<HostProblem> problems = StartupFilesCheck.findings(host, discovery.on(host, unit), connections);
+        List<HostProblem> problems = StartChecks.run(
+                        host,
+                        MemberStart.of(Occasion.HEALTH, discovery.on(host, unit))
+                                .with(MemberStart.Trait.STRICT),
+                        connections)
+                .tlsProblems();
         if (!problems.isEmpty()) {
             throw Failure.of(Failure.Kind.FAILED, "the new certificates failed verification")
                     .why(problems.getFirst().what())

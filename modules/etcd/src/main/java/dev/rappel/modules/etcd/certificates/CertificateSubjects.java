@@ -6,9 +6,9 @@ import dev.rappel.engine.module.Parallel;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.modules.CommaSeparated;
 import dev.rappel.modules.etcd.cluster.AddressSettings;
+import dev.rappel.modules.etcd.config.ConfigSetting;
 import dev.rappel.modules.etcd.host.member.DiscoveredMember;
 import dev.rappel.modules.etcd.host.member.MemberDiscovery;
-import dev.rappel.modules.etcd.host.member.RestartBlockers;
 import dev.rappel.modules.etcd.host.member.SystemdUnit;
 import dev.rappel.modules.etcd.rpc.Endpoint;
 import dev.rappel.modules.tls.CertificateChainCheck;
@@ -75,7 +75,7 @@ final class CertificateSubjects {
 
     private static Set<String> routableHosts(DiscoveredMember member, String option) throws Failure {
         return Endpoint.Url.routableHosts(Endpoint.Url.allIn(
-                member.option(option).filter(RestartBlockers::isLiteral).orElse("")));
+                member.option(option).filter(ConfigSetting::isLiteral).orElse("")));
     }
 
     /** Returns the hosts whose member uses TLS, and would not accept a certificate of this CA or be replaced by one. */

@@ -88,7 +88,7 @@ public record ExpiredCaRestartModule(MemberDiscovery discovery)
                     "the CA in " + state.unreplaced().getFirst() + " has expired",
                     "replace it with etcd-renew-certificates.yml");
         }
-        Optional<HostProblem> blocker = OutageRestart.blocker(state.member());
+        Optional<HostProblem> blocker = state.member().supervisor().refusal(state.member());
         if (blocker.isPresent()) {
             return blocker.get().blocked();
         }

@@ -4,7 +4,7 @@ import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.platform.PemReader;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.modules.etcd.cluster.ClusterProblem;
-import dev.rappel.modules.etcd.host.restart.PeerHandshake;
+import dev.rappel.modules.etcd.host.peer.PeerHandshake;
 import dev.rappel.modules.etcd.rpc.Endpoint;
 import dev.rappel.modules.etcd.rpc.ListedMember;
 import java.util.List;

@@ -24,4 +24,9 @@ public record ConfigSetting(String name, String value, Form form, SettingLocatio
             case KEY -> name + ": " + value;
         };
     }
+
+    /** Whether a value is free of variables and specifiers, which only systemd can expand. */
+    public static boolean isLiteral(String value) {
+        return !value.matches(".*[$%].*");
+    }
 }

@@ -1,8 +1,14 @@
 package dev.rappel.modules.etcd.config;
 
 import dev.rappel.modules.etcd.version.MinorVersion;
+import java.io.StringReader;
+import java.util.Iterator;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import org.yaml.snakeyaml.Yaml;
+import org.yaml.snakeyaml.error.MarkedYAMLException;
+import org.yaml.snakeyaml.error.YAMLException;
+import org.yaml.snakeyaml.nodes.Node;
 
 /**
  * Detects values of the wrong type in a configuration file, which make etcd exit with "cannot unmarshal string into
@@ -23,7 +29,28 @@ public final class FileValueCheck {
         KnownOptions table = KnownOptions.of(minor);
         return config.settings().stream()
                 .flatMap(setting -> firstError(setting, table).stream())
-                .findFirst();
+                .findFirst()
+                .or(() -> config.configFile()
+                        .filter(_ -> config.parseError().isPresent())
+                        .flatMap(path -> config.text(path).flatMap(text -> syntaxError(path, text))));
+    }
+
+    private static Optional<String> syntaxError(String path, String text) {
+        try {
+            // etcd reads only the first document, and accepts tabs in more places than this parser.
+            Iterator<Node> documents = new Yaml()
+                    .composeAll(new StringReader(text.replace('\t', ' ')))
+                    .iterator();
+            if (documents.hasNext()) {
+                documents.next();
+            }
+            return Optional.empty();
+        } catch (MarkedYAMLException e) {
+            return Optional.of(
+                    "%s:%d: invalid YAML: %s".formatted(path, e.getProblemMark().getLine() + 1, e.getProblem()));
+        } catch (YAMLException _) {
+            return Optional.empty(); // a limit of this parser
+        }
     }
 
     private static Optional<String> firstError(ConfigSetting setting, KnownOptions table) {

@@ -59,6 +59,45 @@ public record MemberConfig(
                 .reduce((_, last) -> last);
     }
 
+    /** Returns the options of a running member behind a wrapper, updated with what these files are written to pass. */
+    public MemberConfig withScriptedFlags(ConfigSources files) {
+        List<ConfigSetting> scripted = ScriptedFlags.of(files);
+        boolean complete = !scripted.isEmpty() && ScriptedFlags.areComplete(files);
+        Stream<ConfigSetting> kept = settings.stream()
+                .filter(setting -> setting.form() != ConfigSetting.Form.FLAG
+                        || scripted.stream()
+                                .filter(flag -> flag.name().equals(setting.name()))
+                                .findAny()
+                                .map(flag -> !ConfigSetting.isLiteral(flag.value()))
+                                .orElse(!complete));
+        return new MemberConfig(
+                source,
+                Stream.concat(kept, scripted.stream().filter(flag -> ConfigSetting.isLiteral(flag.value())))
+                        .toList(),
+                executable,
+                wrapper,
+                configFile,
+                parseError);
+    }
+
+    /** Returns the flags that one minor version has, and with which another would exit. */
+    public List<ConfigSetting> flagsRemovedBetween(MinorVersion from, MinorVersion to) {
+        return settings.stream()
+                .filter(setting -> setting.form() == ConfigSetting.Form.FLAG)
+                .filter(flag -> KnownOptions.of(from).knowsFlag(flag.name())
+                        && !KnownOptions.of(to).knowsFlag(flag.name()))
+                .toList();
+    }
+
+    /** Returns the flags that no supported version has. */
+    public List<ConfigSetting> unknownFlags() {
+        return settings.stream()
+                .filter(setting -> setting.form() == ConfigSetting.Form.FLAG)
+                .filter(flag -> Stream.iterate(KnownOptions.OLDEST, KnownOptions::isKnown, MinorVersion::next)
+                        .noneMatch(minor -> KnownOptions.of(minor).knowsFlag(flag.name())))
+                .toList();
+    }
+
     /** Returns the content of one of the source files. */
     Optional<String> text(String path) {
         for (ConfigSources.TextFile file : source.unitFiles()) {

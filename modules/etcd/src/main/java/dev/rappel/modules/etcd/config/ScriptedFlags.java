@@ -10,12 +10,7 @@ final class ScriptedFlags {
     /** Returns none unless exactly one command starts etcd. What only a run could tell is left as {@code ${…}}. */
     static List<ConfigSetting> of(ConfigSources source) {
         UnitCommands unit = new UnitCommands(source);
-        List<WrapperScript.Command> starts = unit.started()
-                .filter(command -> command.words().stream().anyMatch(ScriptedFlags::isEtcd))
-                .filter(command -> arguments(command).stream().limit(1).allMatch(word -> word.startsWith("-")))
-                .filter(command -> isEtcd(command.words().getFirst())
-                        || !arguments(command).isEmpty())
-                .toList();
+        List<WrapperScript.Command> starts = starts(unit);
         if (starts.size() != 1) {
             return List.of();
         }
@@ -27,6 +22,22 @@ final class ScriptedFlags {
                 .forEach(option -> command.add("--" + option.name() + "=" + option.value()));
         command.addAll(arguments(start));
         return FlagParser.read(command, source.unit());
+    }
+
+    /** Whether no argument of etcd is an expansion, which could stand for any flags. */
+    static boolean areComplete(ConfigSources source) {
+        return starts(new UnitCommands(source)).stream()
+                .flatMap(start -> arguments(start).stream())
+                .noneMatch(word -> word.startsWith("$"));
+    }
+
+    private static List<WrapperScript.Command> starts(UnitCommands unit) {
+        return unit.started()
+                .filter(command -> command.words().stream().anyMatch(ScriptedFlags::isEtcd))
+                .filter(command -> arguments(command).stream().limit(1).allMatch(word -> word.startsWith("-")))
+                .filter(command -> isEtcd(command.words().getFirst())
+                        || !arguments(command).isEmpty())
+                .toList();
     }
 
     private static boolean isEtcd(CommandWord word) {

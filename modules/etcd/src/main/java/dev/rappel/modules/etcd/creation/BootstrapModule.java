@@ -2,7 +2,9 @@ package dev.rappel.modules.etcd.creation;
 
 import dev.rappel.engine.module.Act;
 import dev.rappel.engine.module.Change;
+import dev.rappel.engine.module.Disruption;
 import dev.rappel.engine.module.HostAccess;
+import dev.rappel.engine.module.MayStart;
 import dev.rappel.engine.module.ModuleCall;
 import dev.rappel.engine.module.ModuleSpec;
 import dev.rappel.engine.module.ObservationMethod;
@@ -113,7 +115,10 @@ public record BootstrapModule(MemberDiscovery discovery)
                                 started.text(),
                                 Long.toString(call.args().deadline().toSeconds())))
                 .withDetails(Map.of("action", "bootstrap"));
-        return new Change.Some<>(List.of(act), new State(Optional.of(started), state.walDirectory()), Set.of());
+        return new Change.Some<>(
+                List.of(act.withAddedEffects(List.of(new MayStart(new Disruption.Unit(unit), false)))),
+                new State(Optional.of(started), state.walDirectory()),
+                Set.of());
     }
 
     @Override

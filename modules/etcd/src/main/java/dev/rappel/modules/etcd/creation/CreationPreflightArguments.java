@@ -6,6 +6,7 @@ import dev.rappel.engine.value.Doc;
 import dev.rappel.engine.value.ExampleValue;
 import dev.rappel.engine.value.FlattenedRecord;
 import dev.rappel.modules.etcd.cluster.MemberAccess;
+import dev.rappel.modules.etcd.host.start.Waivers;
 
 /** Arguments of {@code etcd.create_preflight}. */
 public record CreationPreflightArguments(
@@ -15,4 +16,5 @@ public record CreationPreflightArguments(
         String archive,
 
         @FlattenedRecord NewMemberSettings member,
+        @FlattenedRecord Waivers waivers,
         @FlattenedRecord MemberAccess access) {}

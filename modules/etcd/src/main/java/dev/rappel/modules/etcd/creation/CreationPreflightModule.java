@@ -22,6 +22,7 @@ import dev.rappel.modules.etcd.host.binary.LocalReleaseCache;
 import dev.rappel.modules.etcd.host.member.HostProblem;
 import dev.rappel.modules.etcd.host.member.MemberDiscovery;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -38,11 +39,11 @@ public record CreationPreflightModule(MemberDiscovery discovery, LocalReleaseCac
      * @param members the value of {@code initial-cluster}; empty if there is nothing to create
      * @param endpoints the members' client URLs
      */
-    record State(String members, String token, String endpoints, Optional<HostProblem> blocker) {
-        static final State EXISTS = new State("", "", "", Optional.empty());
+    record State(String members, String token, String endpoints, Optional<HostProblem> blocker, List<String> warnings) {
+        static final State EXISTS = new State("", "", "", Optional.empty(), List.of());
 
         static State refused(HostProblem problem) {
-            return new State("", "", "", Optional.of(problem));
+            return new State("", "", "", Optional.of(problem), List.of());
         }
     }
 
@@ -137,7 +138,8 @@ public record CreationPreflightModule(MemberDiscovery discovery, LocalReleaseCac
             return new NewClusterCheck.Candidate(
                     each,
                     traces.get(hosts.indexOf(each)),
-                    NewMember.on(each, args.access().unit(), args.member()));
+                    NewMember.on(each, args.access().unit(), args.member()),
+                    args);
         });
         NewClusterCheck check =
                 new NewClusterCheck(candidates, release.minor(), release.architecture(), release.binaries());
@@ -148,7 +150,7 @@ public record CreationPreflightModule(MemberDiscovery discovery, LocalReleaseCac
         String endpoints = candidates.stream()
                 .map(candidate -> candidate.member().clientUrl().written())
                 .collect(Collectors.joining(","));
-        return new State(check.members(), token, endpoints, Optional.empty());
+        return new State(check.members(), token, endpoints, Optional.empty(), check.warnings());
     }
 
     @Override
@@ -159,11 +161,15 @@ public record CreationPreflightModule(MemberDiscovery discovery, LocalReleaseCac
     @Override
     public Optional<Message> message(State state, ModuleCall<CreationPreflightArguments> call) {
         int size = InitialCluster.peerUrls(state.members()).size();
-        return Optional.of(
-                        size == 0
-                                ? "these hosts already have a cluster; change its options with etcd-tune.yml"
-                                : "%d members tolerate no more failures than %d do".formatted(size, size - 1))
-                .filter(_ -> state.blocker().isEmpty() && size % 2 == 0)
+        List<String> lines = new ArrayList<>(state.warnings());
+        if (state.blocker().isEmpty() && size % 2 == 0) {
+            lines.add(
+                    size == 0
+                            ? "these hosts already have a cluster; change its options with etcd-tune.yml"
+                            : "%d members tolerate no more failures than %d do".formatted(size, size - 1));
+        }
+        return Optional.of(String.join("\n", lines))
+                .filter(text -> !text.isEmpty())
                 .map(text -> new Message(new Value.Text(text), 0));
     }
 

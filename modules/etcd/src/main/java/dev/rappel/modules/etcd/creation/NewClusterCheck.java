@@ -10,8 +10,11 @@ import dev.rappel.modules.etcd.certificates.MemberCertificate;
 import dev.rappel.modules.etcd.cluster.ClusterProblem;
 import dev.rappel.modules.etcd.cluster.InitialCluster;
 import dev.rappel.modules.etcd.host.member.HostProblem;
-import dev.rappel.modules.etcd.host.restart.PeerReachability;
-import dev.rappel.modules.etcd.host.restart.StartupPlacesCheck;
+import dev.rappel.modules.etcd.host.peer.PeerReachability;
+import dev.rappel.modules.etcd.host.start.MemberStart;
+import dev.rappel.modules.etcd.host.start.StartCheck;
+import dev.rappel.modules.etcd.host.start.StartChecks;
+import dev.rappel.modules.etcd.host.start.StartFindings;
 import dev.rappel.modules.etcd.rpc.Endpoint;
 import dev.rappel.modules.etcd.version.MinorVersion;
 import java.security.cert.X509Certificate;
@@ -31,7 +34,7 @@ record NewClusterCheck(
     /** etcd preallocates two WAL segments of 64 MB, and its database needs room to grow. */
     private static final long MIN_DATA_BYTES = 512L << 20;
 
-    record Candidate(HostAccess host, HostTraces traces, NewMember member) {}
+    record Candidate(HostAccess host, HostTraces traces, NewMember member, CreationPreflightArguments args) {}
 
     /** Returns the value of {@code initial-cluster}. */
     String members() {
@@ -63,9 +66,8 @@ record NewClusterCheck(
         Optional<HostProblem> problem =
                 member.settingsProblem(minor).or(() -> ofAddress(candidate)).or(() -> ofResources(candidate));
         if (problem.isEmpty() && !traces.data().isEmpty()) {
-            return ofStarted(candidate);
-        }
-        if (problem.isEmpty()) {
+            problem = ofStarted(candidate);
+        } else if (problem.isEmpty()) {
             problem = member.files(members(), "unused", binaries).stream()
                     .map(NewMember.File::upload)
                     .filter(file -> !traces.isRappels()
@@ -77,12 +79,28 @@ record NewClusterCheck(
         }
         return problem.isPresent()
                 ? problem
-                : StartupPlacesCheck.listeners(candidate.host(), traces.member(), member.config(members(), minor))
-                        .stream()
-                        .findFirst()
-                        .map(found -> new HostProblem(
-                                found.what(),
-                                "free the port, or set etcd_address, etcd_client_port and etcd_peer_port"));
+                : checkStart(candidate).blocker(candidate.args().waivers());
+    }
+
+    /** Returns the warnings of the start checks. */
+    List<String> warnings() throws Failure, InterruptedException {
+        return Parallel.all(
+                        candidates,
+                        each -> checkStart(each).warnings(each.args().waivers()).stream()
+                                .map(warning -> each.host().name() + ": " + warning)
+                                .toList())
+                .stream()
+                .flatMap(List::stream)
+                .toList();
+    }
+
+    private StartFindings checkStart(Candidate candidate) throws Failure, InterruptedException {
+        MemberStart start = MemberStart.ofNewMember(
+                candidate.traces().member(), candidate.member().config(members(), minor), minor);
+        return StartChecks.run(candidate.host(), start, candidate.args().access())
+                .withHelp(
+                        StartCheck.LISTEN_URLS,
+                        "free the port, or set etcd_address, etcd_client_port and etcd_peer_port");
     }
 
     /** A member that has started keeps the member list with which it did. */

@@ -16,7 +16,6 @@ import dev.rappel.modules.etcd.config.MemberConfig;
 import dev.rappel.modules.etcd.host.member.ConfigFileInstaller;
 import dev.rappel.modules.etcd.host.member.HostProblem;
 import dev.rappel.modules.etcd.host.member.MemberDiscovery;
-import dev.rappel.modules.etcd.host.member.OptionConflicts;
 import dev.rappel.modules.etcd.rpc.Endpoint;
 import dev.rappel.modules.etcd.version.MinorVersion;
 import java.nio.file.Path;
@@ -128,7 +127,7 @@ record NewMember(
                         "use a directory of its own, such as /srv/etcd" + (key.equals("wal-dir") ? "-wal/wal" : "")));
             }
         }
-        return OptionConflicts.of(config("", minor), minor).findFirst();
+        return Optional.empty();
     }
 
     private static boolean isUnusable(String directory) {

@@ -4,9 +4,10 @@ import dev.rappel.engine.module.GuardVerdict;
 import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.module.ModuleCall;
 import dev.rappel.engine.text.Failure;
-import dev.rappel.modules.ScriptFactory;
-import dev.rappel.modules.etcd.snapshot.BackendProgress;
-import dev.rappel.modules.etcd.snapshot.HostDatabase;
+import dev.rappel.modules.etcd.database.BackendProgress;
+import dev.rappel.modules.etcd.database.BackendSummary;
+import dev.rappel.modules.etcd.database.HostDatabase;
+import dev.rappel.modules.etcd.host.start.WalComparison;
 import java.util.Optional;
 
 /**
@@ -35,7 +36,9 @@ record DirectoryCheck(HostAccess host, MemberCheckpoint before, MemberCheckpoint
         if (databaseDiffers) {
             Optional<String> old = locate(before.database().orElseThrow());
             if (old.isEmpty() || isDatabaseAhead(old.get())) {
-                return deny("data", before.database().get(), now.database());
+                boolean empty = now.database().isEmpty()
+                        || revision(now.database().get().path()).equals(Optional.of(1L));
+                return deny("data", before.database().get(), now.database().filter(_ -> old.isPresent() || !empty));
             }
         }
         if (differs(before.wal(), now.wal())) {
@@ -62,6 +65,13 @@ record DirectoryCheck(HostAccess host, MemberCheckpoint before, MemberCheckpoint
         if (now.database().isEmpty()) {
             return false;
         }
+        // A member that has bootstrapped again soon passes the raft index of a quiet cluster, but has none of its keys.
+        Optional<Long> oldRevision = revision(old);
+        if (revision(now.database().get().path())
+                .filter(current -> current < oldRevision.orElse(0L))
+                .isPresent()) {
+            return false;
+        }
         long oldIndex = progress(host, old).map(BackendProgress::index).orElse(-1L);
         // A running member's latest entries may not be in its database file yet.
         return progress(host, now.database().get().path())
@@ -69,11 +79,13 @@ record DirectoryCheck(HostAccess host, MemberCheckpoint before, MemberCheckpoint
                 .orElse(serving);
     }
 
+    private Optional<Long> revision(String directory) throws Failure, InterruptedException {
+        return HostDatabase.read(host, directory + "/db", BackendSummary::read).map(BackendSummary::revision);
+    }
+
     private boolean isWalAhead(String old) throws Failure, InterruptedException {
-        String script = ScriptFactory.text(DirectoryCheck.class, "wal-continues.sh");
         return now.wal().isPresent()
-                && host.run(ScriptFactory.reading(script, old, now.wal().get().path()))
-                        .ok();
+                && WalComparison.continues(host, old, now.wal().get().path());
     }
 
     static Optional<BackendProgress> progress(HostAccess host, String directory) throws Failure, InterruptedException {
@@ -89,8 +101,11 @@ record DirectoryCheck(HostAccess host, MemberCheckpoint before, MemberCheckpoint
                 GuardVerdict.Reason.DATA_MOVED,
                 "%s would start on the %s directory %s, but its latest data %s"
                         .formatted(now.unit(), kind, display(old), state),
-                "keep the new directory and revert the other changes with a playbook; or stop the member, move its data"
-                        + " back to " + display(old) + ", and restore the setting",
+                current.isEmpty()
+                        ? "stop the member, put its data back in " + display(old)
+                                + ", and restore the setting; if the data is lost, run etcd-health.yml"
+                        : "check that the member has all its keys. If so, keep the new directory and revert the other changes with a playbook; or stop the member, set "
+                                + display(old) + " aside, move the data back there, and restore the setting",
                 ModuleCall.nothing()));
     }
 

@@ -10,6 +10,8 @@ import dev.rappel.engine.module.Script;
 import dev.rappel.engine.module.ScriptResult;
 import dev.rappel.engine.module.ServiceGuard;
 import dev.rappel.engine.module.ServiceMember;
+import dev.rappel.engine.module.StartReview;
+import dev.rappel.engine.module.UpcomingStart;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.value.Value;
 import dev.rappel.modules.etcd.cluster.MemberAccess;
@@ -17,7 +19,7 @@ import dev.rappel.modules.etcd.host.member.BinaryVersionCache;
 import dev.rappel.modules.etcd.host.member.ContainerDataCheck;
 import dev.rappel.modules.etcd.host.member.HostProblem;
 import dev.rappel.modules.etcd.host.member.MemberDiscovery;
-import dev.rappel.modules.etcd.host.restart.DataMountCheck;
+import dev.rappel.modules.etcd.host.start.Waivers;
 import dev.rappel.modules.etcd.space.DefragArguments;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -33,7 +35,7 @@ public final class EtcdGuard implements ServiceGuard {
 
     @Override
     public List<Class<? extends Record>> settingsTypes() {
-        return List.of(MemberAccess.class, EtcdGuardSettings.class, EtcdGuardSettings.Mounts.class);
+        return List.of(MemberAccess.class, EtcdGuardSettings.class, EtcdGuardSettings.Mounts.class, Waivers.class);
     }
 
     @Override
@@ -55,12 +57,7 @@ public final class EtcdGuard implements ServiceGuard {
         // A defragmentation leaves the member's container alone, and requireDataSurvives checks a reboot.
         if (!targets.contains(new Disruption.WholeHost())
                 && !(settings.taskArguments(host.name()).orElse(null) instanceof DefragArguments)) {
-            for (HostMembers.Member member : affected) {
-                if (onHost.contained().contains(member.unit())) {
-                    refuse(ContainerDataCheck.loss(
-                            new MemberDiscovery(BinaryVersionCache.persistent()).on(host, member.unit())));
-                }
-            }
+            requireDataOutlivesContainers(host, onHost, affected);
         }
         return List.copyOf(query(host, onHost, affected, settings, true));
     }
@@ -85,11 +82,19 @@ public final class EtcdGuard implements ServiceGuard {
                 .toList();
     }
 
-    private static void refuse(Optional<HostProblem> loss) throws Failure {
-        if (loss.isPresent()) {
-            throw Failure.of(Failure.Kind.REFUSED, "etcd would lose its data")
-                    .why(loss.get().what())
-                    .help(loss.get().help());
+    private static void requireDataOutlivesContainers(
+            HostAccess host, HostMembers onHost, List<HostMembers.Member> members)
+            throws Failure, InterruptedException {
+        for (HostMembers.Member member : members) {
+            Optional<HostProblem> loss = onHost.contained().contains(member.unit())
+                    ? ContainerDataCheck.lossAtStop(
+                            new MemberDiscovery(BinaryVersionCache.persistent()).on(host, member.unit()))
+                    : Optional.empty();
+            if (loss.isPresent()) {
+                throw Failure.of(Failure.Kind.REFUSED, "etcd would lose its data")
+                        .why(loss.get().what())
+                        .help(loss.get().help());
+            }
         }
     }
 
@@ -127,17 +132,14 @@ public final class EtcdGuard implements ServiceGuard {
             GuardedMember.find(
                             host,
                             member,
-                            EtcdGuardSettings.connections(settings, host, member, alone),
+                            EtcdGuardSettings.connections(settings, host, member.unit(), alone),
                             waits ? timeouts : new EtcdGuardSettings(Duration.ZERO, timeouts.startDeadline()))
                     .ifPresent(affected::add);
         }
         return affected;
     }
 
-    /**
-     * Refuses a reboot after which a member would start with an empty data directory. Stopped members are checked
-     * too.
-     */
+    /** Refuses a reboot that would discard a container with the data of a member. */
     @Override
     public void requireDataSurvives(HostAccess host, List<Disruption.Target> targets, GuardSettings settings)
             throws Failure, InterruptedException {
@@ -145,13 +147,13 @@ public final class EtcdGuard implements ServiceGuard {
             return;
         }
         HostMembers onHost = HostMembers.query(host, EtcdGuardSettings.unit(settings, host.name()));
-        for (HostMembers.Member member : onHost.members()) {
-            if ((member.kind() == HostMembers.Kind.OTHER && !onHost.contained().contains(member.unit()))
-                    || member.kind() == HostMembers.Kind.EMBEDDED) {
-                continue;
-            }
-            refuse(DataMountCheck.ofUnit(host, member.unit(), EtcdGuardSettings.assumeMounted(settings, host.name())));
-        }
+        requireDataOutlivesContainers(host, onHost, onHost.members());
+    }
+
+    @Override
+    public StartReview reviewStart(HostAccess host, UpcomingStart start, GuardSettings settings)
+            throws Failure, InterruptedException {
+        return new StartGuard(host, start, settings).review();
     }
 
     @Override
@@ -182,7 +184,7 @@ public final class EtcdGuard implements ServiceGuard {
                 member,
                 clusterId.map(id -> Long.parseUnsignedLong(id, 16)),
                 EtcdGuardSettings.connections(
-                        settings, host, member, onHost.members().size() <= 1),
+                        settings, host, member.unit(), onHost.members().size() <= 1),
                 settings.fromVariables(EtcdGuardSettings.class, host.name())));
     }
 }

@@ -50,16 +50,16 @@ record EtcdGuardSettings(
     }
 
     /**
-     * Returns the connection settings for the cluster of {@code member}. If the member does not run
+     * Returns the connection settings for the cluster of a unit's member. If the member does not run
      * in the configured unit, its peers are assumed to use the same unit name as the member.
      *
      * @param onlyMember whether it is the host's only member, in which case {@code etcd_endpoint}
      *     applies
      */
-    static MemberAccessByHost connections(
-            GuardSettings settings, HostAccess host, HostMembers.Member member, boolean onlyMember) throws Failure {
+    static MemberAccessByHost connections(GuardSettings settings, HostAccess host, String unit, boolean onlyMember)
+            throws Failure {
         MemberAccess own = access(settings, host.name());
-        boolean configured = HostMembers.isSameUnit(own.unit(), member.unit());
+        boolean configured = HostMembers.isSameUnit(own.unit(), unit);
         Map<String, MemberAccess> byHost = new ConcurrentHashMap<>();
         return peer -> byHost.computeIfAbsent(peer.name(), name -> {
             MemberAccess access;
@@ -71,7 +71,7 @@ record EtcdGuardSettings(
             return configured
                     ? access
                     : new MemberAccess(
-                            HostMembers.withoutSuffix(member.unit()),
+                            HostMembers.withoutSuffix(unit),
                             access.endpoint().filter(_ -> onlyMember),
                             access.cacert(),
                             access.cert(),

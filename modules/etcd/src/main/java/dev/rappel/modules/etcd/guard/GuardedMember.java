@@ -25,8 +25,8 @@ import dev.rappel.modules.etcd.cluster.MemberReason;
 import dev.rappel.modules.etcd.cluster.MemberReport;
 import dev.rappel.modules.etcd.cluster.QuorumRules;
 import dev.rappel.modules.etcd.health.SplitCheck;
+import dev.rappel.modules.etcd.host.peer.PeerConnections;
 import dev.rappel.modules.etcd.host.restart.CrashLoopWatch;
-import dev.rappel.modules.etcd.host.restart.PeerConnections;
 import dev.rappel.modules.etcd.leadership.LeadershipTransfer;
 import dev.rappel.modules.etcd.rpc.Endpoint;
 import dev.rappel.modules.etcd.rpc.EtcdClient;
@@ -38,6 +38,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -47,19 +48,20 @@ import org.jspecify.annotations.Nullable;
  * An etcd member that is about to be interrupted, or that has been.
  *
  * @param owner the unit of the Kubernetes distribution that contains or restarts it
- * @param hadProcess whether its server process was visible before the interruption
  * @param status its status before the interruption; empty if it did not respond
  * @param refusal the error if the member responds but rejects reads, in which case it also rejects a leadership
  *     transfer
  * @param cluster the cluster ID; empty if no member could be queried
  * @param crashes detects a crash loop during startup; empty if the member is run by neither systemd nor a kubelet
  * @param peers the peer connections that worked right before the interruption
+ * @param formerPeers the IDs of the other members; cleared once it is back, because later tasks may remove them
+ * @param pids its processes before the interruption
  * @param mustServe whether it has to serve again although its earlier status is unknown
  */
 record GuardedMember(
         String unit,
         Optional<String> owner,
-        boolean hadProcess,
+
         MemberAccessByHost connections,
         EtcdGuardSettings settings,
         Optional<MemberStatus> status,
@@ -67,6 +69,8 @@ record GuardedMember(
         Optional<Long> cluster,
         Optional<CrashLoopWatch> crashes,
         AtomicReference<@Nullable PeerConnections> peers,
+        Set<Long> formerPeers,
+        List<String> pids,
         boolean mustServe)
         implements ServiceMember {
     private static final Duration POLL_INTERVAL = Duration.ofMillis(200);
@@ -100,7 +104,6 @@ record GuardedMember(
             GuardedMember found = new GuardedMember(
                     member.unit(),
                     member.owner(),
-                    member.hasProcess(),
                     connections,
                     settings,
                     status.filter(_ -> refusal.isEmpty()),
@@ -110,6 +113,8 @@ record GuardedMember(
                             .findFirst(),
                     member.supervisor().map(supervisor -> new CrashLoopWatch(member.unit(), supervisor)),
                     new AtomicReference<>(),
+                    MemberListCheck.peersOf(state, status),
+                    member.pids(),
                     false);
             Problem problem = Problem.of(state, host);
             if (!state.listed().isEmpty() || !NOT_SERVING.contains(problem.reason())) {
@@ -138,7 +143,6 @@ record GuardedMember(
         return new GuardedMember(
                 member.unit(),
                 member.owner(),
-                member.hasProcess(),
                 connections,
                 settings,
                 Optional.empty(),
@@ -146,6 +150,8 @@ record GuardedMember(
                 cluster,
                 member.supervisor().map(supervisor -> new CrashLoopWatch(member.unit(), supervisor)),
                 new AtomicReference<>(),
+                ConcurrentHashMap.newKeySet(),
+                member.pids(),
                 true);
     }
 
@@ -449,10 +455,10 @@ record GuardedMember(
 
         long reported = 0;
         for (boolean first = true; ; first = false) {
-            HostMembers.State state = HostMembers.query(host, unit)
-                    .find(unit)
+            Optional<HostMembers.Member> found = HostMembers.query(host, unit).find(unit);
+            HostMembers.State state = found
                     // A wrapper unit is active before its container has started.
-                    .map(now -> hadProcess && !now.hasProcess() && now.isRunning()
+                    .map(now -> !pids.isEmpty() && !now.hasProcess() && now.isRunning()
                             ? HostMembers.State.CHANGING
                             : now.state())
                     .orElse(HostMembers.State.STOPPED);
@@ -463,6 +469,9 @@ record GuardedMember(
                     ? whyNotBack(host, first)
                     : Optional.of(unit + " is starting or stopping");
             if (problem.isEmpty()) {
+                if (mustServe || !found.orElseThrow().pids().equals(pids)) {
+                    requireSameCluster(host);
+                }
                 return true;
             }
             checkStartup(host);
@@ -484,6 +493,13 @@ record GuardedMember(
         }
     }
 
+    private void requireSameCluster(HostAccess host) throws Failure, InterruptedException {
+        if (mustServe || !formerPeers.isEmpty()) {
+            MemberListCheck.require(host, connections, formerPeers);
+            formerPeers.clear();
+        }
+    }
+
     /**
      * Returns why the member is not serving; once it is, verifies its peer connections.
      *
@@ -502,6 +518,7 @@ record GuardedMember(
                 var _ = warm.get();
             }
             if (!connected.get() && problem.isEmpty()) {
+                requireSameCluster(host); // That would be the cause.
                 before.verify(host, settings.quorumTimeout());
             }
             return problem;
@@ -536,12 +553,12 @@ record GuardedMember(
                             + MemberStatus.hex(id));
         }
         MemberStatus before = status.get();
-        if (now.id() != before.id()
+        if ((now.id() != before.id() && !MemberListCheck.hasRejoined(host, connections, before.id()))
                 || now.cluster() != before.cluster()
                 || (!now.learner() && now.revision() < before.revision())) {
             throw Failure.of(Failure.Kind.FAILED, "etcd on " + host.name() + " restarted without its previous data")
                     .why("it was " + describe(before) + ", and is now " + describe(now))
-                    .help("check its data directory and its configuration");
+                    .help("stop it, and set its data-dir to the directory that has its data");
         }
         return Optional.empty();
     }

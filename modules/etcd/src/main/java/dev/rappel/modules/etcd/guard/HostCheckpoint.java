@@ -5,16 +5,19 @@ import dev.rappel.engine.module.GuardVerdict;
 import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.value.Value;
+import dev.rappel.modules.Failures;
 import dev.rappel.modules.ResultBuilder;
 import dev.rappel.modules.etcd.cluster.ClusterQuery;
 import dev.rappel.modules.etcd.cluster.ClusterState;
 import dev.rappel.modules.etcd.cluster.ClusterSurvey;
 import dev.rappel.modules.etcd.cluster.MemberAccessByHost;
 import dev.rappel.modules.etcd.cluster.MemberReport;
+import dev.rappel.modules.etcd.database.BackendProgress;
+import dev.rappel.modules.etcd.database.BackendSummary;
+import dev.rappel.modules.etcd.database.HostDatabase;
+import dev.rappel.modules.etcd.host.start.StartFindings;
+import dev.rappel.modules.etcd.host.start.Waivers;
 import dev.rappel.modules.etcd.rpc.ListedMember;
-import dev.rappel.modules.etcd.snapshot.BackendProgress;
-import dev.rappel.modules.etcd.snapshot.BackendSummary;
-import dev.rappel.modules.etcd.snapshot.HostDatabase;
 import dev.rappel.modules.etcd.version.MinorVersion;
 import java.util.ArrayList;
 import java.util.List;
@@ -36,7 +39,15 @@ record HostCheckpoint(List<MemberCheckpoint> members) {
 
     GuardVerdict canRevert(HostAccess host, GuardSettings settings) throws Failure, InterruptedException {
         for (MemberCheckpoint before : members) {
-            Optional<GuardVerdict.Denied> denial = check(host, before, settings);
+            Optional<GuardVerdict.Denied> denial;
+            try {
+                denial = check(host, before, settings);
+            } catch (Failure failure) {
+                Failures.throwIfUnreachable(failure);
+                denial = StartFindings.undiscovered(failure)
+                        .toReview(settings.fromVariables(Waivers.class, host.name()), List.of())
+                        .denial();
+            }
             if (denial.isPresent()) {
                 return denial.get();
             }
@@ -48,7 +59,8 @@ record HostCheckpoint(List<MemberCheckpoint> members) {
             throws Failure, InterruptedException {
         HostMembers.Member member = HostMembers.query(host, before.unit()).findOrStopped(before.unit());
         MemberCheckpoint now = MemberCheckpoint.observe(host, member, EtcdGuardSettings.unit(settings, host.name()));
-        MemberAccessByHost connections = EtcdGuardSettings.connections(settings, host, member, members.size() == 1);
+        MemberAccessByHost connections =
+                EtcdGuardSettings.connections(settings, host, member.unit(), members.size() == 1);
         Optional<GuardVerdict.Denied> unlisted = checkPeerSetup(host, connections, before, now);
         if (unlisted.isPresent()) {
             return unlisted;

@@ -5,12 +5,13 @@ import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.value.Value;
 import dev.rappel.engine.value.VersionNumber;
 import dev.rappel.modules.ResultBuilder;
+import dev.rappel.modules.SafetyQuery;
 import dev.rappel.modules.ScriptFactory;
 import dev.rappel.modules.etcd.cluster.ProcessOptionsReader;
 import dev.rappel.modules.etcd.host.member.BinaryVersionCache;
 import dev.rappel.modules.etcd.host.member.DiscoveredMember;
 import dev.rappel.modules.etcd.host.member.MemberDiscovery;
-import dev.rappel.modules.etcd.host.member.RestartBlockers;
+import dev.rappel.modules.etcd.host.start.MemberStart;
 import dev.rappel.modules.etcd.version.MinorVersion;
 import java.util.List;
 import java.util.Optional;
@@ -86,7 +87,7 @@ record MemberCheckpoint(
     private static Optional<VersionNumber> versionOf(HostAccess host, String pid) throws Failure, InterruptedException {
         String script = ScriptFactory.text(MemberCheckpoint.class, "version.sh");
         return VersionNumber.parse(
-                host.run(ScriptFactory.reading(script, pid)).out().strip());
+                SafetyQuery.of("the version of etcd", script, pid).output(host).strip());
     }
 
     /** Prefers the directory that the process has open, unless the configuration has changed since its start. */
@@ -101,17 +102,22 @@ record MemberCheckpoint(
 
     private static Optional<String> path(DiscoveredMember member, String option) {
         String workingDirectory = member.property("WorkingDirectory").replaceFirst("^[-!]+", "");
-        return RestartBlockers.minor(member)
+        return member.supportedMinor()
                 .flatMap(_ -> member.hostPath(option))
                 .map(path -> path.startsWith("/") ? path : workingDirectory + "/" + path);
     }
 
     private static boolean readsNextMinor(DiscoveredMember member) {
-        return RestartBlockers.minor(member)
+        return member.supportedMinor()
                 .filter(new MinorVersion(3, 4)::equals)
                 .flatMap(_ -> member.option("next-cluster-version-compatible"))
                 .filter(ProcessOptionsReader::isOn)
                 .isPresent();
+    }
+
+    Optional<MemberStart.Directories> directories() {
+        return database.flatMap(data -> wal.map(log ->
+                new MemberStart.Directories(data.path().replaceFirst(DATABASE_DIRECTORY + "$", ""), log.path())));
     }
 
     boolean isUp() {

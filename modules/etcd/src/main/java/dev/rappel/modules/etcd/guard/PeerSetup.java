@@ -6,8 +6,7 @@ import dev.rappel.engine.value.Value;
 import dev.rappel.modules.CommaSeparated;
 import dev.rappel.modules.ResultBuilder;
 import dev.rappel.modules.etcd.host.member.DiscoveredMember;
-import dev.rappel.modules.etcd.host.member.RestartBlockers;
-import dev.rappel.modules.etcd.host.options.PeerUrlCheck;
+import dev.rappel.modules.etcd.host.peer.PeerUrlCheck;
 import dev.rappel.modules.etcd.rpc.ListedMember;
 import java.util.List;
 import java.util.Optional;
@@ -21,7 +20,7 @@ import java.util.Set;
  */
 record PeerSetup(String name, String listenUrls, String advertisedUrls, boolean hasCa) {
     static Optional<PeerSetup> of(DiscoveredMember member) {
-        return RestartBlockers.minor(member)
+        return member.supportedMinor()
                 .map(member::config)
                 .filter(config -> config.parseError().isEmpty())
                 .map(config -> new PeerSetup(

@@ -23,7 +23,7 @@ import dev.rappel.modules.etcd.cluster.MemberReport;
 import dev.rappel.modules.etcd.cluster.PendingDowngradeProbe;
 import dev.rappel.modules.etcd.cluster.Poller;
 import dev.rappel.modules.etcd.consistency.DataComparator;
-import dev.rappel.modules.etcd.host.restart.PeerConnections;
+import dev.rappel.modules.etcd.host.peer.PeerConnections;
 import dev.rappel.modules.etcd.rpc.DowngradeStatus;
 import dev.rappel.modules.etcd.rpc.EtcdClient;
 import dev.rappel.modules.etcd.rpc.MemberAlarm;

@@ -20,7 +20,7 @@ import dev.rappel.modules.etcd.cluster.MemberConnector;
 import dev.rappel.modules.etcd.cluster.Poller;
 import dev.rappel.modules.etcd.consistency.DataComparator;
 import dev.rappel.modules.etcd.consistency.DataComparison;
-import dev.rappel.modules.etcd.host.restart.PeerConnections;
+import dev.rappel.modules.etcd.host.peer.PeerConnections;
 import dev.rappel.modules.etcd.rpc.EtcdClient;
 import java.time.Duration;
 import java.util.ArrayList;

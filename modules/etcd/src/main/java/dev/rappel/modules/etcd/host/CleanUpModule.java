@@ -23,7 +23,6 @@ import dev.rappel.modules.etcd.host.member.DiscoveredMember.DataDirectory;
 import dev.rappel.modules.etcd.host.member.DiscoveredMember.FoundText;
 import dev.rappel.modules.etcd.host.member.MemberDiscovery;
 import dev.rappel.modules.etcd.host.member.MemberScripts;
-import dev.rappel.modules.etcd.host.member.RestartBlockers;
 import dev.rappel.modules.etcd.host.member.VersionLink;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -101,7 +100,7 @@ final class CleanUpModule implements Remover<CleanUpArguments, CleanUpModule.Sta
         parameters.add("--");
         member.texts().stream().map(FoundText::path).distinct().forEach(parameters::add);
         member.past().stream().map(DiscoveredMember.TranslatedFile::path).forEach(parameters::add);
-        Optional<MemberConfig> config = RestartBlockers.minor(member).map(member::config);
+        Optional<MemberConfig> config = member.supportedMinor().map(member::config);
         for (String option : TLS_FILE_OPTIONS) {
             config.flatMap(c -> c.value(option))
                     .filter(path -> path.startsWith("/"))

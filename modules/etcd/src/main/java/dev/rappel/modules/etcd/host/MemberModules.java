@@ -43,7 +43,7 @@ public final class MemberModules {
                 new ModuleRegistration(MemberStopModule.SPEC, () -> new MemberStopModule(caches().digests())),
                 new ModuleRegistration(
                         OptionsModule.SPEC,
-                        () -> new OptionsModule(caches().digests(), MemberRestartModule::plannedBlocker)),
+                        () -> new OptionsModule(caches().digests(), MemberRestartModule::plannedDenial)),
                 new ModuleRegistration(CleanUpModule.SPEC, () -> new CleanUpModule(caches().digests())),
                 new ModuleRegistration(MemberRebootModule.SPEC, () -> new MemberRebootModule(caches().digests())));
     }

@@ -6,6 +6,7 @@ import dev.rappel.engine.text.Failure;
 import dev.rappel.modules.SafetyQuery;
 import dev.rappel.modules.ScriptFactory;
 import dev.rappel.modules.etcd.config.ReferencedFiles;
+import dev.rappel.modules.etcd.config.UnitSandbox;
 import dev.rappel.modules.etcd.host.member.DiscoveredMember;
 import java.util.List;
 

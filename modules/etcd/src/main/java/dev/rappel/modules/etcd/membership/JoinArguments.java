@@ -9,6 +9,7 @@ import dev.rappel.engine.value.FlattenedRecord;
 import dev.rappel.modules.etcd.cluster.MemberAccess;
 import dev.rappel.modules.etcd.consistency.HashTimeout;
 import dev.rappel.modules.etcd.host.restart.MemberRestartArguments;
+import dev.rappel.modules.etcd.host.start.Waivers;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
@@ -47,6 +48,7 @@ public record JoinArguments(
         Optional<Duration> deadline,
 
         @FlattenedRecord HashTimeout hash,
+        @FlattenedRecord Waivers waivers,
         @FlattenedRecord MemberAccess access) {
     /** The write throughput of a slow disk. */
     private static final long SLOW_DISK_BYTES_PER_SECOND = 5_000_000;

@@ -26,8 +26,8 @@ import dev.rappel.modules.etcd.health.SplitCheck;
 import dev.rappel.modules.etcd.host.member.DiscoveredMember;
 import dev.rappel.modules.etcd.host.member.MemberDiscovery;
 import dev.rappel.modules.etcd.host.member.MemberTimeouts;
+import dev.rappel.modules.etcd.host.peer.PeerConnections;
 import dev.rappel.modules.etcd.host.restart.MemberRestartModule;
-import dev.rappel.modules.etcd.host.restart.PeerConnections;
 import dev.rappel.modules.etcd.rpc.EtcdClient;
 import dev.rappel.modules.etcd.rpc.ListedMember;
 import java.io.IOException;
@@ -240,7 +240,10 @@ public record JoinModule(MemberDiscovery discovery, MemberRestartModule start)
                     DiscoveredMember member =
                             discovery.on(host, call.args().access().unit());
                     long data = largestDatabase(ClusterQuery.at(host, connections(call)));
-                    start.start(host, JoinArguments.start(call, data, MemberTimeouts.toStart(member)));
+                    start.start(
+                            host,
+                            JoinArguments.start(call, data, MemberTimeouts.toStart(member)),
+                            call.args().waivers());
                 }
                 case JoinStep.Promote(List<String> urls) -> {
                     // A learner that can only dial out catches up too, but must not get a vote.

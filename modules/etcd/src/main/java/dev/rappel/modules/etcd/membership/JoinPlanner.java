@@ -11,19 +11,23 @@ import dev.rappel.modules.etcd.cluster.ClusterState;
 import dev.rappel.modules.etcd.cluster.MemberAccessByHost;
 import dev.rappel.modules.etcd.cluster.MemberReport;
 import dev.rappel.modules.etcd.cluster.PendingDowngradeProbe;
+import dev.rappel.modules.etcd.config.ConfigSetting;
 import dev.rappel.modules.etcd.config.ConfigTranslator;
 import dev.rappel.modules.etcd.config.MemberConfig;
 import dev.rappel.modules.etcd.config.ReferencedFiles;
+import dev.rappel.modules.etcd.config.UnitSandbox;
 import dev.rappel.modules.etcd.config.UnitSettings;
 import dev.rappel.modules.etcd.host.member.DiscoveredMember;
 import dev.rappel.modules.etcd.host.member.HostProblem;
 import dev.rappel.modules.etcd.host.member.MemberContainer;
 import dev.rappel.modules.etcd.host.member.MemberDiscovery;
 import dev.rappel.modules.etcd.host.member.MemberTimeouts;
-import dev.rappel.modules.etcd.host.member.RestartBlockers;
-import dev.rappel.modules.etcd.host.options.ConfigValidator;
-import dev.rappel.modules.etcd.host.options.PeerUrlCheck;
-import dev.rappel.modules.etcd.host.restart.StartupPlacesCheck;
+import dev.rappel.modules.etcd.host.peer.PeerUrlCheck;
+import dev.rappel.modules.etcd.host.start.BinaryTrial;
+import dev.rappel.modules.etcd.host.start.MemberStart;
+import dev.rappel.modules.etcd.host.start.StartCheck;
+import dev.rappel.modules.etcd.host.start.StartChecks;
+import dev.rappel.modules.etcd.host.start.StartFindings;
 import dev.rappel.modules.etcd.rpc.DowngradeStatus;
 import dev.rappel.modules.etcd.rpc.Endpoint;
 import dev.rappel.modules.etcd.rpc.ListedMember;
@@ -156,7 +160,8 @@ record JoinPlanner(
                     "stop it and move its data aside with " + leaving.retireFirst(host.name()));
         }
         List<Act> acts = new ArrayList<>(rejoining.configure(identity));
-        checkHost(new HostNeeds(), identity, DataDirectories.of(pod), pod, pod.config(minor));
+        checkHost(new HostNeeds(), identity, DataDirectories.of(pod));
+        acts.addAll(0, checkStart(MemberStart.ofNewMember(pod, pod.config(minor), minor), host));
         new JoinConnections(host, identity, cluster).check(option -> rejoining.pem(host, option));
         acts.addAll(membershipActs(identity, JoinStep.Start.ofPod(pod.unit())));
         return acts;
@@ -235,8 +240,9 @@ record JoinPlanner(
                 new LocalCertificateDirectory(call.args().certificates()),
                 sandbox);
         acts.addAll(copy.acts(written));
-        checkConfig(source, member, written, minor);
-        checkHost(copy.needs(), identity, directories, newHost, written.config());
+        acts.addAll(0, checkStart(MemberStart.ofNewMember(newHost, written.config(), minor), source));
+        checkFlags(source, member, written);
+        checkHost(copy.needs(), identity, directories);
         new JoinConnections(host, identity, cluster).check(option -> {
             Optional<String> path = references.path(option);
             return path.isEmpty() ? Optional.empty() : copy.pem(path.get());
@@ -289,7 +295,7 @@ record JoinPlanner(
             throws Failure, InterruptedException {
         String listenUrls = PeerUrlCheck.listenUrls(config);
         if (member.runsOldConfig()
-                && RestartBlockers.isLiteral(listenUrls)
+                && ConfigSetting.isLiteral(listenUrls)
                 && !PeerUrlCheck.serves(listenUrls, listed.peerUrls())
                 && LearnerHosts.isAt(listed.peerUrls(), source, Optional.empty())) {
             throw refused(
@@ -315,25 +321,37 @@ record JoinPlanner(
         }
     }
 
-    /** Checks the host's disks and listen addresses, besides the given needs. */
-    private void checkHost(
-            HostNeeds needs,
-            JoiningMember identity,
-            DataDirectories directories,
-            DiscoveredMember newHost,
-            MemberConfig config)
+    /** Checks the host's disks, besides the given needs. */
+    private void checkHost(HostNeeds needs, JoiningMember identity, DataDirectories directories)
             throws Failure, InterruptedException {
         // A learner of an earlier run may have filled that space already.
         if (identity.listed().isEmpty()) {
             needs.addStorage(directories, JoinModule.largestDatabase(cluster));
         }
         needs.check(host);
-        Optional<HostProblem> unbindable =
-                StartupPlacesCheck.listeners(host, newHost, config).stream().findFirst();
-        if (unbindable.isPresent()) {
+    }
+
+    /**
+     * Makes the start checks, and returns their warnings for the plan.
+     *
+     * @param template the host whose options the new member gets
+     */
+    private List<Act> checkStart(MemberStart start, HostAccess template) throws Failure, InterruptedException {
+        StartFindings findings = StartChecks.run(host, start, MemberAccessByHost.of(call, JoinArguments::access))
+                .withHelp(StartCheck.LISTEN_URLS, "free the port on %s, or set its etcd_address".formatted(host.name()))
+                .withHelp(StartCheck.OPTIONS, correctTemplate(template))
+                .withHelp(StartCheck.FORCE_NEW_CLUSTER, correctTemplate(template));
+        Optional<HostProblem> blocker = findings.blocker(call.args().waivers());
+        if (blocker.isPresent()) {
             throw refused(
-                    unbindable.get().what(), "free the port on %s, or set its etcd_address".formatted(host.name()));
+                    "the new member would not start: " + blocker.get().what(),
+                    blocker.get().help());
         }
+        return findings.notices(host.name(), call.args().waivers());
+    }
+
+    private static String correctTemplate(HostAccess template) {
+        return "correct the configuration on %s, which is the template for the new member".formatted(template.name());
     }
 
     /** The members that remain in the cluster when the new one joins. */
@@ -442,16 +460,13 @@ record JoinPlanner(
         }
     }
 
-    private static void checkConfig(
-            HostAccess source, DiscoveredMember member, NewMemberConfig written, MinorVersion minor)
+    /** The new host has no binary yet that the start checks could run. */
+    private static void checkFlags(HostAccess source, DiscoveredMember member, NewMemberConfig written)
             throws Failure, InterruptedException {
         String binary = Objects.requireNonNull(member.binaries().get("etcd")).path();
-        Optional<String> problem = ConfigValidator.problem(source, binary, written.config(), minor, written.flags());
+        Optional<String> problem = BinaryTrial.rejection(source, binary, written.flags());
         if (problem.isPresent()) {
-            throw refused(
-                    "the new member would not start: " + problem.get(),
-                    "correct the configuration on %s, which is the template for the new member"
-                            .formatted(source.name()));
+            throw refused("the new member would not start: " + problem.get(), correctTemplate(source));
         }
     }
 

@@ -27,6 +27,10 @@ import dev.rappel.modules.etcd.host.member.MemberContainer;
 import dev.rappel.modules.etcd.host.member.MemberDiscovery;
 import dev.rappel.modules.etcd.host.member.MemberTimeouts;
 import dev.rappel.modules.etcd.host.restart.RestartGuard;
+import dev.rappel.modules.etcd.host.start.MemberStart;
+import dev.rappel.modules.etcd.host.start.Occasion;
+import dev.rappel.modules.etcd.host.start.StartChecks;
+import dev.rappel.modules.etcd.host.start.StartFindings;
 import dev.rappel.modules.etcd.leadership.LeadershipTransfer;
 import dev.rappel.modules.etcd.rpc.ListedMember;
 import dev.rappel.modules.etcd.rpc.MemberAlarm;
@@ -350,6 +354,14 @@ public record LeaveModule(MemberDiscovery discovery) implements ResultlessModule
             new MembershipChange(host, connections).remove(member);
         } catch (Failure refused) {
             DiscoveredMember local = discovery.on(host, connections.of(host).unit());
+            List<String> faults =
+                    StartChecks.run(host, MemberStart.of(Occasion.ROLLBACK, local), connections).all().stream()
+                            .filter(StartFindings.Finding::blocks)
+                            .map(finding -> finding.problem().toString())
+                            .toList();
+            if (!faults.isEmpty()) {
+                throw refused.help(local.unit() + " stays stopped: " + String.join("; ", faults));
+            }
             StepRunner.run(
                     host,
                     local.unit() + " was not restarted",

@@ -3,7 +3,7 @@ package dev.rappel.modules.etcd.membership;
 import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.platform.PemReader;
 import dev.rappel.engine.text.Failure;
-import dev.rappel.modules.etcd.host.restart.PeerHandshake;
+import dev.rappel.modules.etcd.host.peer.PeerHandshake;
 import dev.rappel.modules.etcd.rpc.Endpoint;
 import dev.rappel.modules.etcd.rpc.ListedMember;
 import dev.rappel.modules.tls.CertificateNames;

@@ -10,8 +10,7 @@ import dev.rappel.modules.etcd.config.OptionSetter;
 import dev.rappel.modules.etcd.host.member.ConfigFileInstaller;
 import dev.rappel.modules.etcd.host.member.DiscoveredMember;
 import dev.rappel.modules.etcd.host.member.HostProblem;
-import dev.rappel.modules.etcd.host.member.RestartBlockers;
-import dev.rappel.modules.etcd.host.options.PeerUrlCheck;
+import dev.rappel.modules.etcd.host.peer.PeerUrlCheck;
 import dev.rappel.modules.etcd.rpc.Endpoint;
 import dev.rappel.modules.etcd.version.MinorVersion;
 import java.util.List;
@@ -30,7 +29,7 @@ record RejoiningPod(DiscoveredMember pod, MinorVersion minor) {
      * @throws Failure of kind REFUSED if the pod could not start as a new member
      */
     static RejoiningPod of(DiscoveredMember pod, MinorVersion minor) throws Failure {
-        Optional<HostProblem> problem = pod.supervisor().refusal(pod).or(() -> RestartBlockers.blocker(pod));
+        Optional<HostProblem> problem = pod.supervisor().refusal(pod);
         if (problem.isPresent()) {
             throw Failure.of(Failure.Kind.REFUSED, problem.get().what())
                     .help(problem.get().help());

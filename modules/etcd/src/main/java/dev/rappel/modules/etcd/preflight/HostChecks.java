@@ -72,7 +72,9 @@ final class HostChecks {
         if (!member.isUnit()) {
             return;
         }
-        seen.files().forEach(f -> found.add(new ClusterProblem(seen.host(), f.what(), f.help())));
+        seen.start()
+                .blockers(args.waivers())
+                .forEach(f -> found.add(new ClusterProblem(seen.host(), f.what(), f.help())));
         packages(seen);
         others(seen, member);
         String type = member.property("Type");

@@ -9,15 +9,20 @@ import dev.rappel.modules.etcd.cluster.MemberAccessByHost;
 import dev.rappel.modules.etcd.host.member.DiscoveredMember;
 import dev.rappel.modules.etcd.host.member.HostProblem;
 import dev.rappel.modules.etcd.host.member.MemberDiscovery;
-import dev.rappel.modules.etcd.host.member.V2KeysCheck;
 import dev.rappel.modules.etcd.host.member.VersionChangeCheck;
-import dev.rappel.modules.etcd.host.restart.RevocationListCheck;
+import dev.rappel.modules.etcd.host.start.MemberStart;
+import dev.rappel.modules.etcd.host.start.StartCheck;
+import dev.rappel.modules.etcd.host.start.StartChecks;
+import dev.rappel.modules.etcd.host.start.StartFindings;
+import dev.rappel.modules.etcd.host.start.Waivers;
 import dev.rappel.modules.etcd.rpc.AuthStatus;
 import dev.rappel.modules.etcd.rpc.EtcdClient;
 import dev.rappel.modules.etcd.version.MinorVersion;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * Finds problems that would block a later step of a change across several minor versions, so that they are reported
@@ -41,7 +46,8 @@ final class LaterSteps {
             MemberAccessByHost connections,
             MemberDiscovery discovery,
             MinorVersion from,
-            MinorVersion target)
+            MinorVersion target,
+            Waivers waivers)
             throws Failure, InterruptedException {
         List<ClusterProblem> problems = new ArrayList<>();
         if (from.towards(target).equals(target)) {
@@ -50,7 +56,7 @@ final class LaterSteps {
         if (reach34(from, target) && hasAuthentication(host, connections)) {
             problems.add(PreflightChecks.AUTHENTICATION_ACROSS_34);
         }
-        Parallel.all(host.partitionHosts(), each -> ofHost(each, connections, discovery, target))
+        Parallel.all(host.partitionHosts(), each -> ofHost(each, connections, discovery, target, waivers))
                 .forEach(problems::addAll);
         return problems;
     }
@@ -65,7 +71,11 @@ final class LaterSteps {
     }
 
     private static List<ClusterProblem> ofHost(
-            HostAccess host, MemberAccessByHost connections, MemberDiscovery discovery, MinorVersion target)
+            HostAccess host,
+            MemberAccessByHost connections,
+            MemberDiscovery discovery,
+            MinorVersion target,
+            Waivers waivers)
             throws InterruptedException {
         try {
             DiscoveredMember member = discovery.on(host, connections.of(host).unit());
@@ -79,7 +89,8 @@ final class LaterSteps {
             }
             List<HostProblem> problems =
                     new ArrayList<>(VersionChangeCheck.ofLaterSteps(member, running.get(), target));
-            problems.addAll(ofFiles(host, member, running.get(), target));
+            problems.addAll(
+                    ofFiles(host, connections, member, running.get(), target).blockers(waivers));
             return problems.stream()
                     .map(problem -> new ClusterProblem(
                             host.name(), "a later step would be refused: " + problem.what(), problem.help()))
@@ -90,15 +101,25 @@ final class LaterSteps {
     }
 
     /** Checks the files that an upgrade beyond the next minor version must be able to read. */
-    private static List<HostProblem> ofFiles(
-            HostAccess host, DiscoveredMember member, MinorVersion running, MinorVersion target)
+    private static StartFindings ofFiles(
+            HostAccess host,
+            MemberAccessByHost connections,
+            DiscoveredMember member,
+            MinorVersion running,
+            MinorVersion target)
             throws Failure, InterruptedException {
         if (running.next().compareTo(target) >= 0) {
-            return List.of();
+            return StartFindings.NONE;
         }
-        List<HostProblem> problems = new ArrayList<>(RevocationListCheck.findings(host, member, target));
-        V2KeysCheck.ofLaterStep(host, member, running, target).ifPresent(problems::add);
-        return problems;
+        // The first step's preflight reports what it finds too.
+        Set<StartCheck> failing =
+                StartChecks.run(host, MemberStart.ofPreflight(member, running.next()), connections).all().stream()
+                        .map(StartFindings.Finding::check)
+                        .collect(Collectors.toSet());
+        return new StartFindings(
+                StartChecks.run(host, MemberStart.ofPreflight(member, target), connections).all().stream()
+                        .filter(finding -> !failing.contains(finding.check()))
+                        .toList());
     }
 
     /** Checks the release of each step, given in order. */

@@ -7,6 +7,7 @@ import dev.rappel.engine.value.ExampleValue;
 import dev.rappel.engine.value.FlattenedRecord;
 import dev.rappel.engine.value.VersionNumber;
 import dev.rappel.modules.etcd.cluster.MemberAccess;
+import dev.rappel.modules.etcd.host.start.Waivers;
 import java.nio.file.Path;
 
 /** Arguments of {@code etcd.next_version}. */
@@ -25,6 +26,7 @@ public record NextVersionArguments(
         @ExampleValue("true")
         boolean anyPatch,
 
+        @FlattenedRecord Waivers waivers,
         @FlattenedRecord MemberAccess access) {
     public NextVersionArguments {
         if (target.parts().size() < 2) {

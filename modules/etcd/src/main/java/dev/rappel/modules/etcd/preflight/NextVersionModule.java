@@ -128,7 +128,12 @@ public record NextVersionModule(MemberDiscovery discovery)
                     releases,
                     false,
                     LaterSteps.ofCluster(
-                            host, MemberAccessByHost.of(call, NextVersionArguments::access), discovery, from, target),
+                            host,
+                            MemberAccessByHost.of(call, NextVersionArguments::access),
+                            discovery,
+                            from,
+                            target,
+                            call.args().waivers()),
                     abandoned.isPresent(),
                     running);
         });

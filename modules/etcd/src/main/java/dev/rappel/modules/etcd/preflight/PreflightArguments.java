@@ -9,6 +9,7 @@ import dev.rappel.engine.value.ExampleValue;
 import dev.rappel.engine.value.FlattenedRecord;
 import dev.rappel.engine.value.VersionNumber;
 import dev.rappel.modules.etcd.cluster.MemberAccess;
+import dev.rappel.modules.etcd.host.start.Waivers;
 import java.time.Duration;
 import java.util.Optional;
 
@@ -71,6 +72,7 @@ public record PreflightArguments(
         @ExampleValue("15m")
         Optional<Duration> startDeadline,
 
+        @FlattenedRecord Waivers waivers,
         @FlattenedRecord MemberAccess access) {
     public PreflightArguments {
         if (to.parts().size() < 2) {

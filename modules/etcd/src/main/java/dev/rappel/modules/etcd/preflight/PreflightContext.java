@@ -3,7 +3,6 @@ package dev.rappel.modules.etcd.preflight;
 import dev.rappel.engine.module.FileContent;
 import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.module.Parallel;
-import dev.rappel.engine.module.Script;
 import dev.rappel.engine.module.ScriptResult;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.value.VersionNumber;
@@ -17,14 +16,12 @@ import dev.rappel.modules.etcd.host.binary.ArchiveArchitectureReader;
 import dev.rappel.modules.etcd.host.binary.ArchiveVersionReader;
 import dev.rappel.modules.etcd.host.binary.LocalReleaseCache;
 import dev.rappel.modules.etcd.host.member.DiscoveredMember;
-import dev.rappel.modules.etcd.host.member.HostProblem;
 import dev.rappel.modules.etcd.host.member.ImageName;
 import dev.rappel.modules.etcd.host.member.MemberDiscovery;
 import dev.rappel.modules.etcd.host.member.PackagedBinary;
-import dev.rappel.modules.etcd.host.member.V2KeysCheck;
-import dev.rappel.modules.etcd.host.restart.RevocationListCheck;
-import dev.rappel.modules.etcd.host.restart.StartupFilesCheck;
-import dev.rappel.modules.etcd.host.restart.StartupPlacesCheck;
+import dev.rappel.modules.etcd.host.start.MemberStart;
+import dev.rappel.modules.etcd.host.start.StartChecks;
+import dev.rappel.modules.etcd.host.start.StartFindings;
 import dev.rappel.modules.etcd.rpc.AuthStatus;
 import dev.rappel.modules.etcd.rpc.DowngradeStatus;
 import dev.rappel.modules.etcd.rpc.EtcdClient;
@@ -120,36 +117,24 @@ record PreflightContext(
             ScriptResult reply = host.run(discovery.askNow(unit));
             double took = (System.nanoTime() - start) / NANOS;
             DiscoveredMember member = discovery.answer(unit, reply);
-            Script packages = PackagedBinary.query(member);
-            return StartupFilesCheck.withPrefetch(
-                    host,
-                    member,
-                    connections,
-                    Optional.of(packages),
-                    () -> new HostReport(
-                            host.name(),
-                            Optional.of(member),
-                            Optional.empty(),
-                            PackagedBinary.answer(host.run(packages)),
-                            fileProblems(host, member, connections, to),
-                            member.clock() - (before + took / 2),
-                            took / 2));
+            try (var packaged = Parallel.start(() -> PackagedBinary.on(host, member))) {
+                StartFindings findings = member.isUnit() && member.isRoot()
+                        ? StartChecks.run(host, MemberStart.ofPreflight(member, to), connections)
+                        : StartFindings.NONE;
+                return new HostReport(
+                        host.name(),
+                        Optional.of(member),
+                        Optional.empty(),
+                        packaged.get(),
+                        findings,
+                        member.clock() - (before + took / 2),
+                        took / 2);
+            }
         } catch (Failure e) {
             ClusterProblem problem = new ClusterProblem(host.name(), e.getMessage(), e.help());
-            return new HostReport(host.name(), Optional.empty(), Optional.of(problem), List.of(), List.of(), 0, 0);
+            return new HostReport(
+                    host.name(), Optional.empty(), Optional.of(problem), List.of(), StartFindings.NONE, 0, 0);
         }
-    }
-
-    private static List<HostProblem> fileProblems(
-            HostAccess host, DiscoveredMember member, MemberAccessByHost connections, MinorVersion to)
-            throws Failure, InterruptedException {
-        // Asked first, while its prefetched answer lasts.
-        List<HostProblem> places = StartupPlacesCheck.findings(host, member);
-        List<HostProblem> problems = new ArrayList<>(StartupFilesCheck.findings(host, member, connections));
-        problems.addAll(places);
-        problems.addAll(RevocationListCheck.findings(host, member, to));
-        V2KeysCheck.problem(host, member, to).ifPresent(problems::add);
-        return problems;
     }
 
     /**

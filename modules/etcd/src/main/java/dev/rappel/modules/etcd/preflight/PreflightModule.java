@@ -22,7 +22,7 @@ import dev.rappel.modules.etcd.host.member.DiscoveredMember;
 import dev.rappel.modules.etcd.host.member.MemberDiscovery;
 import dev.rappel.modules.etcd.host.member.MemberTimeouts;
 import dev.rappel.modules.etcd.host.member.V2KeysCheck;
-import dev.rappel.modules.etcd.host.restart.PeerConnections;
+import dev.rappel.modules.etcd.host.peer.PeerConnections;
 import dev.rappel.modules.etcd.rpc.AuthStatus;
 import dev.rappel.modules.etcd.version.MinorVersion;
 import java.time.Duration;
@@ -171,6 +171,10 @@ public record PreflightModule(MemberDiscovery discovery, LocalReleaseCache relea
             return new Change.Blocked<>(ProblemsText.seen(findings), ProblemsText.help(findings));
         }
         List<Act> warnings = new ArrayList<>();
+        state.situation
+                .hosts()
+                .forEach(report -> warnings.addAll(
+                        report.start().notices(report.host(), call.args().waivers())));
         PreflightChecks.outage(state.situation, call.args())
                 .ifPresent(outage -> warnings.add(Act.quiet(Act.Kind.CHECK, "clients", outage)));
         List<String> oneWay = PreflightChecks.oneWay(state.situation, call.args());

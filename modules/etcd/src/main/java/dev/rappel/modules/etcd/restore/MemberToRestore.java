@@ -3,13 +3,15 @@ package dev.rappel.modules.etcd.restore;
 import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.text.QuantityText;
+import dev.rappel.modules.NameValueParser;
+import dev.rappel.modules.SafetyQuery;
 import dev.rappel.modules.ScriptFactory;
 import dev.rappel.modules.etcd.cluster.ClusterProblem;
 import dev.rappel.modules.etcd.cluster.InitialCluster;
+import dev.rappel.modules.etcd.config.ConfigSetting;
 import dev.rappel.modules.etcd.host.member.DiscoveredMember;
 import dev.rappel.modules.etcd.host.member.HostProblem;
 import dev.rappel.modules.etcd.host.member.MemberDiscovery;
-import dev.rappel.modules.etcd.host.member.RestartBlockers;
 import dev.rappel.modules.etcd.rpc.Endpoint;
 import dev.rappel.modules.etcd.rpc.ListedMember;
 import dev.rappel.modules.etcd.snapshot.SnapshotSummary;
@@ -65,13 +67,13 @@ record MemberToRestore(
         kept.flatMap(_ -> found.installedMinor())
                 .ifPresent(installed -> state.put("other_minor", installed.toString()));
         if (directory.isPresent()) {
-            state.putAll(ScriptFactory.parseOutput(
-                    host.run(ScriptFactory.reading(
+            state.putAll(NameValueParser.pairs(SafetyQuery.of(
+                            "the etcd data directory",
                             ScriptFactory.text(MemberToRestore.class, "look.sh"),
                             directory.get(),
                             RestoreTool.find(member).orElse(""),
-                            walDir(member))),
-                    "cannot inspect the etcd data directory"));
+                            walDir(member))
+                    .lines(host)));
         }
         Optional<ImageRestoreTool> imageTool = ImageRestoreTool.of(member);
         if (imageTool.isPresent() && imageTool.get().isAvailable(host)) {
@@ -178,15 +180,6 @@ record MemberToRestore(
     /** Whether all its advertised peer URLs are local, and so unreachable from other hosts. */
     boolean isOnlyLocal() {
         return Stream.of(peerUrls().split(",", -1)).allMatch(Endpoint::isLocalUrl);
-    }
-
-    /**
-     * Whether {@code force-new-cluster} is set, so that every start forms a single-member cluster.
-     */
-    boolean forcesNewCluster() {
-        return member.option("force-new-cluster")
-                .filter(on -> !on.matches("(?i)(0|f|false|n|no|off)?"))
-                .isPresent();
     }
 
     /** The member's {@code --initial-cluster} entries: one {@code name=url} per peer URL. */
@@ -330,7 +323,7 @@ record MemberToRestore(
                 member.option("data-dir").filter(path -> path.startsWith("/")).isPresent()
                         && Stream.of("data-dir", "wal-dir", "name")
                                 .flatMap(option -> member.option(option).stream())
-                                .allMatch(RestartBlockers::isLiteral)
+                                .allMatch(ConfigSetting::isLiteral)
                         // An entrypoint may ignore the data directory that it is given, so etcd must have used this
                         // one.
                         && (member.container().isEmpty() || parseError().isEmpty() || hasData() || token().isPresent());

@@ -2,6 +2,7 @@ package dev.rappel.modules.etcd.restore;
 
 import dev.rappel.engine.module.Act;
 import dev.rappel.engine.module.Disruption;
+import dev.rappel.engine.module.MayStart;
 import dev.rappel.engine.module.Script;
 import dev.rappel.engine.module.ServiceReplacement;
 import dev.rappel.engine.module.Step;
@@ -82,10 +83,11 @@ record RestoreActs(MemberToRestore member, RestoreArguments args, SnapshotSummar
 
     Act start() {
         return Act.quiet(
-                Act.Kind.CHANGE,
-                member.unit(),
-                "start in the new cluster",
-                supervisor().start(stopped(), timeouts()));
+                        Act.Kind.CHANGE,
+                        member.unit(),
+                        "start in the new cluster",
+                        supervisor().start(stopped(), timeouts()))
+                .withAddedEffects(List.of(new MayStart(supervisor().target(stopped()), false)));
     }
 
     private static Step step(String script, Duration deadline, String... parameters) {

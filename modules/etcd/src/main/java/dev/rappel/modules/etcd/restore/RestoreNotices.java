@@ -3,9 +3,9 @@ package dev.rappel.modules.etcd.restore;
 import static dev.rappel.modules.etcd.restore.RestorePreflightArguments.BUMP_VARIABLE;
 
 import dev.rappel.engine.module.Act;
+import dev.rappel.modules.etcd.database.BackendSummary;
 import dev.rappel.modules.etcd.rpc.ListedMember;
 import dev.rappel.modules.etcd.rpc.MemberAlarm;
-import dev.rappel.modules.etcd.snapshot.BackendSummary;
 import dev.rappel.modules.etcd.snapshot.SnapshotSummary;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;

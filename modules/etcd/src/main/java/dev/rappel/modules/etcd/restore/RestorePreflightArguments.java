@@ -10,6 +10,7 @@ import dev.rappel.engine.value.Doc;
 import dev.rappel.engine.value.ExampleValue;
 import dev.rappel.engine.value.FlattenedRecord;
 import dev.rappel.modules.etcd.cluster.MemberAccess;
+import dev.rappel.modules.etcd.host.start.Waivers;
 import java.time.Duration;
 import java.util.Optional;
 
@@ -48,6 +49,7 @@ public record RestorePreflightArguments(
         @ExampleValue("30m")
         Duration downloadTimeout,
 
+        @FlattenedRecord Waivers waivers,
         @FlattenedRecord MemberAccess access)
         implements QueriesExcludedHosts, RestoresClusterData {
     static final String BUMP_VARIABLE = "etcd_restore_bump_revision";

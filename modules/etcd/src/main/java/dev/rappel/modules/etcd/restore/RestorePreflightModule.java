@@ -1,5 +1,6 @@
 package dev.rappel.modules.etcd.restore;
 
+import dev.rappel.engine.module.Act;
 import dev.rappel.engine.module.Change;
 import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.module.MachineIdentity;
@@ -42,19 +43,18 @@ public record RestorePreflightModule(MemberDiscovery discovery, SnapshotReader s
      *
      * @param quorum the probes of the hosts' members
      * @param excluded the probes of the excluded members
-     * @param startProblems why members would not start in the restored cluster
+     * @param start why members would not start in the restored cluster
      * @param otherMachines whether the snapshot is known to be from none of these machines
      */
     record State(
             RestoredCluster cluster,
             List<QuorumProbe> quorum,
             List<ExcludedMemberProbe> excluded,
-            List<ClusterProblem> startProblems,
+            RestoredStartCheck.Result start,
             boolean otherMachines) {
         State {
             quorum = List.copyOf(quorum);
             excluded = List.copyOf(excluded);
-            startProblems = List.copyOf(startProblems);
         }
     }
 
@@ -145,7 +145,7 @@ public record RestorePreflightModule(MemberDiscovery discovery, SnapshotReader s
                 quorum,
                 new ExcludedHostCheck(discovery, members.getFirst(), connections, included, QuorumProbe.FULL_TIMEOUT)
                         .refine(probes, host, inventory),
-                RestoredStartCheck.of(host.partitionHosts(), restored),
+                RestoredStartCheck.of(host.partitionHosts(), restored, call),
                 isFromOtherMachines(snapshot, host.partitionHosts()));
     }
 
@@ -169,7 +169,7 @@ public record RestorePreflightModule(MemberDiscovery discovery, SnapshotReader s
                 .ifPresent(problems::add);
         state.excluded.forEach(probe -> probe.problem(cluster.members()).ifPresent(problems::add));
         problems.addAll(cluster.problems());
-        problems.addAll(state.startProblems);
+        problems.addAll(state.start.problems());
         if (!call.args().keptVersion()) {
             problems.addAll(cluster.keptVersionProblems());
         }
@@ -196,7 +196,9 @@ public record RestorePreflightModule(MemberDiscovery discovery, SnapshotReader s
             return new Change.Blocked<>(
                     QuorumProbe.explain(inconclusive), "see etcd-health.yml; " + QuorumProbe.OVERRIDE_HELP);
         }
-        return new Change.Some<>(RestoreNotices.of(cluster, state.excluded, state.otherMachines), state, Set.of());
+        List<Act> notices = new ArrayList<>(RestoreNotices.of(cluster, state.excluded, state.otherMachines));
+        notices.addAll(state.start.notices());
+        return new Change.Some<>(notices, state, Set.of());
     }
 
     @Override

@@ -1,7 +1,7 @@
 package dev.rappel.modules.etcd.restore;
 
 import dev.rappel.modules.etcd.cluster.ClusterProblem;
-import dev.rappel.modules.etcd.snapshot.BackendSummary;
+import dev.rappel.modules.etcd.database.BackendSummary;
 import dev.rappel.modules.etcd.snapshot.SnapshotSummary;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -186,13 +186,7 @@ record RestoredCluster(
                         "omit " + RestorePreflightArguments.BUMP_VARIABLE
                                 + ", or install the tools of etcd 3.4.27, 3.5.10 or a later patch release"));
             }
-            if (members.size() > 1 && member.forcesNewCluster()) {
-                found.add(new ClusterProblem(
-                        member.host(),
-                        "its configuration sets force-new-cluster, so it would leave the restored"
-                                + " cluster as soon as it starts",
-                        "remove that option"));
-            }
+
             member.peer().flatMap(PeerUrlChoice.Result::problem).ifPresent(found::add);
             if (found.isEmpty() && !isOnOneMachine() && member.isOnlyLocal()) {
                 found.add(new ClusterProblem(

@@ -1,19 +1,25 @@
 package dev.rappel.modules.etcd.restore;
 
+import dev.rappel.engine.module.Act;
 import dev.rappel.engine.module.HostAccess;
+import dev.rappel.engine.module.ModuleCall;
 import dev.rappel.engine.module.Parallel;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.text.QuantityText;
+import dev.rappel.modules.SafetyQuery;
 import dev.rappel.modules.ScriptFactory;
 import dev.rappel.modules.etcd.cluster.ClusterProblem;
+import dev.rappel.modules.etcd.cluster.MemberAccessByHost;
 import dev.rappel.modules.etcd.host.member.DirectoryProblem;
 import dev.rappel.modules.etcd.host.member.DiscoveredMember;
 import dev.rappel.modules.etcd.host.member.HostProblem;
 import dev.rappel.modules.etcd.host.member.MemberScripts;
-import dev.rappel.modules.etcd.host.member.RestartBlockers;
-import dev.rappel.modules.etcd.host.restart.PeerHandshake;
-import dev.rappel.modules.etcd.host.restart.StartupFilesCheck;
-import dev.rappel.modules.etcd.host.restart.StartupPlacesCheck;
+import dev.rappel.modules.etcd.host.peer.PeerHandshake;
+import dev.rappel.modules.etcd.host.start.MemberStart;
+import dev.rappel.modules.etcd.host.start.StartChecks;
+import dev.rappel.modules.etcd.host.start.StartFindings;
+import dev.rappel.modules.etcd.host.start.TlsFiles;
+import dev.rappel.modules.etcd.host.start.Waivers;
 import dev.rappel.modules.etcd.rpc.Endpoint;
 import dev.rappel.modules.etcd.snapshot.SnapshotSummary;
 import dev.rappel.modules.tls.CertificateChainCheck;
@@ -31,56 +37,72 @@ import java.util.stream.Stream;
 final class RestoredStartCheck {
     private static final long DEFAULT_QUOTA = 2L << 30;
 
-    private record Findings(MemberToRestore member, List<HostProblem> problems, Optional<PeerHandshake> peerTls) {}
+    private record Findings(
+            MemberToRestore member, List<HostProblem> problems, List<Act> notices, Optional<PeerHandshake> peerTls) {}
+
+    /** @param notices the warnings, for the plan */
+    record Result(List<ClusterProblem> problems, List<Act> notices) {}
 
     private RestoredStartCheck() {}
 
     /** @param hosts the members' hosts, in the same order */
-    static List<ClusterProblem> of(List<HostAccess> hosts, RestoredCluster cluster)
+    static Result of(List<HostAccess> hosts, RestoredCluster cluster, ModuleCall<RestorePreflightArguments> call)
             throws Failure, InterruptedException {
         List<MemberToRestore> members = cluster.members();
         List<Findings> all = Parallel.all(
-                IntStream.range(0, hosts.size()).boxed().toList(), i -> inspect(hosts.get(i), members.get(i), cluster));
-        return all.stream()
-                .flatMap(own -> Stream.concat(own.problems.stream(), untrusted(own, all).stream())
-                        .map(problem -> new ClusterProblem(own.member.host(), problem.what(), problem.help())))
-                .toList();
+                IntStream.range(0, hosts.size()).boxed().toList(),
+                i -> inspect(hosts.get(i), members.get(i), cluster, call));
+        return new Result(
+                all.stream()
+                        .flatMap(own -> Stream.concat(own.problems.stream(), untrusted(own, all).stream())
+                                .map(problem -> new ClusterProblem(own.member.host(), problem.what(), problem.help())))
+                        .toList(),
+                all.stream().flatMap(own -> own.notices.stream()).toList());
     }
 
-    private static Findings inspect(HostAccess host, MemberToRestore restored, RestoredCluster cluster)
+    private static Findings inspect(
+            HostAccess host,
+            MemberToRestore restored,
+            RestoredCluster cluster,
+            ModuleCall<RestorePreflightArguments> call)
             throws Failure, InterruptedException {
         // A member that already runs in the restored cluster is not started again.
         if (restored.blocker().isPresent()
                 || (restored.wasStarted(cluster.token()) && restored.member().isRunning())) {
-            return new Findings(restored, List.of(), Optional.empty());
+            return new Findings(restored, List.of(), List.of(), Optional.empty());
         }
         DiscoveredMember member = restored.member();
         List<HostProblem> problems = new ArrayList<>(directories(host, restored));
-        // The options are written for the installed version, and are put back together with the kept one.
-        if (restored.otherMinor().isEmpty()) {
-            RestartBlockers.rejectedOptions(member)
-                    .findFirst()
-                    .or(() -> quota(member, cluster.snapshot()))
-                    .ifPresent(problems::add);
-            RestartBlockers.refusal(host, member).ifPresent(problems::add);
-        }
-        problems.addAll(StartupPlacesCheck.listeners(host, member));
         boolean hasPeers = cluster.members().size() > 1;
-        StartupFilesCheck.Loaded tls = StartupFilesCheck.load(host, member, hasPeers);
-        problems.addAll(tls.problems());
-        Optional<PeerHandshake> peerTls =
-                tls.peer().filter(_ -> hasPeers && restored.peerUrls().contains("https://"));
+        MemberStart start = MemberStart.ofRestore(member, hasPeers);
+        if (restored.otherMinor().isEmpty()) {
+            quota(member, cluster.snapshot()).ifPresent(problems::add);
+        } else {
+            start = start.withKeptVersion();
+        }
+        Waivers waivers = call.on(host.name()).waivers();
+        StartFindings findings =
+                StartChecks.run(host, start, MemberAccessByHost.of(call, RestorePreflightArguments::access));
+        problems.addAll(findings.blockers(waivers));
+        Optional<PeerHandshake> peerTls = TlsFiles.load(host, start)
+                .serving()
+                .filter(_ -> hasPeers && restored.peerUrls().contains("https://"));
         peerTls.flatMap(own -> uncovered(restored, own)).ifPresent(problems::add);
-        return new Findings(restored, problems, peerTls);
+        return new Findings(restored, problems, findings.notices(host.name(), waivers), peerTls);
     }
 
     private static List<HostProblem> directories(HostAccess host, MemberToRestore member)
             throws Failure, InterruptedException {
         String script = MemberScripts.DIRECTORY_FUNCTIONS
                 + ScriptFactory.text(RestoredStartCheck.class, "directory-problems.sh");
-        return host.run(ScriptFactory.reading(script, member.member().accountUnit(), member.dataDir(), member.walDir()))
-                .out()
-                .lines()
+        return SafetyQuery.of(
+                        "the directories for the restored data",
+                        script,
+                        member.member().accountUnit(),
+                        member.dataDir(),
+                        member.walDir())
+                .lines(host)
+                .stream()
                 .distinct()
                 .map(line -> line.startsWith("mounted ")
                         ? new HostProblem(

@@ -2,6 +2,7 @@ package dev.rappel.modules.etcd.snapshot;
 
 import com.google.protobuf.ByteString;
 import dev.rappel.engine.text.Failure;
+import dev.rappel.modules.etcd.database.BoltTree;
 import io.etcd.jetcd.api.KeyValue;
 import java.io.IOException;
 import java.io.RandomAccessFile;

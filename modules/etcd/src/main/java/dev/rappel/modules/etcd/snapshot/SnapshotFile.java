@@ -2,6 +2,8 @@ package dev.rappel.modules.etcd.snapshot;
 
 import dev.rappel.engine.module.Sha256;
 import dev.rappel.engine.text.Failure;
+import dev.rappel.modules.etcd.database.BackendSummary;
+import dev.rappel.modules.etcd.database.BoltTree;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.RandomAccessFile;

@@ -3,6 +3,7 @@ package dev.rappel.modules.etcd.snapshot;
 import dev.rappel.engine.module.FileContent;
 import dev.rappel.engine.module.MachineIdentity;
 import dev.rappel.engine.text.Failure;
+import dev.rappel.modules.etcd.database.BackendSummary;
 import dev.rappel.modules.etcd.version.MinorVersion;
 import java.io.IOException;
 import java.nio.file.Files;

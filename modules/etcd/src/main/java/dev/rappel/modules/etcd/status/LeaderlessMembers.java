@@ -8,7 +8,7 @@ import dev.rappel.modules.etcd.cluster.ClusterState;
 import dev.rappel.modules.etcd.cluster.MemberAccessByHost;
 import dev.rappel.modules.etcd.cluster.MemberReason;
 import dev.rappel.modules.etcd.cluster.MemberReport;
-import dev.rappel.modules.etcd.host.restart.PeerMemberList;
+import dev.rappel.modules.etcd.host.peer.PeerMemberList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

@@ -17,7 +17,12 @@ import dev.rappel.modules.etcd.cluster.MemberReport;
 import dev.rappel.modules.etcd.cluster.PendingDowngradeProbe;
 import dev.rappel.modules.etcd.consistency.DataComparator;
 import dev.rappel.modules.etcd.health.SplitCheck;
-import dev.rappel.modules.etcd.host.restart.MemberRestartModule;
+import dev.rappel.modules.etcd.host.member.DiscoveredMember;
+import dev.rappel.modules.etcd.host.member.MemberDiscovery;
+import dev.rappel.modules.etcd.host.start.MemberStart;
+import dev.rappel.modules.etcd.host.start.Occasion;
+import dev.rappel.modules.etcd.host.start.StartChecks;
+import dev.rappel.modules.etcd.host.start.StartFindings;
 import dev.rappel.modules.etcd.rpc.DowngradeStatus;
 import dev.rappel.modules.etcd.rpc.EtcdClient;
 import dev.rappel.modules.etcd.rpc.ListedMember;
@@ -32,7 +37,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /** Queries the members and their hosts. Whatever cannot be read is left out, so that the rest is still reported. */
-record StatusCollector(HostAccess host, MemberAccessByHost connections, MemberRestartModule restarts) {
+record StatusCollector(HostAccess host, MemberAccessByHost connections, MemberDiscovery discovery) {
 
     /** @param excludedHosts those that the play's pattern matches, but that the play leaves out */
     StatusReport collect(StatusArguments args, Set<String> excludedHosts) throws Failure, InterruptedException {
@@ -143,11 +148,7 @@ record StatusCollector(HostAccess host, MemberAccessByHost connections, MemberRe
         try {
             certificates = CertificateExpiryCheck.read(on, connections.of(on));
             disks = MemberDisk.of(on, connections);
-            return new MemberRow.HostFiles(
-                    certificates,
-                    disks,
-                    StatusWarnings.ofRestart(on.name(), restarts.inspect(on, connections)).stream()
-                            .toList());
+            return new MemberRow.HostFiles(certificates, disks, restartWarnings(on));
         } catch (Failure failure) {
             return new MemberRow.HostFiles(
                     certificates,
@@ -158,6 +159,17 @@ record StatusCollector(HostAccess host, MemberAccessByHost connections, MemberRe
                             "its files could not be checked: " + failure.getMessage(),
                             failure.help())));
         }
+    }
+
+    private List<StatusWarning> restartWarnings(HostAccess on) throws Failure, InterruptedException {
+        DiscoveredMember member = discovery.on(on, connections.of(on).unit());
+        // The advice for a pending restart is an etcd playbook, so its conditions apply.
+        MemberStart start =
+                MemberStart.of(Occasion.HEALTH, member).with(MemberStart.Trait.STRICT, member.hasPendingRestart());
+        return StatusWarnings.ofRestart(
+                on.name(),
+                member,
+                member.isUnit() && member.isRoot() ? StartChecks.run(on, start, connections) : StartFindings.NONE);
     }
 
     private OptionalLong keys(ClusterState cluster) throws InterruptedException {

@@ -7,17 +7,16 @@ import dev.rappel.engine.module.ObservationMethod;
 import dev.rappel.engine.value.Value;
 import dev.rappel.modules.ReadOnlyModule;
 import dev.rappel.modules.etcd.cluster.MemberAccessByHost;
-import dev.rappel.modules.etcd.host.restart.MemberRestartModule;
+import dev.rappel.modules.etcd.host.member.MemberDiscovery;
 import java.util.List;
 import java.util.Optional;
 
 /**
  * Reports the status of a cluster, whether or not it is healthy.
  *
- * @param restarts finds pending and unsafe restarts
+ * @param discovery finds pending and unsafe restarts
  */
-public record StatusModule(MemberRestartModule restarts)
-        implements ReadOnlyModule<StatusArguments, StatusModule.State> {
+public record StatusModule(MemberDiscovery discovery) implements ReadOnlyModule<StatusArguments, StatusModule.State> {
 
     /** The observed state, opaque to other classes. */
     public static final class State {
@@ -65,7 +64,7 @@ public record StatusModule(MemberRestartModule restarts)
     @Override
     public ObservationMethod<State> observe(ModuleCall<StatusArguments> call) {
         MemberAccessByHost connections = MemberAccessByHost.of(call, StatusArguments::access);
-        return new ObservationMethod.Direct<>(host -> new State(new StatusCollector(host, connections, restarts)
+        return new ObservationMethod.Direct<>(host -> new State(new StatusCollector(host, connections, discovery)
                 .collect(call.args(), call.excludedHosts().get().keySet())));
     }
 

@@ -3,10 +3,9 @@ package dev.rappel.modules.etcd.status;
 import dev.rappel.engine.value.VersionNumber;
 import dev.rappel.modules.etcd.cluster.PendingDowngradeProbe;
 import dev.rappel.modules.etcd.config.UnsupportedVersion;
-import dev.rappel.modules.etcd.host.member.ContainerDataCheck;
 import dev.rappel.modules.etcd.host.member.DiscoveredMember;
 import dev.rappel.modules.etcd.host.member.HostProblem;
-import dev.rappel.modules.etcd.host.restart.RestartNeed;
+import dev.rappel.modules.etcd.host.start.StartFindings;
 import dev.rappel.modules.etcd.rpc.ListedMember;
 import dev.rappel.modules.etcd.rpc.MemberStatus;
 import dev.rappel.modules.etcd.space.DatabaseUsage;
@@ -69,6 +68,15 @@ final class StatusWarnings {
                 }
                 warnings.addAll(files.warnings());
             });
+        }
+        if (warnings.stream().anyMatch(warning -> warning.kind() == Kind.RESTART_UNSAFE)) {
+            warnings.replaceAll(warning -> warning.kind() == Kind.RESTART_PENDING
+                    ? new StatusWarning(
+                            warning.kind(),
+                            warning.members(),
+                            warning.message(),
+                            "first fix the members that must not be restarted")
+                    : warning);
         }
         return StatusWarning.merged(warnings);
     }
@@ -137,25 +145,45 @@ final class StatusWarnings {
                 .map(usage -> new StatusWarning(Kind.QUOTA, List.of(), usage.describe(), usage.remedy()));
     }
 
-    /** Returns the warning about the next restart of a running member, if there is one. */
-    static Optional<StatusWarning> ofRestart(String host, RestartNeed need) {
-        DiscoveredMember member = need.member();
+    /** Returns the warnings about the next restart of a running member. One that would harm it is not advised. */
+    static List<StatusWarning> ofRestart(String host, DiscoveredMember member, StartFindings findings) {
         if (!member.isUnit() && member.otherInstances().managed().isPresent()) {
-            return Optional.empty(); // its distribution restarts it
+            return List.of(); // its distribution restarts it
         }
         List<String> hosts = List.of(host);
-        Optional<HostProblem> blocker = member.supervisor()
-                .refusal(member)
-                .or(() -> ContainerDataCheck.loss(member))
-                .or(() -> need.blocker().filter(_ -> !need.isFresh()));
-        if (blocker.isPresent()) {
-            return Optional.of(new StatusWarning(
-                    Kind.RESTART_UNSAFE,
-                    hosts,
-                    "do not restart it: " + blocker.get().what(),
-                    blocker.get().help()));
+        Stream<HostProblem> faults = findings.all().stream()
+                .filter(finding -> finding.checked() && finding.blocks())
+                .map(StartFindings.Finding::problem);
+        List<StatusWarning> warnings = new ArrayList<>();
+        Stream.concat(member.supervisor().refusal(member).stream(), faults)
+                .forEach(problem -> warnings.add(new StatusWarning(
+                        Kind.RESTART_UNSAFE, hosts, "do not restart it: " + problem.what(), problem.help())));
+        if (warnings.isEmpty()) {
+            pendingRestart(hosts, member).ifPresent(warnings::add);
         }
-        if (need.oldBinary() || need.oldConfig()) {
+        findings.all().stream()
+                .filter(finding -> !finding.checked())
+                .forEach(finding -> warnings.add(new StatusWarning(
+                        Kind.UNCHECKED,
+                        hosts,
+                        finding.problem().what(),
+                        finding.problem().help())));
+        return warnings;
+    }
+
+    private static Optional<StatusWarning> pendingRestart(List<String> hosts, DiscoveredMember member) {
+        Optional<MinorVersion> next = member.installedMinor();
+        Optional<MinorVersion> running = member.runningMinor();
+        if (next.isPresent() && running.isPresent() && !next.equals(running)) {
+            return Optional.of(new StatusWarning(
+                    Kind.RESTART_PENDING,
+                    hosts,
+                    "the binary has changed since the member started: a restart moves it from %s to %s"
+                            .formatted(running.get(), next.get()),
+                    "etcd-change-version.yml -e etcd_target=%s -e etcd_archives=DIR"
+                            .formatted(member.installed().orElseThrow().written())));
+        }
+        if (member.hasPendingRestart()) {
             String files = member.newer().isEmpty() ? "" : ": " + String.join(", ", member.newer());
             return Optional.of(new StatusWarning(
                     Kind.RESTART_PENDING,

@@ -14,12 +14,12 @@ import dev.rappel.modules.etcd.cluster.ClusterState;
 import dev.rappel.modules.etcd.cluster.HostRoute;
 import dev.rappel.modules.etcd.cluster.InitialCluster;
 import dev.rappel.modules.etcd.cluster.MemberAccessByHost;
+import dev.rappel.modules.etcd.config.ConfigSetting;
 import dev.rappel.modules.etcd.host.member.DiscoveredMember;
 import dev.rappel.modules.etcd.host.member.HostProblem;
 import dev.rappel.modules.etcd.host.member.MemberDiscovery;
-import dev.rappel.modules.etcd.host.member.RestartBlockers;
 import dev.rappel.modules.etcd.host.member.SystemdUnit;
-import dev.rappel.modules.etcd.host.restart.PeerUrlUpdate;
+import dev.rappel.modules.etcd.host.peer.PeerUrlUpdate;
 import dev.rappel.modules.etcd.rpc.Endpoint;
 import dev.rappel.modules.etcd.rpc.ListedMember;
 import java.util.ArrayList;
@@ -117,7 +117,7 @@ record MemberUrls(HostAccess host, DiscoveredMember member, Optional<ListedMembe
     }
 
     List<Endpoint.Url> urls(String option) throws Failure {
-        if (!RestartBlockers.isLiteral(value(option))) {
+        if (!ConfigSetting.isLiteral(value(option))) {
             throw Failure.of(Failure.Kind.REFUSED, "cannot change %s on %s".formatted(option, name()))
                     .why("only systemd or a script can expand " + value(option))
                     .help("write the URLs out in the member's configuration");
@@ -156,7 +156,7 @@ record MemberUrls(HostAccess host, DiscoveredMember member, Optional<ListedMembe
         peerUrls.forEach((other, urls) -> entries.computeIfPresent(
                 other.member().option("name").orElse("default"),
                 (_, _) -> urls.stream().map(Endpoint.Url::written).toList()));
-        if (!entries.equals(before) && RestartBlockers.isLiteral(value(INITIAL_CLUSTER))) {
+        if (!entries.equals(before) && ConfigSetting.isLiteral(value(INITIAL_CLUSTER))) {
             options.put(
                     INITIAL_CLUSTER,
                     entries.entrySet().stream()

@@ -8,7 +8,7 @@ import dev.rappel.modules.etcd.certificates.MemberCertificate;
 import dev.rappel.modules.etcd.cluster.ClusterProblem;
 import dev.rappel.modules.etcd.cluster.ClusterState;
 import dev.rappel.modules.etcd.cluster.ProcessOptionsReader;
-import dev.rappel.modules.etcd.host.restart.PeerUrlUpdate;
+import dev.rappel.modules.etcd.host.peer.PeerUrlUpdate;
 import dev.rappel.modules.etcd.rpc.Endpoint;
 import dev.rappel.modules.etcd.version.EtcdFix;
 import dev.rappel.modules.tls.CertificateChainCheck;

@@ -2,17 +2,24 @@ package dev.rappel.modules.etcd.guard;
 
 import dev.rappel.engine.module.GuardSettings;
 import dev.rappel.modules.etcd.cluster.MemberAccess;
+import dev.rappel.modules.etcd.host.start.Waivers;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.stream.Stream;
 
 /** The settings of an inventory without variables, except for short timeouts. */
-public final class DefaultGuardSettings implements GuardSettings {
+public record DefaultGuardSettings(Waivers waivers) implements GuardSettings {
+    public DefaultGuardSettings() {
+        this(Waivers.NONE);
+    }
+
     @Override
     public <R extends Record> R fromVariables(Class<R> type, String host) {
         return Stream.of(
                         new EtcdGuardSettings(Duration.ofSeconds(1), Duration.ofSeconds(1)),
                         new EtcdGuardSettings.ConfiguredUnit("etcd"),
+                        new EtcdGuardSettings.Mounts(false),
+                        waivers,
                         MemberAccess.DEFAULTS)
                 .filter(type::isInstance)
                 .map(type::cast)

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.rappel.modules.etcd.config.ConfigSources;
+import dev.rappel.modules.etcd.config.UnitSandbox;
 import dev.rappel.modules.etcd.config.UnitSettings;
 import dev.rappel.testkit.LocalHost;
 import java.nio.file.Files;

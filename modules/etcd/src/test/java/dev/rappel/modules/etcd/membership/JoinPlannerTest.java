@@ -8,6 +8,7 @@ import dev.rappel.modules.etcd.cluster.ClusterState;
 import dev.rappel.modules.etcd.cluster.MemberAccess;
 import dev.rappel.modules.etcd.cluster.MemberReport;
 import dev.rappel.modules.etcd.consistency.HashTimeout;
+import dev.rappel.modules.etcd.host.start.Waivers;
 import dev.rappel.modules.etcd.rpc.ListedMember;
 import dev.rappel.modules.etcd.rpc.MemberStatus;
 import java.time.Duration;
@@ -62,6 +63,7 @@ final class JoinPlannerTest {
                         Duration.ofMinutes(30),
                         deadline,
                         new HashTimeout(Duration.ofMinutes(1)),
+                        Waivers.NONE,
                         MemberAccess.DEFAULTS)
                 .start(data, own)
                 .deadline();

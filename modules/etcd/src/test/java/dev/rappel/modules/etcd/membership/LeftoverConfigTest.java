@@ -6,6 +6,7 @@ import dev.rappel.modules.etcd.config.ConfigSources;
 import dev.rappel.modules.etcd.config.ConfigSources.TextFile;
 import dev.rappel.modules.etcd.config.MemberConfig;
 import dev.rappel.modules.etcd.config.TestSources;
+import dev.rappel.modules.etcd.config.UnitSandbox;
 import dev.rappel.modules.etcd.version.MinorVersion;
 import java.util.List;
 import java.util.Map;

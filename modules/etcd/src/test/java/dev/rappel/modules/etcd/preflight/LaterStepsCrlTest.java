@@ -8,6 +8,7 @@ import dev.rappel.engine.module.ScriptResult;
 import dev.rappel.modules.etcd.cluster.ClusterProblem;
 import dev.rappel.modules.etcd.cluster.MemberAccess;
 import dev.rappel.modules.etcd.host.TestMember;
+import dev.rappel.modules.etcd.host.start.Waivers;
 import dev.rappel.modules.etcd.version.MinorVersion;
 import dev.rappel.testkit.LocalHost;
 import java.nio.charset.StandardCharsets;
@@ -80,7 +81,7 @@ final class LaterStepsCrlTest {
 
             @Override
             public ScriptResult run(Script script) {
-                return new ScriptResult(0, discovered, "");
+                return new ScriptResult(0, script.impact() instanceof Script.Impact.Shared ? discovered : "", "");
             }
 
             @Override
@@ -93,6 +94,7 @@ final class LaterStepsCrlTest {
                 _ -> MemberAccess.DEFAULTS,
                 TestMember.discovery(),
                 new MinorVersion(3, from),
-                new MinorVersion(3, to));
+                new MinorVersion(3, to),
+                Waivers.NONE);
     }
 }

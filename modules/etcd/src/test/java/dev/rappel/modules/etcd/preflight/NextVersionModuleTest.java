@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rappel.engine.value.VersionNumber;
 import dev.rappel.modules.etcd.cluster.MemberAccess;
+import dev.rappel.modules.etcd.host.start.Waivers;
 import dev.rappel.modules.etcd.version.MinorVersion;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -20,7 +21,8 @@ final class NextVersionModuleTest {
         return NextVersionModule.abandonedDowngrade(
                         Stream.of(running).map(NextVersionModuleTest::version).collect(Collectors.toSet()),
                         MinorVersion.parse(enabled),
-                        new NextVersionArguments(version(target), Path.of("releases"), false, MemberAccess.DEFAULTS))
+                        new NextVersionArguments(
+                                version(target), Path.of("releases"), false, Waivers.NONE, MemberAccess.DEFAULTS))
                 .map(MinorVersion::toString);
     }
 

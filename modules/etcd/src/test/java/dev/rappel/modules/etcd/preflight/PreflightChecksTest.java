@@ -10,7 +10,11 @@ import dev.rappel.modules.etcd.cluster.MemberReason;
 import dev.rappel.modules.etcd.cluster.MemberReport;
 import dev.rappel.modules.etcd.host.TestMember;
 import dev.rappel.modules.etcd.host.member.DiscoveredMember;
+import dev.rappel.modules.etcd.host.member.HostProblem;
 import dev.rappel.modules.etcd.host.member.PackagedBinary;
+import dev.rappel.modules.etcd.host.start.StartCheck;
+import dev.rappel.modules.etcd.host.start.StartFindings;
+import dev.rappel.modules.etcd.host.start.Waivers;
 import dev.rappel.modules.etcd.rpc.AuthStatus;
 import dev.rappel.modules.etcd.rpc.DowngradeStatus;
 import dev.rappel.modules.etcd.rpc.ListedMember;
@@ -36,6 +40,7 @@ final class PreflightChecksTest {
     private Optional<MemberStatus.Downgrade> downgrade = Optional.empty();
     private boolean learner;
     private int size = 3;
+    private StartFindings start = StartFindings.NONE;
     private String flags = "";
     private String type = "notify";
     private String machine = "x86_64";
@@ -136,14 +141,13 @@ final class PreflightChecksTest {
     }
 
     @Test
-    void a_flag_left_over_from_a_disaster_would_make_a_member_throw_out_the_others() {
-        flags = " --force-new-cluster";
-        assertThat(to("3.6.14")).hasSize(3).first().satisfies(f -> {
-            assertThat(f.seen()).contains("--force-new-cluster", "/etc/systemd/system/etcd.service");
-            assertThat(f.help()).startsWith("remove the option");
+    void a_failed_start_check_blocks_and_names_its_waiver() {
+        start = new StartFindings(List.of(new StartFindings.Finding(
+                StartCheck.FORCE_NEW_CLUSTER, new HostProblem("it is set", "remove the option"), true, true)));
+        assertThat(to("3.6.14")).hasSize(3).first().satisfies(problem -> {
+            assertThat(problem.seen()).isEqualTo("it is set");
+            assertThat(problem.help()).startsWith("remove the option").endsWith("etcd_waive_checks=force-new-cluster");
         });
-        flags = " --force-new-cluster=false";
-        assertThat(to("3.6.14")).isEmpty();
     }
 
     @Test
@@ -222,7 +226,7 @@ final class PreflightChecksTest {
         List<HostReport> hosts = new ArrayList<>(up.hosts().subList(0, 2));
         String unit = "[Service]\nExecStart=/bin/bash -c '/bin/etcd --name=$(hostname)'\n";
         DiscoveredMember down = TestMember.of("program etcd 00 3.6.14 - /bin/etcd", TestMember.unit(unit));
-        hosts.add(new HostReport("h3", Optional.of(down), Optional.empty(), List.of(), List.of(), 0, 0.5));
+        hosts.add(new HostReport("h3", Optional.of(down), Optional.empty(), List.of(), StartFindings.NONE, 0, 0.5));
         List<MemberReport> members = new ArrayList<>(up.cluster().reports().subList(0, 2));
         members.add(new MemberReport.Unresponsive("h3", MemberReason.NOT_RUNNING, "etcd does not run", ""));
         PreflightContext situation = new PreflightContext(
@@ -367,6 +371,7 @@ final class PreflightChecksTest {
                 anyPatch,
                 back,
                 Optional.empty(),
+                Waivers.NONE,
                 MemberAccess.DEFAULTS);
     }
 
@@ -380,7 +385,7 @@ final class PreflightChecksTest {
         for (int i = 1; i <= size; i++) {
             String host = "h" + i;
             hosts.add(new HostReport(
-                    host, Optional.of(member()), Optional.empty(), packaged, List.of(), i == 3 ? ahead : 0, 0.5));
+                    host, Optional.of(member()), Optional.empty(), packaged, start, i == 3 ? ahead : 0, 0.5));
             members.add(new MemberReport.Answered(host, status(i), lowest() + ".0", listed, alarms, Optional.empty()));
         }
         return new PreflightContext(

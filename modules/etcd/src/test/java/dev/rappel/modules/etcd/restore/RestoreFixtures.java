@@ -1,9 +1,9 @@
 package dev.rappel.modules.etcd.restore;
 
 import dev.rappel.engine.module.FileContent;
+import dev.rappel.modules.etcd.database.BackendSummary;
 import dev.rappel.modules.etcd.host.TestMember;
 import dev.rappel.modules.etcd.rpc.ListedMember;
-import dev.rappel.modules.etcd.snapshot.BackendSummary;
 import dev.rappel.modules.etcd.snapshot.SnapshotSummary;
 import dev.rappel.modules.etcd.version.MinorVersion;
 import java.nio.file.Path;

@@ -10,6 +10,7 @@ import dev.rappel.engine.module.Act;
 import dev.rappel.engine.module.ModuleCall;
 import dev.rappel.modules.etcd.cluster.MemberAccess;
 import dev.rappel.modules.etcd.host.TestMember;
+import dev.rappel.modules.etcd.host.start.Waivers;
 import dev.rappel.modules.etcd.snapshot.SnapshotReader;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -26,7 +27,14 @@ final class RestoreNoticesTest {
         RestorePreflightModule module =
                 new RestorePreflightModule(TestMember.discovery(), new SnapshotReader(Path.of("unused")));
         RestorePreflightArguments args = new RestorePreflightArguments(
-                "s.db", false, Optional.empty(), Optional.empty(), false, Duration.ZERO, MemberAccess.DEFAULTS);
+                "s.db",
+                false,
+                Optional.empty(),
+                Optional.empty(),
+                false,
+                Duration.ZERO,
+                Waivers.NONE,
+                MemberAccess.DEFAULTS);
 
         assertThat(RestoreNotices.of(cluster, List.of(), false))
                 .filteredOn(act -> act.subject().equals("data loss"))
@@ -35,7 +43,12 @@ final class RestoreNoticesTest {
                 .asString()
                 .contains("since revision 7", "time is unknown");
         assertThat(module.message(
-                                new RestorePreflightModule.State(cluster, List.of(), List.of(), List.of(), false),
+                                new RestorePreflightModule.State(
+                                        cluster,
+                                        List.of(),
+                                        List.of(),
+                                        new RestoredStartCheck.Result(List.of(), List.of()),
+                                        false),
                                 ModuleCall.of(args))
                         .orElseThrow()
                         .toString())

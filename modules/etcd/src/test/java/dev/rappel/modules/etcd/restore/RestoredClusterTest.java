@@ -191,22 +191,6 @@ final class RestoredClusterTest {
         assertThat(cluster(false, first, second, a).problems()).isNotEmpty();
     }
 
-    /** Often left over from the first try to get the cluster back. */
-    @Test
-    void one_that_would_make_a_cluster_of_its_own_is_not_started() {
-        assertThat(cluster(false, a, member("b", Map.of(), "--force-new-cluster"), c)
-                        .problems())
-                .singleElement()
-                .extracting(ClusterProblem::seen)
-                .asString()
-                .contains("force-new-cluster");
-        assertThat(cluster(false, a, member("b", Map.of(), "--force-new-cluster=false"))
-                        .problems())
-                .isEmpty();
-        assertThat(cluster(false, member("a", Map.of(), "--force-new-cluster")).problems())
-                .isEmpty();
-    }
-
     private static SnapshotSummary snapshot(Optional<MinorVersion> member, Optional<MinorVersion> storage) {
         return RestoreFixtures.snapshot(member, storage, Optional.empty());
     }

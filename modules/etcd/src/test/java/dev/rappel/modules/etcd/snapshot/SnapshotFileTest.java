@@ -7,6 +7,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.rappel.engine.module.FileContent;
 import dev.rappel.engine.module.Sha256;
 import dev.rappel.engine.text.Failure;
+import dev.rappel.modules.etcd.database.BackendSummary;
+import dev.rappel.modules.etcd.database.BoltTree;
 import dev.rappel.modules.etcd.rpc.ListedMember;
 import dev.rappel.modules.etcd.rpc.MemberAlarm;
 import dev.rappel.modules.etcd.version.MinorVersion;

@@ -27,11 +27,13 @@ import dev.rappel.modules.etcd.host.member.StandaloneContainer;
 import dev.rappel.modules.etcd.host.member.StaticPod;
 import dev.rappel.modules.etcd.host.member.SystemdUnit;
 import dev.rappel.modules.etcd.host.member.VersionChangeCheck;
+import dev.rappel.modules.etcd.host.start.PlannedBinary;
 import dev.rappel.modules.etcd.version.MinorVersion;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 
@@ -153,7 +155,12 @@ public final class BinaryModule implements Module<BinaryArguments, BinaryState> 
         }
         if (!stage) {
             for (String name : state.outdated()) {
-                acts.add(binaries(state.member()).install(state, name));
+                Act install = binaries(state.member()).install(state, name);
+                String replaced = Objects.requireNonNull(
+                                state.member().binaries().get(name))
+                        .path();
+                acts.add(install.withAddedEffects(
+                        List.of(new PlannedBinary(replaced, VersionNumber.parse(state.version()), state.kept()))));
             }
         }
         etcdutl.map(MissingEtcdutl::install).ifPresent(acts::add);

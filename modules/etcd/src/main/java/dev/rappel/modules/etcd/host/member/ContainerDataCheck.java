@@ -1,6 +1,7 @@
 package dev.rappel.modules.etcd.host.member;
 
 import dev.rappel.modules.etcd.cluster.ContainerMount;
+import dev.rappel.modules.etcd.config.ConfigSetting;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
@@ -46,8 +47,13 @@ public final class ContainerDataCheck {
         return member.container().flatMap(container -> new ContainerDataCheck(member, container).loss());
     }
 
+    /** Returns the problem if a stop alone loses the data, whatever starts next. */
+    public static Optional<HostProblem> lossAtStop(DiscoveredMember member) {
+        return member.container().flatMap(container -> new ContainerDataCheck(member, container).discarded());
+    }
+
     /** Like {@link #loss}, but also if the files of a running member have changed in a way that cannot be followed. */
-    static Optional<HostProblem> ofRestart(DiscoveredMember member) {
+    public static Optional<HostProblem> ofRestart(DiscoveredMember member) {
         return member.container()
                 .flatMap(container -> new ContainerDataCheck(member, container).risk(member.runsOldConfig()));
     }
@@ -62,7 +68,7 @@ public final class ContainerDataCheck {
         UnaryOperator<String> absolute =
                 path -> member.process().map(process -> process.absolute(path)).orElse(path);
         List<ContainerMount> mounts = container.nextMounts();
-        return RestartBlockers.minor(member)
+        return member.supportedMinor()
                 .filter(_ -> container.next().isPresent())
                 .map(member.stopped()::config)
                 .filter(config -> config.parseError().isEmpty())
@@ -86,7 +92,7 @@ public final class ContainerDataCheck {
     }
 
     private static boolean isKnown(String path) {
-        return path.startsWith("/") && RestartBlockers.isLiteral(path);
+        return path.startsWith("/") && ConfigSetting.isLiteral(path);
     }
 
     private Optional<HostProblem> risk(boolean changed) {
@@ -110,8 +116,12 @@ public final class ContainerDataCheck {
                                 + " run` without conditions or command output; or check them, and restart the unit with the systemd module");
     }
 
+    private Optional<HostProblem> discarded() {
+        return open.flatMap(now -> discarded("data", now.database).or(() -> discarded("WAL", now.wal)));
+    }
+
     private Optional<HostProblem> loss() {
-        return open.flatMap(now -> discarded("data", now.database).or(() -> discarded("WAL", now.wal)))
+        return discarded()
                 .or(() -> next.flatMap(then -> moved("data", open.map(Directories::database), then.database)
                         .or(() -> moved("WAL", open.map(Directories::wal), then.wal))));
     }

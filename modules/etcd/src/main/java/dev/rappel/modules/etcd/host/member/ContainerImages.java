@@ -116,7 +116,7 @@ public final class ContainerImages {
     }
 
     /** Returns a problem if a restart would have to pull its image, or would start an unknown version. */
-    static Optional<HostProblem> ofNextStart(DiscoveredMember member) {
+    public static Optional<HostProblem> ofNextStart(DiscoveredMember member) {
         Optional<MemberContainer> container = member.container().filter(_ -> member.runsOldBinary());
         Optional<String> image = container.flatMap(MemberContainer::next).map(ContainerDefinition::image);
         if (image.isEmpty()) {

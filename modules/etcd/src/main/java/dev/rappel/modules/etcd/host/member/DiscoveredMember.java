@@ -7,6 +7,7 @@ import dev.rappel.modules.etcd.cluster.OtherEtcdInstances;
 import dev.rappel.modules.etcd.cluster.ProcessOptionsReader;
 import dev.rappel.modules.etcd.config.BootstrapFile;
 import dev.rappel.modules.etcd.config.ConfigSources;
+import dev.rappel.modules.etcd.config.ConfigTranslator;
 import dev.rappel.modules.etcd.config.MemberConfig;
 import dev.rappel.modules.etcd.config.ParsedPodManifest;
 import dev.rappel.modules.etcd.config.UnappliedConfigCheck;
@@ -130,7 +131,7 @@ public record DiscoveredMember(
         }
 
         /** Returns a copy with new content and modification time. */
-        FoundText with(String now, double when) {
+        public FoundText with(String now, double when) {
             return new FoundText(role, path, now, mode, owner, when);
         }
     }
@@ -339,6 +340,11 @@ public record DiscoveredMember(
         return installed().map(MinorVersion::of);
     }
 
+    /** Returns the installed minor version; empty if it is unknown or unsupported. */
+    public Optional<MinorVersion> supportedMinor() {
+        return installedMinor().filter(minor -> ConfigTranslator.supports(minor, minor));
+    }
+
     public Optional<VersionNumber> runningVersion() {
         return process.flatMap(RunningMember::version);
     }
@@ -418,11 +424,16 @@ public record DiscoveredMember(
      * path is on a volume of the host.
      */
     public Optional<String> hostPath(String option) {
+        return option(option).flatMap(this::nextHostPath);
+    }
+
+    /** Like {@link #hostPath}, for any path that the next process sees. */
+    public Optional<String> nextHostPath(String path) {
         Optional<MemberContainer> container = container();
-        return option(option)
-                .flatMap(path -> container.isPresent()
-                        ? container.get().nextHostPath(path)
-                        : manifest().map(pod -> pod.hostPath(path)).orElse(Optional.of(path)));
+        if (container.isPresent()) {
+            return container.get().nextHostPath(path);
+        }
+        return isPod() ? manifest().flatMap(pod -> pod.hostPath(path)) : Optional.of(path);
     }
 
     /** Returns the static pod manifest; empty for a systemd unit. */
@@ -564,7 +575,7 @@ public record DiscoveredMember(
     private boolean hasRemovedSettings() {
         Optional<String> binary = Optional.ofNullable(binaries.get("etcd")).map(Binary::path);
         return process.flatMap(RunningMember::common)
-                .flatMap(common -> RestartBlockers.minor(this)
+                .flatMap(common -> supportedMinor()
                         .map(this::config)
                         // A wrapper script may also be named etcd.
                         .filter(config ->
@@ -619,7 +630,7 @@ public record DiscoveredMember(
     }
 
     /** Returns a copy with other configuration files, for planning. */
-    DiscoveredMember withTexts(List<FoundText> now) {
+    public DiscoveredMember withTexts(List<FoundText> now) {
         return with(properties, now, process, binaries, staged);
     }
 

@@ -3,6 +3,7 @@ package dev.rappel.modules.etcd.host.member;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.modules.etcd.cluster.ContainerMount;
 import dev.rappel.modules.etcd.cluster.EtcdContainer;
+import dev.rappel.modules.etcd.config.ConfigSetting;
 import dev.rappel.modules.etcd.config.ConfigSources;
 import dev.rappel.modules.etcd.config.ContainerDefinition;
 import java.util.List;
@@ -56,7 +57,7 @@ public record MemberContainer(
         if (source.isEmpty()) {
             return new ContainerMount(ContainerMount.Kind.TEMPORARY, volume.destination(), "", "");
         }
-        if (source.contains("/") || !RestartBlockers.isLiteral(source)) {
+        if (source.contains("/") || !ConfigSetting.isLiteral(source)) {
             return new ContainerMount(ContainerMount.Kind.BIND, volume.destination(), source, "");
         }
         String directory = current.mounts().stream()
@@ -71,7 +72,7 @@ public record MemberContainer(
     Optional<String> nextHostPath(String path) {
         return ContainerMount.containing(nextMounts(), path)
                 .flatMap(mount -> mount.hostPath(path))
-                .filter(found -> found.startsWith("/") && RestartBlockers.isLiteral(found));
+                .filter(found -> found.startsWith("/") && ConfigSetting.isLiteral(found));
     }
 
     /** Refuses an operation that would take the paths and binaries of a container for those of its host. */

@@ -2,8 +2,10 @@ package dev.rappel.modules.etcd.host.member;
 
 import dev.rappel.modules.etcd.cluster.ProcessOptionsReader;
 import dev.rappel.modules.etcd.config.ConfigSetting;
+import dev.rappel.modules.etcd.config.FileValueCheck;
 import dev.rappel.modules.etcd.config.MemberConfig;
 import dev.rappel.modules.etcd.config.OptionValueCheck;
+import dev.rappel.modules.etcd.config.SettingLocation;
 import dev.rappel.modules.etcd.version.MinorVersion;
 import java.util.List;
 import java.util.Optional;
@@ -41,6 +43,7 @@ public record OptionConflicts(MemberConfig config) {
     private static final Pattern RETENTION = Pattern.compile("\\d+|([0-9.]+(ns|us|µs|ms|s|m|h))+");
 
     private static final long MAX_ELECTION_TIMEOUT_MS = 50_000;
+    private static final MinorVersion NEEDS_MAPPING = new MinorVersion(3, 6);
     private static final String HELP = "fix the option, then run again";
 
     /**
@@ -78,6 +81,31 @@ public record OptionConflicts(MemberConfig config) {
                 new OptionValueCheck(config, minor)
                         .rejections()
                         .flatMap(rejection -> refused(rejection.setting(), rejection.why()).stream()));
+    }
+
+    /** Returns the reasons why a minor version would exit with this configuration. */
+    public static Stream<HostProblem> rejectedBy(MinorVersion minor, MemberConfig config) {
+        return Stream.concat(
+                Stream.of(emptyMapping(minor, config), wrongValue(minor, config))
+                        .flatMap(Optional::stream),
+                of(config, minor));
+    }
+
+    private static Optional<HostProblem> wrongValue(MinorVersion minor, MemberConfig config) {
+        return FileValueCheck.firstError(config, minor)
+                .map(why -> new HostProblem(why + "; etcd would exit at startup", "fix the option, then run again"));
+    }
+
+    /**
+     * Checks for an empty mapping, on which etcd 3.6 and later exit with "invalid
+     * peer-transport-security" (server/embed/config.go, configFromFile).
+     */
+    private static Optional<HostProblem> emptyMapping(MinorVersion minor, MemberConfig config) {
+        return config.setting("peer-transport-security")
+                .filter(_ -> minor.compareTo(NEEDS_MAPPING) >= 0)
+                .map(s -> new HostProblem(
+                        s.location().at() + " is empty, which etcd rejects at startup",
+                        "remove the empty section, or add its keys"));
     }
 
     /**
@@ -169,11 +197,18 @@ public record OptionConflicts(MemberConfig config) {
     }
 
     private Optional<HostProblem> withoutCertificate(String prefix, String urls) {
-        return isSet(prefix + "cert-file") || isSet(prefix + "key-file") || isSet(prefix + "auto-tls")
-                ? Optional.empty()
-                : given(urls)
-                        .filter(s -> s.value().contains("https://"))
-                        .flatMap(s -> refused(s, "https requires %1$scert-file and %1$skey-file".formatted(prefix)));
+        // In a configuration file, etcd ignores these keys outside their section.
+        boolean hasCertificate = Stream.of("cert-file", "key-file", "auto-tls")
+                .flatMap(name ->
+                        config.settings().stream().filter(s -> s.name().equals(prefix + name) && isSet(s.name())))
+                .anyMatch(s -> !(s.location() instanceof SettingLocation.FileKey key)
+                        || key.key().contains("."));
+        String required = config.configFile().isPresent()
+                ? "cert-file and key-file in %stransport-security".formatted(prefix.isEmpty() ? "client-" : prefix)
+                : "%1$scert-file and %1$skey-file".formatted(prefix);
+        return given(urls)
+                .filter(s -> !hasCertificate && s.value().contains("https://"))
+                .flatMap(s -> refused(s, "https requires " + required));
     }
 
     private Optional<HostProblem> tlsVersions() {
@@ -287,7 +322,7 @@ public record OptionConflicts(MemberConfig config) {
     }
 
     private Optional<ConfigSetting> given(String name) {
-        return config.setting(name).filter(s -> !s.value().isEmpty() && RestartBlockers.isLiteral(s.value()));
+        return config.setting(name).filter(s -> !s.value().isEmpty() && ConfigSetting.isLiteral(s.value()));
     }
 
     private boolean isOn(String name) {

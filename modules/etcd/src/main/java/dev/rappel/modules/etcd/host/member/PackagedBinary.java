@@ -1,8 +1,6 @@
 package dev.rappel.modules.etcd.host.member;
 
 import dev.rappel.engine.module.HostAccess;
-import dev.rappel.engine.module.Script;
-import dev.rappel.engine.module.ScriptResult;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.modules.SafetyQuery;
 import java.time.Duration;
@@ -19,11 +17,6 @@ import java.util.List;
 public record PackagedBinary(String path, String name, boolean held, String manager) {
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
-    /** Returns a script that finds the packages that own a member's binaries. */
-    public static Script query(DiscoveredMember member) {
-        return owners(member).script();
-    }
-
     /** Returns the member's binaries that belong to a package. */
     public static List<PackagedBinary> on(HostAccess host, DiscoveredMember member)
             throws Failure, InterruptedException {
@@ -37,11 +30,6 @@ public record PackagedBinary(String path, String name, boolean held, String mana
                 .toArray(String[]::new);
         return SafetyQuery.of(
                 "whether a package owns the etcd binaries", MemberDiscovery.text("packages.sh"), TIMEOUT, paths);
-    }
-
-    /** Parses the result of {@link #query}. A failed query yields no packages. */
-    public static List<PackagedBinary> answer(ScriptResult reply) {
-        return parse(reply.out());
     }
 
     private static List<PackagedBinary> parse(String output) {

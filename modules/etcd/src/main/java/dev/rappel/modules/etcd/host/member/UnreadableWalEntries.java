@@ -1,11 +1,9 @@
 package dev.rappel.modules.etcd.host.member;
 
 import dev.rappel.engine.module.HostAccess;
-import dev.rappel.engine.module.Script;
-import dev.rappel.engine.module.ScriptResult;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.value.VersionNumber;
-import dev.rappel.modules.ScriptFactory;
+import dev.rappel.modules.SafetyQuery;
 import dev.rappel.modules.etcd.config.MemberConfig;
 import dev.rappel.modules.etcd.host.member.DiscoveredMember.DataDirectory;
 import dev.rappel.modules.etcd.version.MinorVersion;
@@ -30,27 +28,10 @@ public final class UnreadableWalEntries {
     /**
      * The {@link #isInLog} pattern for requests that set member attributes or the cluster version.
      */
-    static final String METADATA = "PUT\\032./0/[vm]";
+    public static final String METADATA = "PUT\\032./0/[vm]";
 
-    /**
-     * Prints the bytes that precede the method of the newest matching request. NUL and newline are
-     * translated for grep: a WAL file is preallocated as 64 MiB of zeros, which would be a single
-     * line, and a path's length byte may equal a newline. A file name ends with the index of its
-     * first entry, so files older than the snapshot are skipped.
-     */
-    private static final String FIND_LAST_REQUEST = """
-        cd -- "$1" || exit 1
-        request=$(printf "$2")
-        for f in $(ls -r | grep '\\.wal$'); do
-          at=$(tr '\\n\\000' '\\001\\n' < "$f" | grep -aboE -e "$request" | tail -n 1)
-          if [ -n "$at" ]; then
-            tail -c "+$((${at%%:*} - 39))" "$f" | head -c 40 | od -An -v -tx1
-            exit 0
-          fi
-          first=${f##*-}
-          [ "${first%.wal}" \\> "$3" ] || exit 0
-        done
-        """;
+    /** The pattern for the request that sets the cluster version to 3.5. */
+    public static final String VERSION_3_5 = "PUT\\032./0/version..3[.]5";
 
     /** Matches the protobuf fields before the method: entry index, data length and request ID. */
     private static final Pattern REQUEST = Pattern.compile(
@@ -113,17 +94,16 @@ public final class UnreadableWalEntries {
      * @param request as for {@link #isInLog}
      * @param snapshot the raft index of the newest snapshot; older WAL files are skipped
      */
-    static long newest(HostAccess host, String walDirectory, String request, long snapshot)
+    public static long newest(HostAccess host, String walDirectory, String request, long snapshot)
             throws Failure, InterruptedException {
-        Script last =
-                ScriptFactory.reading(FIND_LAST_REQUEST, TIMEOUT, walDirectory, request, "%016x".formatted(snapshot));
-        ScriptResult reply = host.run(last);
-        if (!reply.ok()) {
-            throw Failure.of(Failure.Kind.REFUSED, "the etcd WAL on " + host.name() + " cannot be read")
-                    .why(reply.err().strip())
-                    .help("run the task with `become: true`");
-        }
-        return index(reply.out());
+        return index(SafetyQuery.of(
+                        "the WAL in " + walDirectory,
+                        MemberDiscovery.text("last-request.sh"),
+                        TIMEOUT,
+                        walDirectory,
+                        request,
+                        "%016x".formatted(snapshot))
+                .output(host));
     }
 
     /** Parses the raft index from a hex dump of the bytes before a request's method. */

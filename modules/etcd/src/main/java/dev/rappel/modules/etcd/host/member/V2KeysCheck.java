@@ -1,9 +1,8 @@
 package dev.rappel.modules.etcd.host.member;
 
 import dev.rappel.engine.module.HostAccess;
-import dev.rappel.engine.module.Script;
 import dev.rappel.engine.text.Failure;
-import dev.rappel.modules.ScriptFactory;
+import dev.rappel.modules.SafetyQuery;
 import dev.rappel.modules.etcd.host.member.DiscoveredMember.DataDirectory;
 import dev.rappel.modules.etcd.version.MinorVersion;
 import java.time.Duration;
@@ -23,15 +22,16 @@ public final class V2KeysCheck {
      * Raft snapshots store v2 keys as JSON: members under /0, keys under /1, users and roles under
      * /2.
      */
-    private static final String IN_SNAPSHOT = "grep -qE '\"Path\":\"/(1|2/[a-z]+)/' -- \"$1\" && echo yes; exit 0";
+    private static final String IN_SNAPSHOT =
+            "if yes_or_no grep -qE '\"Path\":\"/(1|2/[a-z]+)/' -- \"$1\" ; then echo yes; fi";
 
     /**
      * The pattern for v2 requests in the WAL. It includes quorum reads, which also crash 3.6. With enable-v2, every
      * health check is a quorum read (v3.5.36: server/etcdserver/api/etcdhttp/health.go, checkV2API).
      */
-    private static final String IN_LOG = "PUT\\032./[12]/|(QGET|POST|DELETE)\\032";
+    public static final String IN_LOG = "PUT\\032./[12]/|(QGET|POST|DELETE)\\032";
 
-    private static final HostProblem PROBLEM = new HostProblem(
+    public static final HostProblem PROBLEM = new HostProblem(
             "the member's data contains v2 keys or its WAL contains v2 requests, so etcd " + LAST_V2_MINOR.next()
                     + " would not start",
             "delete the keys with etcdctl 3.5 or older (ETCDCTL_API=2 etcdctl ls, rm --recursive,"
@@ -54,66 +54,28 @@ public final class V2KeysCheck {
         if (running.isEmpty()) {
             return OptionalLong.empty();
         }
-        if (isInSnapshot(host, member, running.get())) {
-            String bytes = readSnapshot(host, member, running.get(), SIZE);
-            return OptionalLong.of(bytes.matches("\\d+") ? Long.parseLong(bytes) : 0);
-        }
-        return isInLog(host, member, running.get(), WRITE_IN_LOG) ? OptionalLong.of(0) : OptionalLong.empty();
-    }
-
-    /**
-     * Returns a problem if v2 data would keep the member from starting with the next version.
-     *
-     * @param to the target minor version
-     */
-    public static Optional<HostProblem> problem(HostAccess host, DiscoveredMember member, MinorVersion to)
-            throws Failure, InterruptedException {
-        boolean affected = to.equals(LAST_V2_MINOR.next())
-                && member.runningMinor().filter(LAST_V2_MINOR::equals).isPresent();
-        return affected && (isInSnapshot(host, member, LAST_V2_MINOR) || isInLog(host, member, LAST_V2_MINOR, IN_LOG))
-                ? Optional.of(PROBLEM)
-                : Optional.empty();
-    }
-
-    /**
-     * Returns a problem if a member older than 3.5 has v2 keys and the target is newer. Only the raft snapshot is
-     * searched, because the WAL may have been purged by the time that step starts.
-     */
-    public static Optional<HostProblem> ofLaterStep(
-            HostAccess host, DiscoveredMember member, MinorVersion running, MinorVersion target)
-            throws Failure, InterruptedException {
-        boolean affected = running.compareTo(LAST_V2_MINOR) < 0 && target.compareTo(LAST_V2_MINOR) > 0;
-        return affected && isInSnapshot(host, member, running) ? Optional.of(PROBLEM) : Optional.empty();
-    }
-
-    /**
-     * Whether the WAL contains v2 requests. An unreadable WAL or a timeout does not block the upgrade, because few
-     * clusters have v2 keys and a member that fails to start is rolled back.
-     */
-    private static boolean isInLog(HostAccess host, DiscoveredMember member, MinorVersion running, String request)
-            throws InterruptedException {
-        try {
-            return UnreadableWalEntries.isInLog(host, member, running, request);
-        } catch (Failure e) {
-            return false;
-        }
-    }
-
-    private static boolean isInSnapshot(HostAccess host, DiscoveredMember member, MinorVersion running)
-            throws Failure, InterruptedException {
-        return !readSnapshot(host, member, running, IN_SNAPSHOT).isEmpty();
-    }
-
-    /** Returns the output of a script that reads the newest raft snapshot; empty if there is no snapshot. */
-    private static String readSnapshot(HostAccess host, DiscoveredMember member, MinorVersion running, String script)
-            throws Failure, InterruptedException {
-        Optional<DataDirectory> data = UnreadableWalEntries.data(member, member.config(running))
+        Optional<DataDirectory> data = UnreadableWalEntries.data(member, member.config(running.get()))
                 .filter(directory -> !directory.snapshot().isEmpty());
-        if (data.isEmpty()) {
-            return "";
+        if (data.isPresent() && isInSnapshot(host, data.get().path(), data.get().snapshot())) {
+            return OptionalLong.of(Long.parseLong(
+                    readSnapshot(host, data.get().path(), data.get().snapshot(), SIZE)));
         }
-        String newest = data.get().path() + "/member/snap/" + data.get().snapshot();
-        Script search = ScriptFactory.reading(script, TIMEOUT, newest);
-        return host.run(search).out().strip();
+        return UnreadableWalEntries.isInLog(host, member, running.get(), WRITE_IN_LOG)
+                ? OptionalLong.of(0)
+                : OptionalLong.empty();
+    }
+
+    /** Whether the raft snapshot with this file name has v2 keys, users or roles. */
+    public static boolean isInSnapshot(HostAccess host, String dataDirectory, String snapshot)
+            throws Failure, InterruptedException {
+        return !readSnapshot(host, dataDirectory, snapshot, IN_SNAPSHOT).isEmpty();
+    }
+
+    private static String readSnapshot(HostAccess host, String dataDirectory, String snapshot, String script)
+            throws Failure, InterruptedException {
+        String path = dataDirectory + "/member/snap/" + snapshot;
+        return SafetyQuery.of("the raft snapshot " + path, script, TIMEOUT, path)
+                .output(host)
+                .strip();
     }
 }

@@ -56,9 +56,10 @@ public final class VersionChangeCheck {
         MemberConfig config = member.config(from);
         ConfigTranslation translation = CheckedTranslation.of(member, from, to);
         translation.refusals().forEach(r -> found.add(problem(r)));
-        List<HostProblem> blockers = RestartBlockers.blockers(member, config).toList();
-        found.addAll(blockers);
-        if (blockers.isEmpty() && translation.refusals().isEmpty() && !member.isKeptFor(to, from)) {
+        // The start checks report what the present version rejects too.
+        if (OptionConflicts.rejectedBy(from, config).findAny().isEmpty()
+                && translation.refusals().isEmpty()
+                && !member.isKeptFor(to, from)) {
             found.addAll(afterTranslation(
                     ConfigFileInstaller.promised(member, translation).stopped(), to));
         }
@@ -106,7 +107,7 @@ public final class VersionChangeCheck {
 
     /** Returns what the restart would refuse once the target version is installed. */
     private static List<HostProblem> afterTranslation(DiscoveredMember translated, MinorVersion to) {
-        return RestartBlockers.rejectedBy(to, translated.config(to))
+        return OptionConflicts.rejectedBy(to, translated.config(to))
                 .map(problem -> new HostProblem("with etcd " + to + ", " + problem.what(), problem.help()))
                 .toList();
     }

@@ -1,8 +1,9 @@
 package dev.rappel.modules.etcd.host.options;
 
+import dev.rappel.modules.etcd.config.ConfigSetting;
 import dev.rappel.modules.etcd.config.MemberConfig;
 import dev.rappel.modules.etcd.host.member.HostProblem;
-import dev.rappel.modules.etcd.host.member.RestartBlockers;
+import dev.rappel.modules.etcd.host.peer.PeerUrlCheck;
 import java.util.List;
 import java.util.Optional;
 
@@ -20,7 +21,7 @@ final class ClientUrlCheck {
         String advertised = urls(after, ADVERTISE);
         // New advertised URLs are the operator's own statement of how clients reach the member.
         if (!advertised.equals(urls(before, ADVERTISE))
-                || !RestartBlockers.isLiteral(listen)
+                || !ConfigSetting.isLiteral(listen)
                 || !serves(urls(before, LISTEN), advertised)
                 || serves(listen, advertised)) {
             return Optional.empty();

@@ -13,6 +13,7 @@ import dev.rappel.engine.text.QuantityText;
 import dev.rappel.engine.value.Value;
 import dev.rappel.modules.ResultlessModule;
 import dev.rappel.modules.etcd.cluster.MemberAccessByHost;
+import dev.rappel.modules.etcd.config.ConfigSetting;
 import dev.rappel.modules.etcd.config.ConfigTranslation;
 import dev.rappel.modules.etcd.config.ConfigTranslation.FileChange;
 import dev.rappel.modules.etcd.config.OptionResourceCosts;
@@ -23,8 +24,9 @@ import dev.rappel.modules.etcd.host.member.DiscoveredMember;
 import dev.rappel.modules.etcd.host.member.DiscoveredMember.DataDirectory;
 import dev.rappel.modules.etcd.host.member.HostProblem;
 import dev.rappel.modules.etcd.host.member.MemberDiscovery;
-import dev.rappel.modules.etcd.host.member.RestartBlockers;
 import dev.rappel.modules.etcd.host.member.VersionChangeCheck;
+import dev.rappel.modules.etcd.host.peer.PeerUrlCheck;
+import dev.rappel.modules.etcd.host.start.BinaryTrial;
 import dev.rappel.modules.etcd.rpc.ListedMember;
 import dev.rappel.modules.etcd.version.MinorVersion;
 import java.util.ArrayList;
@@ -41,31 +43,35 @@ public final class OptionsModule implements ResultlessModule<OptionsArguments, O
      * @param listed the member's entry in the member list; queried only if its peer listeners
      *     change
      * @param rejection the error with which the installed binary rejects the new values
-     * @param nextStart what the host has against a start with the new values
+     * @param denial why the guards would deny the restart that loads the new values
      * @param lifted what may still shrink the database
      */
     record State(
             DiscoveredMember member,
             Optional<ListedMember> listed,
             Optional<String> rejection,
-            NextStart nextStart,
+            Optional<HostProblem> denial,
             Change.Lifted lifted) {
-        State(DiscoveredMember member, Optional<ListedMember> listed, Optional<String> rejection, NextStart nextStart) {
-            this(member, listed, rejection, nextStart, Change.Lifted.BY_ACTS);
+        State(
+                DiscoveredMember member,
+                Optional<ListedMember> listed,
+                Optional<String> rejection,
+                Optional<HostProblem> denial) {
+            this(member, listed, rejection, denial, Change.Lifted.BY_ACTS);
         }
 
-        State with(DiscoveredMember other, NextStart start) {
-            return new State(other, listed, rejection, start, lifted);
+        State with(DiscoveredMember other) {
+            return new State(other, listed, rejection, denial, lifted);
         }
     }
 
     /** The member's files as an earlier task will have left them. */
-    public record OptionsWritten(DiscoveredMember member, NextStart nextStart) implements Effect {}
+    public record OptionsWritten(DiscoveredMember member, Optional<HostProblem> denial) implements Effect {}
 
-    /** The checks that {@code etcd.start} makes on the host. */
+    /** Asks, for a plan, whether the state of the peers allows a restart. */
     @FunctionalInterface
-    public interface StartCheck {
-        Optional<HostProblem> blocker(
+    public interface PeerCheck {
+        Optional<HostProblem> denial(
                 HostAccess host, DiscoveredMember member, MemberAccessByHost connections, List<String> peerUrls)
                 throws Failure, InterruptedException;
     }
@@ -85,10 +91,10 @@ public final class OptionsModule implements ResultlessModule<OptionsArguments, O
 
     private final MemberDiscovery discovery;
 
-    private final StartCheck startCheck;
+    private final PeerCheck peerCheck;
 
-    public OptionsModule(BinaryVersionCache digests, StartCheck startCheck) {
-        this.startCheck = startCheck;
+    public OptionsModule(BinaryVersionCache digests, PeerCheck peerCheck) {
+        this.peerCheck = peerCheck;
         this.discovery = new MemberDiscovery(digests);
     }
 
@@ -105,17 +111,17 @@ public final class OptionsModule implements ResultlessModule<OptionsArguments, O
     private State observe(HostAccess host, ModuleCall<OptionsArguments> call) throws Failure, InterruptedException {
         DiscoveredMember member = discovery.on(host, call.args().access().unit());
         Map<String, String> options = call.args().options();
-        Optional<MinorVersion> minor = RestartBlockers.minor(member);
+        Optional<MinorVersion> minor = member.supportedMinor();
         Optional<ConfigTranslation> translation = minor.map(m -> OptionSetter.set(member.config(m), m, options, ""))
                 .filter(change -> !change.files().isEmpty());
         if (minor.isEmpty() || translation.isEmpty()) {
-            return new State(member, Optional.empty(), Optional.empty(), NextStart.of(options, Optional.empty()));
+            return new State(member, Optional.empty(), Optional.empty(), Optional.empty());
         }
         // A configuration file takes durations as bare numbers, which flags do not; OptionSetter
         // checks those.
         boolean inFile = member.config(minor.get()).configFile().isPresent();
         List<String> flags = options.entrySet().stream()
-                .filter(option -> !option.getValue().isEmpty() && RestartBlockers.isLiteral(option.getValue()))
+                .filter(option -> !option.getValue().isEmpty() && ConfigSetting.isLiteral(option.getValue()))
                 .filter(option -> !inFile || !option.getValue().matches("-?[0-9]+"))
                 .map(option -> "--" + option.getKey() + "=" + option.getValue())
                 .toList();
@@ -125,17 +131,11 @@ public final class OptionsModule implements ResultlessModule<OptionsArguments, O
                 options.containsKey(PeerUrlCheck.OPTION)
                         ? PeerUrlCheck.listed(host, connections, call.args().wantedPeerUrls())
                         : Optional.empty(),
-                RestartBlockers.rejection(
+                BinaryTrial.rejection(
                         host,
                         Objects.requireNonNull(member.binaries().get("etcd")).path(),
                         flags),
-                NextStart.of(
-                        options,
-                        startCheck.blocker(
-                                host,
-                                ConfigFileInstaller.promised(member, translation.get()),
-                                connections,
-                                call.args().wantedPeerUrls())));
+                peerCheck.denial(host, member, connections, call.args().wantedPeerUrls()));
     }
 
     @Override
@@ -144,14 +144,14 @@ public final class OptionsModule implements ResultlessModule<OptionsArguments, O
                 observed.member,
                 observed.listed,
                 observed.rejection,
-                observed.nextStart,
+                observed.denial,
                 KeepsStartConditions.liftedAfter(earlier));
         return earlier.stream()
                 .flatMap(act -> act.effects(OptionsWritten.class))
                 .filter(written ->
                         written.member().unit().equals(observed.member().unit()))
                 .reduce((_, last) -> last)
-                .map(last -> state.with(last.member(), last.nextStart().then(observed.nextStart())))
+                .map(last -> state.with(last.member()))
                 .orElse(state);
     }
 
@@ -162,7 +162,7 @@ public final class OptionsModule implements ResultlessModule<OptionsArguments, O
         if (refusal.isPresent()) {
             return refusal.get().blocked();
         }
-        Optional<MinorVersion> minor = RestartBlockers.minor(member);
+        Optional<MinorVersion> minor = member.supportedMinor();
         if (minor.isEmpty()) {
             return VersionChangeCheck.missingBinary(member).blocked();
         }
@@ -219,10 +219,9 @@ public final class OptionsModule implements ResultlessModule<OptionsArguments, O
                 translation));
         for (FileChange file : translation.files()) {
             acts.add(ConfigFileInstaller.write(member, translation, file, List.of())
-                    .withEffects(
-                            List.of(new OptionsWritten(predicted, state.nextStart()), new KeepsStartConditions())));
+                    .withEffects(List.of(new OptionsWritten(predicted, state.denial()), new KeepsStartConditions())));
         }
-        return new Change.Some<>(acts, state.with(predicted, state.nextStart()), Set.of());
+        return new Change.Some<>(acts, state.with(predicted), Set.of());
     }
 
     @Override

@@ -2,6 +2,7 @@ package dev.rappel.modules.etcd.host.restart;
 
 import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.text.Failure;
+import dev.rappel.modules.BestEffortQuery;
 import dev.rappel.modules.etcd.host.member.Supervisor;
 import java.util.HashSet;
 import java.util.Set;
@@ -26,7 +27,9 @@ public final class CrashLoopWatch {
      * @throws Failure of kind FAILED, with the member's log, if it will not come up
      */
     public void check(HostAccess host) throws Failure, InterruptedException {
-        String[] state = host.run(supervisor.crashQuery(unit)).out().strip().split(" ", 2);
+        String[] state = BestEffortQuery.output(host, supervisor.crashQuery(unit))
+                .strip()
+                .split(" ", 2);
         if (state[0].equals("failed")) {
             throw supervisor.crashFailure(host, unit, "", "it crashed, and systemd will not restart it");
         }

@@ -64,7 +64,7 @@ public record MemberRestartArguments(
         this(deadline, readOnly, always, quorumTimeout, alarms, "", access);
     }
 
-    List<String> wantedPeerUrls() {
+    public List<String> wantedPeerUrls() {
         return CommaSeparated.split(List.of(peerUrls));
     }
     /** Returns a predicate for the tolerated alarms; empty if {@code alarms} is not set. */

@@ -40,17 +40,21 @@ import dev.rappel.modules.etcd.host.member.MemberDiscovery;
 import dev.rappel.modules.etcd.host.member.MemberScripts;
 import dev.rappel.modules.etcd.host.member.MemberTimeouts;
 import dev.rappel.modules.etcd.host.member.PlannedMemberStart;
-import dev.rappel.modules.etcd.host.member.RestartBlockers;
 import dev.rappel.modules.etcd.host.member.Supervisor;
 import dev.rappel.modules.etcd.host.options.KeepsStartConditions;
 import dev.rappel.modules.etcd.host.options.OptionsModule;
-import dev.rappel.modules.etcd.host.options.PeerUrlCheck;
+import dev.rappel.modules.etcd.host.peer.PeerConnections;
+import dev.rappel.modules.etcd.host.peer.PeerUrlUpdate;
+import dev.rappel.modules.etcd.host.start.MemberStart;
+import dev.rappel.modules.etcd.host.start.Occasion;
+import dev.rappel.modules.etcd.host.start.StartChecks;
+import dev.rappel.modules.etcd.host.start.StartFindings;
+import dev.rappel.modules.etcd.host.start.Waivers;
 import dev.rappel.modules.etcd.leadership.LeadershipTransfer;
 import dev.rappel.modules.etcd.rpc.EtcdClient;
 import dev.rappel.modules.etcd.rpc.MemberAlarm;
 import dev.rappel.modules.etcd.rpc.MemberStatus;
 import dev.rappel.modules.etcd.rpc.RevisionAndTerm;
-import dev.rappel.modules.etcd.version.MinorVersion;
 import dev.rappel.modules.systemd.DependentUnits;
 import dev.rappel.modules.systemd.PlannedUnitState;
 import java.time.Duration;
@@ -111,118 +115,55 @@ public final class MemberRestartModule implements DisruptingModule<MemberRestart
     }
 
     RestartNeed inspect(HostAccess host, ModuleCall<MemberRestartArguments> call) throws Failure, InterruptedException {
-        RestartNeed state = inspect(
-                host, connections(call), call.args().always(), call.args().wantedPeerUrls());
-        boolean restarts = !call.args().readOnly()
-                && state.member().process().isPresent()
-                && (!state.isFresh() || call.args().always());
-        // In a run the guards make these queries, right before the restart.
-        return restarts && host.isPlanning()
-                ? state.withDenial(denial(
-                        host, state.member(), connections(call), call.args().wantedPeerUrls()))
-                : state;
+        DiscoveredMember member = discovery.on(host, call.args().access().unit());
+        List<String> peerUrls = call.args().wantedPeerUrls();
+        RestartNeed state = RestartNeed.of(member);
+        // A run that was killed between the restart and the update repeats both, so that one guard check covers them.
+        if (state.isFresh() && new PeerUrlUpdate(host, connections(call), member, peerUrls).isNeeded()) {
+            state = new RestartNeed(member, false, true);
+        }
+        if (call.args().readOnly()) {
+            return state.isFresh() || !member.isUnit()
+                    ? state
+                    : state.withHindrance(check(host, member, call).blocker(Waivers.NONE));
+        }
+        return state.isFresh() && !call.args().always()
+                ? state
+                : state.withDenial(
+                        plannedDenial(host, member, connections(call), peerUrls).map(RestartNeed.Denial::new));
+    }
+
+    /** Makes the start checks where no act of this module follows. The service guard makes them before its acts. */
+    private static StartFindings check(
+            HostAccess host, DiscoveredMember member, ModuleCall<MemberRestartArguments> call)
+            throws Failure, InterruptedException {
+        return StartChecks.run(
+                host,
+                MemberStart.of(Occasion.START, member)
+                        .with(MemberStart.Trait.STRICT)
+                        .withPeerUrls(call.args().wantedPeerUrls()),
+                connections(call));
     }
 
     /** Returns why the guards would deny the restart, apart from the quorum, which the plan asks them about. */
-    private static Optional<RestartNeed.Denial> denial(
+    public static Optional<HostProblem> plannedDenial(
             HostAccess host, DiscoveredMember member, MemberAccessByHost connections, List<String> peerUrls)
             throws Failure, InterruptedException {
+        // In a run the guards make these queries, right before the restart.
+        if (!host.isPlanning() || member.process().isEmpty()) {
+            return Optional.empty();
+        }
         ClusterState cluster = ClusterQuery.atBriefly(host, connections);
         Optional<HostProblem> obstacle =
                 new PeerUrlUpdate(host, connections, member, peerUrls).plannedObstacle(cluster);
-        if (obstacle.isPresent()) {
-            return Optional.of(new RestartNeed.Denial(obstacle.get(), Change.Lifted.BY_PROGRAMS));
-        }
-        Optional<HostProblem> storage = RestartGuard.newerStorage(cluster, host.name(), member.installedMinor());
-        if (storage.isPresent() || !cluster.hasQuorum()) {
-            // An earlier task may enable the downgrade, on any host.
-            return storage.map(problem -> new RestartNeed.Denial(problem, Change.Lifted.BY_ACTS));
+        if (obstacle.isPresent() || !cluster.hasQuorum()) {
+            return obstacle;
         }
         List<ClusterProblem> isolated =
                 PeerConnections.working(host, connections, cluster).isolatedPeers(host);
         return isolated.isEmpty()
                 ? Optional.empty()
-                : Optional.of(new RestartNeed.Denial(
-                        new HostProblem(ClusterProblem.seen(isolated), ClusterProblem.help(isolated)),
-                        Change.Lifted.BY_PROGRAMS));
-    }
-
-    /** Returns what would block the restart of a member whose new configuration is not written yet. */
-    public static Optional<HostProblem> plannedBlocker(
-            HostAccess host, DiscoveredMember member, MemberAccessByHost connections, List<String> peerUrls)
-            throws Failure, InterruptedException {
-        // A run makes these queries once the files are written.
-        if (!host.isPlanning()) {
-            return Optional.empty();
-        }
-        Optional<HostProblem> found = blocker(host, member, connections, peerUrls);
-        return found.isPresent() || member.process().isEmpty()
-                ? found
-                : denial(host, member, connections, peerUrls).map(RestartNeed.Denial::problem);
-    }
-
-    /** Returns whether the member needs a restart, and what would block it. Changes nothing. */
-    public RestartNeed inspect(HostAccess host, MemberAccessByHost connections) throws Failure, InterruptedException {
-        return inspect(host, connections, false, List.of());
-    }
-
-    private RestartNeed inspect(HostAccess host, MemberAccessByHost connections, boolean always, List<String> peerUrls)
-            throws Failure, InterruptedException {
-        DiscoveredMember member = discovery.on(host, connections.of(host).unit());
-        RestartNeed state = RestartNeed.of(member);
-        // A run that was killed between the restart and the update repeats both, so that one guard check covers them.
-        if (state.isFresh() && new PeerUrlUpdate(host, connections, member, peerUrls).isNeeded()) {
-            state = new RestartNeed(member, false, true, state.blocker());
-        }
-        boolean upToDate = state.isFresh() && !always;
-        if (upToDate || state.blocker().isPresent()) {
-            return state;
-        }
-        return state.with(host.share(
-                List.of(RestartNeed.class, host.name(), member, connections.of(host), peerUrls),
-                MemberDiscovery.LIFETIME,
-                () -> blocker(host, member, connections, peerUrls)));
-    }
-
-    /** Runs the checks that need to query the binary, the files or the other members. */
-    private static Optional<HostProblem> blocker(
-            HostAccess host, DiscoveredMember member, MemberAccessByHost connections, List<String> peerUrls)
-            throws Failure, InterruptedException {
-        return StartupFilesCheck.withPrefetch(
-                host,
-                member,
-                connections,
-                RestartBlockers.refusalQuery(member),
-                () -> firstBlocker(host, member, connections, peerUrls));
-    }
-
-    private static Optional<HostProblem> firstBlocker(
-            HostAccess host, DiscoveredMember member, MemberAccessByHost connections, List<String> peerUrls)
-            throws Failure, InterruptedException {
-        Optional<HostProblem> found = RestartBlockers.refusal(host, member);
-        if (found.isEmpty()) {
-            found = RestartBlockers.pending(host, member, connections);
-        }
-        if (found.isEmpty()) {
-            found = RestartBlockers.unreadableLog(host, member);
-        }
-        if (found.isEmpty()) {
-            found = StartupPlacesCheck.findings(host, member).stream().findFirst();
-        }
-        if (found.isEmpty()) {
-            found = PodProbeCheck.finding(host, member, connections);
-        }
-        Optional<MinorVersion> minor = RestartBlockers.minor(member);
-        if (found.isEmpty() && minor.isPresent()) {
-            found = RevocationListCheck.findings(host, member, minor.get()).stream()
-                    .findFirst();
-        }
-        if (found.isEmpty() && minor.isPresent()) {
-            found = PeerUrlCheck.ofPendingConfig(host, member, member.config(minor.get()), connections, peerUrls);
-        }
-        return found.isPresent()
-                ? found
-                : StartupFilesCheck.findings(host, member, connections).stream().findFirst();
+                : Optional.of(new HostProblem(ClusterProblem.seen(isolated), ClusterProblem.help(isolated)));
     }
 
     private static MemberAccessByHost connections(ModuleCall<MemberRestartArguments> call) {
@@ -238,7 +179,7 @@ public final class MemberRestartModule implements DisruptingModule<MemberRestart
         boolean stopped = false;
         boolean binaryChanged = false;
         boolean config = false;
-        Optional<OptionsModule.OptionsWritten> withOptions = Optional.empty();
+
         for (Act act : earlier) {
             String subject = act.subject();
             if (act.kind() == Act.Kind.CHECK) {
@@ -253,45 +194,29 @@ public final class MemberRestartModule implements DisruptingModule<MemberRestart
             }
             DiscoveredMember.Binary etcd = member.binaries().get("etcd");
             binaryChanged |= etcd != null && etcd.path().equals(subject);
-            // Only etcd.options declares the text that it writes.
-            Optional<OptionsModule.OptionsWritten> stillKnown = withOptions.filter(known ->
-                    known.member().texts().stream().noneMatch(t -> t.path().equals(subject)));
-            withOptions = act.effects(OptionsModule.OptionsWritten.class)
-                    .filter(written -> written.member().unit().equals(member.unit()))
-                    .findFirst()
-                    .or(() -> stillKnown);
+
             config |= subject.startsWith(dropIns)
                     || member.texts().stream().anyMatch(t -> t.path().equals(subject));
         }
-        Optional<HostProblem> blocker = config
-                ? blockerWith(withOptions, member, KeepsStartConditions.holdAfter(earlier))
-                : binaryChanged ? RestartBlockers.ofConfig(member) : observed.blocker();
+        Optional<RestartNeed.Denial> denial = observed.denial()
+                .or(() -> earlier.stream()
+                        .flatMap(act -> act.effects(OptionsModule.OptionsWritten.class))
+                        .filter(written -> written.member().unit().equals(member.unit())
+                                && KeepsStartConditions.holdAfter(earlier))
+                        .flatMap(written -> written.denial().stream())
+                        .findFirst()
+                        .map(RestartNeed.Denial::new));
         if (stopped) {
-            return new RestartNeed(member.stopped(), false, false, blocker);
+            return new RestartNeed(member.stopped(), false, false);
         }
         boolean runs = restarted || member.process().isPresent();
         return new RestartNeed(
                 member,
                 (observed.oldBinary() && !restarted) || (binaryChanged && runs),
                 (observed.oldConfig() && !restarted) || (config && runs),
-                blocker,
+                config || binaryChanged ? Optional.empty() : observed.hindrance(),
                 restarted,
-                observed.denial().map(denial -> denial.after(earlier)));
-    }
-
-    /**
-     * Returns what would block a start after the configuration has changed. Files that other tasks write are checked
-     * once they are written; they may fix the existing problems.
-     *
-     * @param predictable whether the earlier tasks change nothing but options
-     */
-    private static Optional<HostProblem> blockerWith(
-            Optional<OptionsModule.OptionsWritten> options, DiscoveredMember member, boolean predictable) {
-        return options.flatMap(written -> predictable
-                ? RestartBlockers.blocker(written.member())
-                        .or(() -> written.nextStart().blocker())
-                : RestartBlockers.ofConfig(written.member())
-                        .filter(_ -> RestartBlockers.ofConfig(member).isEmpty()));
+                denial.map(found -> found.after(earlier)));
     }
 
     @Override
@@ -305,9 +230,7 @@ public final class MemberRestartModule implements DisruptingModule<MemberRestart
         if (call.args().readOnly() || (state.isFresh() && !once)) {
             return new Change.None<>();
         }
-        if (state.blocker().isPresent()) {
-            return state.blocker().get().blocked();
-        }
+
         if (state.denial().isPresent()) {
             RestartNeed.Denial denial = state.denial().get();
             return new Change.Blocked<>(
@@ -334,9 +257,7 @@ public final class MemberRestartModule implements DisruptingModule<MemberRestart
             act = act.withNote("peer URL in the member list: " + peerUrls).withDetails(Map.of("peer_urls", peerUrls));
         }
         return new Change.Some<>(
-                List.of(act),
-                new RestartNeed(member, false, false, Optional.empty()),
-                Set.of("pid", "version", "fresh"));
+                List.of(act), new RestartNeed(member, false, false), Set.of("pid", "version", "fresh"));
     }
 
     static String dependents(DiscoveredMember member) {
@@ -406,8 +327,13 @@ public final class MemberRestartModule implements DisruptingModule<MemberRestart
     }
 
     /** Starts a member that has no clients yet, as a step of another module. */
-    public void start(HostAccess host, ModuleCall<MemberRestartArguments> call) throws Failure, InterruptedException {
-        switch (diff(inspect(host, call), call)) {
+    public void start(HostAccess host, ModuleCall<MemberRestartArguments> call, Waivers waivers)
+            throws Failure, InterruptedException {
+        RestartNeed state = inspect(host, call);
+        Optional<HostProblem> blocker = state.isFresh()
+                ? Optional.empty()
+                : check(host, state.member(), call).blocker(waivers);
+        switch (blocker.<Change<RestartNeed>>map(HostProblem::blocked).orElseGet(() -> diff(state, call))) {
             case Change.None<RestartNeed>() -> {}
             case Change.Blocked<RestartNeed>(String why, String help, var _) ->
                 throw Failure.of(Failure.Kind.REFUSED, "the member was not started")
@@ -542,7 +468,12 @@ public final class MemberRestartModule implements DisruptingModule<MemberRestart
                                 .map(VersionNumber::written)
                                 .orElse(""))
                 .put("fresh", state.isFresh())
-                .put("hindrance", blocker(state))
+                .put(
+                        "hindrance",
+                        state.hindrance()
+                                .filter(_ -> !state.isFresh())
+                                .map(HostProblem::toString)
+                                .orElse(""))
                 .put(
                         "pid",
                         state.member()
@@ -550,10 +481,6 @@ public final class MemberRestartModule implements DisruptingModule<MemberRestart
                                 .map(DiscoveredMember.RunningMember::pid)
                                 .orElse(0L))
                 .fields();
-    }
-
-    private static String blocker(RestartNeed state) {
-        return state.isFresh() ? "" : state.blocker().map(HostProblem::toString).orElse("");
     }
 
     /**

@@ -3,16 +3,15 @@ package dev.rappel.modules.etcd.host.restart;
 import dev.rappel.engine.module.Act;
 import dev.rappel.engine.module.Disruption;
 import dev.rappel.engine.module.HostAccess;
+import dev.rappel.engine.module.MayStart;
 import dev.rappel.engine.module.Script;
 import dev.rappel.engine.module.ScriptResult;
 import dev.rappel.engine.module.Step;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.modules.etcd.cluster.JournalExplainer;
 import dev.rappel.modules.etcd.host.member.DiscoveredMember;
-import dev.rappel.modules.etcd.host.member.HostProblem;
 import dev.rappel.modules.etcd.host.member.MemberScripts;
 import dev.rappel.modules.etcd.host.member.MemberTimeouts;
-import dev.rappel.modules.etcd.host.member.RestartBlockers;
 import dev.rappel.modules.systemd.PlannedUnitState;
 import java.time.Duration;
 import java.util.List;
@@ -25,11 +24,6 @@ import java.util.Optional;
 public final class OutageRestart {
     private OutageRestart() {}
 
-    /** Returns why the member would not start with the files on disk. */
-    public static Optional<HostProblem> blocker(DiscoveredMember member) {
-        return member.supervisor().refusal(member).or(() -> RestartBlockers.blocker(member));
-    }
-
     public static Act act(DiscoveredMember member, Optional<Duration> deadline, String description) {
         return Act.quiet(
                         Act.Kind.INTERRUPT,
@@ -38,6 +32,7 @@ public final class OutageRestart {
                         member.supervisor().start(member, MemberTimeouts.of(member, deadline)))
                 .withAddedEffects(List.of(
                         new Disruption(member.supervisor().target(member), Disruption.Extent.OUTAGE),
+                        new MayStart(member.supervisor().target(member), true),
                         new PlannedUnitState(member.unit(), true)));
     }
 

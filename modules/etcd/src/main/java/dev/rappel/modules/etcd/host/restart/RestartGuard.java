@@ -10,10 +10,8 @@ import dev.rappel.modules.etcd.cluster.ClusterHealthCheck;
 import dev.rappel.modules.etcd.cluster.ClusterProblem;
 import dev.rappel.modules.etcd.cluster.ClusterQuery;
 import dev.rappel.modules.etcd.cluster.ClusterState;
-import dev.rappel.modules.etcd.host.member.HostProblem;
 import dev.rappel.modules.etcd.leadership.LeadershipTransfer;
 import dev.rappel.modules.etcd.rpc.MemberAlarm;
-import dev.rappel.modules.etcd.version.MinorVersion;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -55,46 +53,16 @@ public record RestartGuard(
             ClusterState state = probe.query();
             GuardVerdict verdict = RestartPreconditions.evaluate(state, host.name());
             if (!(verdict instanceof GuardVerdict.Denied denied)) {
-                return blocker(state, host.name()).orElse(verdict);
+                return newAlarm(state, host.name()).orElse(verdict);
             } else if (denied.reason() == GuardVerdict.Reason.LEADER) {
                 // No earlier task has transferred leadership, or the member has become the leader again.
-                return blocker(state, host.name()).orElseGet(() -> LeadershipTransfer.asRemedy(denied, next));
+                return newAlarm(state, host.name()).orElseGet(() -> LeadershipTransfer.asRemedy(denied, next));
             } else if (denied.reason() != GuardVerdict.Reason.PEERS_UNHEALTHY || countdown.isOver()) {
                 return verdict;
             }
             host.reportProgress("waiting for the other members " + countdown + ": " + denied.why());
             host.pause(RETRY_INTERVAL);
         }
-    }
-
-    /** Returns a reason other than the quorum to deny the restart. */
-    private Optional<GuardVerdict> blocker(ClusterState state, String host) {
-        return newerStorage(state, host, next.map(MinorVersion::of))
-                .<GuardVerdict>map(
-                        problem -> new GuardVerdict.Denied(problem.what(), problem.help(), ModuleCall.nothing()))
-                .or(() -> newAlarm(state, host));
-    }
-
-    /**
-     * Returns a problem if the storage version is too new for the next binary, because no downgrade was enabled or it
-     * has been cancelled. Members before 3.6 do not report a storage version.
-     */
-    static Optional<HostProblem> newerStorage(ClusterState state, String host, Optional<MinorVersion> minor) {
-        return state.on(host)
-                .flatMap(self -> self.status().storage())
-                .flatMap(MinorVersion::parse)
-                .filter(storage -> minor.filter(n -> storage.compareTo(n) > 0).isPresent())
-                .map(storage -> new HostProblem(
-                        host
-                                + " has storage version "
-                                + storage
-                                + ", on which etcd "
-                                + minor.map(MinorVersion::toString).orElse("")
-                                + " cannot start: the downgrade is no longer enabled",
-                        "to downgrade, run the playbook again from the start; to stay at "
-                                + storage
-                                + ": "
-                                + storage.rollbackPlaybook()));
     }
 
     /**

@@ -4,7 +4,6 @@ import dev.rappel.engine.module.Act;
 import dev.rappel.engine.module.Change;
 import dev.rappel.modules.etcd.host.member.DiscoveredMember;
 import dev.rappel.modules.etcd.host.member.HostProblem;
-import dev.rappel.modules.etcd.host.member.RestartBlockers;
 import dev.rappel.modules.etcd.host.options.KeepsStartConditions;
 import java.util.List;
 import java.util.Optional;
@@ -16,7 +15,7 @@ import java.util.Optional;
  *     planned acts
  * @param oldConfig whether the configuration changed after the process started, now or after
  *     earlier planned acts
- * @param blocker why it must not be started with the files on disk
+ * @param hindrance why it must not be started with the files on disk; only determined for {@code read_only}
  * @param started whether an earlier task of the plan starts or restarts it
  * @param denial why the guards would deny the restart in the present state of the cluster
  */
@@ -24,33 +23,36 @@ public record RestartNeed(
         DiscoveredMember member,
         boolean oldBinary,
         boolean oldConfig,
-        Optional<HostProblem> blocker,
+        Optional<HostProblem> hindrance,
         boolean started,
         Optional<Denial> denial) {
 
     /** Why the guards would deny the restart, and which earlier changes may remove the cause. */
     record Denial(HostProblem problem, Change.Lifted lifted) {
+        Denial(HostProblem problem) {
+            this(problem, Change.Lifted.BY_PROGRAMS);
+        }
+
         /** Returns the denial after these acts on the member's own host, which may for example renew a certificate. */
         Denial after(List<Act> earlier) {
             return KeepsStartConditions.holdAfter(earlier) ? this : new Denial(problem, Change.Lifted.BY_ACTS);
         }
     }
 
-    RestartNeed(DiscoveredMember member, boolean oldBinary, boolean oldConfig, Optional<HostProblem> blocker) {
-        this(member, oldBinary, oldConfig, blocker, false, Optional.empty());
+    RestartNeed(DiscoveredMember member, boolean oldBinary, boolean oldConfig) {
+        this(member, oldBinary, oldConfig, Optional.empty(), false, Optional.empty());
     }
 
     public static RestartNeed of(DiscoveredMember member) {
-        return new RestartNeed(member, member.runsOldBinary(), member.runsOldConfig(), RestartBlockers.blocker(member));
+        return new RestartNeed(member, member.runsOldBinary(), member.runsOldConfig());
     }
 
-    /** Returns a copy with this blocker, unless there already is one. */
-    RestartNeed with(Optional<HostProblem> found) {
-        return new RestartNeed(member, oldBinary, oldConfig, blocker.or(() -> found), started, denial);
+    RestartNeed withHindrance(Optional<HostProblem> found) {
+        return new RestartNeed(member, oldBinary, oldConfig, found, started, denial);
     }
 
     RestartNeed withDenial(Optional<Denial> found) {
-        return new RestartNeed(member, oldBinary, oldConfig, blocker, started, found);
+        return new RestartNeed(member, oldBinary, oldConfig, hindrance, started, found);
     }
 
     boolean isUp() {

@@ -16,7 +16,7 @@ final class ContainerDataCheckTest {
     private static final String MOUNTED = unit("-v /var/lib/etcd:/data", DATA_DIR);
 
     private static String blocker(DiscoveredMember member) {
-        return RestartBlockers.blocker(member).map(HostProblem::what).orElse("");
+        return ContainerDataCheck.ofRestart(member).map(HostProblem::what).orElse("");
     }
 
     @Test

@@ -79,7 +79,8 @@ final class ContainerVersionChangeTest {
         assertThat(changed.config(TO).value("feature-gates")).isEmpty();
         assertThat(changed.config(TO).value("experimental-initial-corrupt-check"))
                 .isEmpty();
-        assertThat(RestartBlockers.ofConfig(changed)).isEmpty();
+        assertThat(ContainerDataCheck.ofRestart(changed)).isEmpty();
+        assertThat(OptionConflicts.rejectedBy(TO, changed.config(TO))).isEmpty();
         assertThat(image(edited(changed, ImageEdit.of(changed.sources(), IMAGE).orElseThrow())))
                 .isEqualTo(IMAGE);
     }
@@ -225,18 +226,18 @@ final class ContainerVersionChangeTest {
     void a_restart_is_blocked_if_its_image_is_missing_or_of_an_unknown_version() {
         String unit = "[Service]\nExecStart=docker run -v /var/lib/etcd:/data %s etcd --data-dir /data\n";
 
-        assertThat(RestartBlockers.blocker(running(DATA_MOUNT, TestMember.unit(unit.formatted("etcd:v3.7.4"))))
+        assertThat(ContainerImages.ofNextStart(running(DATA_MOUNT, TestMember.unit(unit.formatted("etcd:v3.7.4"))))
                         .orElseThrow()
                         .what())
                 .contains("not on the host");
-        assertThat(RestartBlockers.blocker(running(
+        assertThat(ContainerImages.ofNextStart(running(
                                 DATA_MOUNT,
                                 TestMember.unit(unit.formatted("etcd")),
                                 "image bb localhost/etcd:latest -"))
                         .orElseThrow()
                         .what())
                 .contains("version is unknown");
-        assertThat(RestartBlockers.blocker(running(
+        assertThat(ContainerImages.ofNextStart(running(
                         DATA_MOUNT, TestMember.unit(unit.formatted("etcd")), "image aa localhost/etcd:latest -")))
                 .isEmpty();
     }

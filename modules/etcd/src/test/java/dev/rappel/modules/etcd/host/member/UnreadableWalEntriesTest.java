@@ -4,7 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rappel.engine.value.VersionNumber;
 import dev.rappel.modules.etcd.host.TestMember;
-import dev.rappel.modules.etcd.version.MinorVersion;
+import dev.rappel.modules.etcd.host.start.MemberStart;
+import dev.rappel.modules.etcd.host.start.Occasion;
+import dev.rappel.modules.etcd.host.start.StartCheck;
+import dev.rappel.modules.etcd.host.start.StartRules;
 import dev.rappel.testkit.LocalHost;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -101,7 +104,7 @@ final class UnreadableWalEntriesTest {
     void a_program_that_was_put_there_by_hand_and_would_end_on_them_is_not_started() throws Exception {
         write("0000000000000001-0000000000000100.wal", REQUEST, text("/0/version"));
         assertThat(hindrance("3.7.1", "-")).hasValueSatisfying(problem -> {
-            assertThat(problem.what()).contains("3.7.1 is installed, which crashes");
+            assertThat(problem.what()).contains("3.7.1 crashes");
             assertThat(problem.help()).contains("3.7.4", "etcd-downgrade-cancel");
         });
         assertThat(hindrance("3.7.4", "-")).isEmpty();
@@ -114,14 +117,14 @@ final class UnreadableWalEntriesTest {
         Path data = log.resolve("d");
         Files.createDirectories(data.resolve("member/snap"));
         write("0000000000000001-0000000000000100.wal", REQUEST, text("/0/version"));
-        assertThat(keysOfEtcd2(data, "-")).isEmpty();
+        assertThat(keysOfEtcd2(data)).isEmpty();
         write("0000000000000001-0000000000000100.wal", REQUEST, text("/1/coreos.com"));
-        assertThat(keysOfEtcd2(data, "-")).isPresent();
+        assertThat(keysOfEtcd2(data)).isPresent();
         String later = "0000000000000002-0000000000000200.snap";
         Files.writeString(data.resolve("member/snap/" + later), "\"Path\":\"/0/members\"");
-        assertThat(keysOfEtcd2(data, later)).isEmpty();
+        assertThat(keysOfEtcd2(data)).isEmpty();
         Files.writeString(data.resolve("member/snap/" + later), "\"Path\":\"/1/coreos.com\"");
-        assertThat(keysOfEtcd2(data, later)).isPresent();
+        assertThat(keysOfEtcd2(data)).isPresent();
     }
 
     /** As a member with enable-v2 logs each time when somebody asks for its health. */
@@ -129,38 +132,38 @@ final class UnreadableWalEntriesTest {
     void questions_by_the_interface_of_etcd_2_are_found_in_the_log() throws Exception {
         byte[] start = Arrays.copyOf(REQUEST, REQUEST.length - 6);
         write("0000000000000001-0000000000000100.wal", start, new byte[] {4, 'Q', 'G', 'E', 'T', 0x1a, 0, 0x22, 0});
-        assertThat(keysOfEtcd2(Files.createDirectory(log.resolve("d")), "-")).isPresent();
+        assertThat(keysOfEtcd2(Files.createDirectory(log.resolve("d")))).isPresent();
     }
 
     /** A container may have its own names for folders. */
     @Test
     void a_log_that_cannot_be_read_tells_nothing_of_keys_of_etcd_2() throws Exception {
         log = log.resolve("elsewhere");
-        assertThat(keysOfEtcd2(log, "-")).isEmpty();
+        assertThat(keysOfEtcd2(log)).isEmpty();
     }
 
-    private Optional<HostProblem> keysOfEtcd2(Path data, String snapshot) throws Exception {
-        return V2KeysCheck.problem(
-                new LocalHost(),
-                TestMember.of(
-                        "program etcd 00 3.5.36 - /bin/etcd",
-                        "pid 7",
-                        "exe_version 3.5.36",
-                        TestMember.unit("[Service]\nExecStart=/bin/etcd --wal-dir " + log + "\n"),
-                        "data " + snapshot + " 0 0 open " + data),
-                new MinorVersion(3, 6));
+    private Optional<HostProblem> keysOfEtcd2(Path data) throws Exception {
+        return problem(StartCheck.V2_DATA, "3.5.36", "3.6.14", data);
     }
 
     /** Of a member that runs 3.6. */
     private Optional<HostProblem> hindrance(String installed, String snapshot) throws Exception {
-        return RestartBlockers.unreadableLog(
-                new LocalHost(),
-                TestMember.of(
-                        "program etcd 11 " + installed + " - /bin/etcd",
-                        "pid 7",
-                        "exe_version 3.6.14",
-                        "environ ETCD_DATA_DIR=/d",
-                        TestMember.unit("[Service]\nExecStart=/bin/etcd --data-dir /d --wal-dir " + log + "\n"),
-                        "data " + snapshot + " 0 0 open /d"));
+        if (!snapshot.equals("-")) {
+            Files.createFile(Files.createDirectories(log.resolve("member/snap")).resolve(snapshot));
+        }
+        return problem(StartCheck.WAL_ENTRIES, "3.6.14", installed, log);
+    }
+
+    private Optional<HostProblem> problem(StartCheck check, String running, String installed, Path data)
+            throws Exception {
+        DiscoveredMember member = TestMember.of(
+                "show ActiveState=active",
+                "show SubState=running",
+                "program etcd 11 " + installed + " - /bin/etcd",
+                "pid " + ProcessHandle.current().pid(),
+                "exe_version " + running,
+                TestMember.unit("[Service]\nExecStart=/bin/etcd --data-dir " + data + " --wal-dir " + log + "\n"));
+        return StartRules.problems(new LocalHost(), MemberStart.of(Occasion.START, member), check).stream()
+                .findFirst();
     }
 }

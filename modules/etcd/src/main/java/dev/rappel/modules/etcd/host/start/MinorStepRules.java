@@ -1,0 +1,148 @@
+package dev.rappel.modules.etcd.host.start;
+
+import dev.rappel.engine.text.Failure;
+import dev.rappel.engine.value.VersionNumber;
+import dev.rappel.modules.etcd.host.member.HostProblem;
+import dev.rappel.modules.etcd.host.member.UnreadableWalEntries;
+import dev.rappel.modules.etcd.host.member.V2KeysCheck;
+import dev.rappel.modules.etcd.version.MinimumPatches;
+import dev.rappel.modules.etcd.version.MinorVersion;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** The conditions of single steps between minor versions. */
+final class MinorStepRules {
+    private static final MinorVersion V3_4 = new MinorVersion(3, 4);
+    private static final MinorVersion V3_5 = V3_4.next();
+
+    private MinorStepRules() {}
+
+    /** Returns the minor version that the member leaves with this start. */
+    private static Optional<MinorVersion> leftMinor(MemberStart start, StartProbe probe)
+            throws Failure, InterruptedException {
+        return start.minor().isEmpty()
+                ? Optional.empty()
+                : probe.previousMinor()
+                        .filter(from -> !from.equals(start.minor().get()));
+    }
+
+    /** Whether the start would replay a matching v2 request from the WAL. */
+    static boolean replays(StartProbe probe, String request) throws Failure, InterruptedException {
+        Optional<NextData> data = probe.nextData().filter(NextData::hasWal);
+        return data.isPresent()
+                && UnreadableWalEntries.newest(
+                                probe.host(),
+                                data.get().directories().wal(),
+                                request,
+                                data.get().snapshotIndex())
+                        > data.get().snapshotIndex();
+    }
+
+    /** See {@link V2KeysCheck}. */
+    static List<Fault> v2Data(MemberStart start, StartProbe probe) throws Failure, InterruptedException {
+        Optional<MinorVersion> from =
+                start.minor().filter(to -> to.compareTo(V3_5) > 0).isPresent()
+                        ? leftMinor(start, probe).filter(minor -> minor.compareTo(V3_5) <= 0)
+                        : Optional.empty();
+        if (from.isEmpty()) {
+            return List.of();
+        }
+        Optional<NextData> data =
+                probe.nextData().filter(next -> !next.snapshot().isEmpty());
+        boolean found = (data.isPresent()
+                        && V2KeysCheck.isInSnapshot(
+                                probe.host(),
+                                data.get().directories().data(),
+                                data.get().snapshot()))
+                // The WAL of 3.4 may have been purged by the time that the step from 3.5 begins.
+                || (from.get().equals(V3_5) && replays(probe, V2KeysCheck.IN_LOG));
+        boolean skipped = start.option("v2-deprecation").equals(Optional.of("write-only-skip-check"));
+        return found
+                ? List.of(
+                        skipped && start.occasion() != Occasion.PREFLIGHT
+                                ? Fault.advice(V2KeysCheck.PROBLEM)
+                                : Fault.harm(V2KeysCheck.PROBLEM))
+                : List.of();
+    }
+
+    /** See {@link UnreadableWalEntries}. A member that has run the same minor version has replayed that WAL already. */
+    static List<Fault> walEntries(MemberStart start, StartProbe probe) throws Failure, InterruptedException {
+        Optional<VersionNumber> affected = start.version().filter(UnreadableWalEntries::isAffected);
+        return affected.isPresent()
+                        && leftMinor(start, probe).isPresent()
+                        && replays(probe, UnreadableWalEntries.METADATA)
+                ? List.of(Fault.harm(new HostProblem(
+                        "etcd " + affected.get().written() + " crashes on WAL entries written by 3.5 members",
+                        "install 3.7.4 or later; or run "
+                                + MinorVersion.of(affected.get()).rollbackPlaybook()
+                                + ", which works around those entries and restarts the members")))
+                : List.of();
+    }
+
+    /** 3.4 does not know the field in which 3.5 logs a password, nor the keys of 3.5 that restrict certificates. */
+    static List<Fault> accessControl(MemberStart start, StartProbe probe) throws Failure, InterruptedException {
+        if (start.minor().filter(to -> to.compareTo(V3_5) <= 0).isEmpty()
+                || leftMinor(start, probe)
+                        .filter(from -> from.compareTo(V3_5) <= 0)
+                        .isEmpty()) {
+            return List.of();
+        }
+        boolean down = start.minor().get().equals(V3_4) && start.occasion() != Occasion.ROLLBACK;
+        List<Fault> faults = new ArrayList<>();
+        // The database is read, because 3.4 before 3.4.31 crashes when a 3.5 peer is asked for this.
+        if (probe.nextDatabase().filter(database -> database.summary().auth()).isPresent()) {
+            HostProblem problem = new HostProblem(
+                    "authentication is enabled, and a 3.4 member that applies a password from the log of 3.5 stores an empty one",
+                    down
+                            ? "run etcdctl auth disable and delete the users first; recreate them afterwards"
+                            : "set no password while the versions are mixed");
+            faults.add(down ? Fault.harm(problem).restingOn(StartInput.CLUSTER) : Fault.advice(problem));
+        }
+        start.config().settings().stream()
+                .filter(key -> down
+                        && key.name().matches(".*-transport-security\\.allowed-.*")
+                        && !key.value().matches("|\\[]"))
+                .map(key -> new HostProblem(
+                        "etcd 3.4 ignores " + key.location().at() + ", and would accept any certificate of the CA",
+                        "configure the member with flags or variables instead of a file"))
+                .forEach(problem -> faults.add(Fault.harm(problem).restingOn(StartInput.OPTIONS)));
+        return faults;
+    }
+
+    /** Gives the advice of etcd's upgrade and downgrade guides. */
+    static List<Fault> release(MemberStart start, StartProbe probe) throws Failure, InterruptedException {
+        // The plan of an etcd module has known the version, and has given this advice.
+        boolean repeated = start.has(MemberStart.Trait.STRICT) && !probe.host().isPlanning();
+        Optional<MinorVersion> left = repeated || start.has(MemberStart.Trait.KEPT_BINARY)
+                ? Optional.empty()
+                : leftMinor(start, probe)
+                        .filter(from -> from.isNextTo(start.minor().orElseThrow()));
+        if (left.isEmpty()) {
+            return List.of();
+        }
+        MinorVersion from = left.get();
+        VersionNumber version = start.version().orElseThrow();
+        MinorVersion to = MinorVersion.of(version);
+        MinimumPatches minimums = MinimumPatches.of(from, to);
+        List<HostProblem> advice = new ArrayList<>();
+        if (version.parts().size() > 2 && version.patch() < minimums.target()) {
+            advice.add(new HostProblem(
+                    version + " is too old a patch of " + to + ": " + minimums.fault(),
+                    "use " + to + "." + minimums.target() + " or newer"));
+        }
+        start.member()
+                .runningVersion()
+                .filter(running -> running.patch() < minimums.members())
+                .ifPresent(running -> advice.add(new HostProblem(
+                        "etcd does not support the step from " + running + " to " + to,
+                        "upgrade to " + from + "." + minimums.members() + " or newer first")));
+        if (probe.host().isPlanning() && !start.has(MemberStart.Trait.SNAPSHOT_TAKEN)) {
+            advice.add(new HostProblem(
+                    "the member changes from %s to %s, and this plan takes no snapshot first".formatted(from, to),
+                    "take one with etcd-backup.yml, or use etcd-%s-%s-to-%s.yml"
+                            .formatted(to.compareTo(from) > 0 ? "upgrade" : "downgrade", from, to)));
+        }
+        return advice.stream().map(Fault::advice).toList();
+    }
+}

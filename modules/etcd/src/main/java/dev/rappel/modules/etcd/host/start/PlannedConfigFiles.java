@@ -1,0 +1,120 @@
+package dev.rappel.modules.etcd.host.start;
+
+import dev.rappel.engine.module.Act;
+import dev.rappel.engine.value.Value;
+import dev.rappel.modules.etcd.host.member.DiscoveredMember;
+import dev.rappel.modules.etcd.host.member.DiscoveredMember.FoundText;
+import dev.rappel.modules.etcd.host.member.DiscoveredMember.Role;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+
+/** Applies planned writes and removals to the files that configure a member. Performs no I/O. */
+final class PlannedConfigFiles {
+    private PlannedConfigFiles() {}
+
+    /** Whether an act is on a file from which the member takes its options, or on a new drop-in of its unit. */
+    static boolean configures(DiscoveredMember member, Act act) {
+        return find(member, act).isPresent() || isDropIn(member, act.subject());
+    }
+
+    /** Returns the member after such an act; empty if the file's new text is unknown. */
+    static Optional<DiscoveredMember> after(DiscoveredMember member, Act act) {
+        Optional<FoundText> old = find(member, act);
+        boolean isManifest = old.filter(text -> text.role() == Role.MANIFEST).isPresent();
+        List<FoundText> texts = new ArrayList<>(member.texts());
+        if (act.kind() == Act.Kind.REMOVE) {
+            // A pod whose manifest is removed is only stopped.
+            old.filter(_ -> !isManifest).ifPresent(texts::remove);
+            return Optional.of(member.withTexts(texts));
+        }
+        // An act that was planned from another text, or whose secrets the journal has masked, predicts nothing. The
+        // script of a running member has not been read.
+        String present = old.map(FoundText::text).orElse("");
+        Optional<String> written = act.difference()
+                .filter(diff -> act.kind() == Act.Kind.CREATE
+                        || act.disrupts()
+                        || present.isEmpty()
+                        || text(diff.before()).equals(present))
+                .map(diff -> text(diff.after()));
+        if (written.isEmpty()) {
+            return Optional.empty();
+        }
+        if (old.isPresent()) {
+            texts.set(texts.indexOf(old.get()), old.get().with(written.get(), member.clock()));
+        } else {
+            // systemd applies drop-ins in the order of their names, wherever they are.
+            int position = 0;
+            while (position < texts.size()
+                    && !(isDropIn(member, texts.get(position).path())
+                            && name(texts.get(position).path()).compareTo(name(act.subject())) > 0)) {
+                position++;
+            }
+            texts.add(position, new FoundText(Role.UNIT, act.subject(), written.get(), "", "", member.clock()));
+        }
+        return Optional.of(member.withTexts(texts));
+    }
+
+    /** Returns the member as a static pod whose manifest an act is about to create. */
+    static DiscoveredMember withManifest(DiscoveredMember member, Act act) {
+        return member.withTexts(List.of(new FoundText(Role.MANIFEST, act.subject(), "", "", "", member.clock())));
+    }
+
+    /** Returns the member with the environment and configuration files that it names; empty if one of them is unknown. */
+    static Optional<DiscoveredMember> withNamedFiles(MemberStart start, List<Act> acts) {
+        return withFiles(start.member(), Role.ENVIRONMENT, start.environmentFiles(), acts)
+                .flatMap(member -> withFiles(
+                        member,
+                        Role.CONFIG,
+                        MemberStart.of(start.occasion(), member).config().configFile().stream()
+                                .toList(),
+                        acts));
+    }
+
+    private static Optional<DiscoveredMember> withFiles(
+            DiscoveredMember member, Role role, List<String> paths, List<Act> acts) {
+        List<FoundText> texts = new ArrayList<>(member.texts());
+        texts.removeIf(text -> text.role() == role);
+        for (String path : paths) {
+            Optional<FoundText> file = member.texts().stream()
+                    .filter(text -> text.role() == role && text.path().equals(path))
+                    .findFirst()
+                    .or(() -> acts.reversed().stream()
+                            .filter(act -> act.subject().equals(path) && !FileImpact.changesOnlyPermissions(act))
+                            .findFirst()
+                            .flatMap(Act::difference)
+                            .map(diff -> text(diff.after()))
+                            .filter(text -> !text.isEmpty())
+                            .map(text -> new FoundText(role, path, text, "", "", member.clock())));
+            if (file.isEmpty()) {
+                return Optional.empty();
+            }
+            texts.add(file.get());
+        }
+        return Optional.of(member.withTexts(texts));
+    }
+
+    private static Optional<FoundText> find(DiscoveredMember member, Act act) {
+        List<String> paths = List.of(act.subject(), act.place());
+        return member.texts().stream()
+                .filter(text -> text.role() != Role.LINK && text.role() != Role.TRUSTED)
+                .filter(text -> paths.contains(text.path())
+                        || (text.role() == Role.MANIFEST && paths.contains(member.property("Manifest"))))
+                .findFirst();
+    }
+
+    private static boolean isDropIn(DiscoveredMember member, String path) {
+        return path.matches(".*/systemd/system/" + Pattern.quote(member.unit()) + "\\.d/[^/.][^/]*\\.conf");
+    }
+
+    private static String name(String path) {
+        return path.substring(path.lastIndexOf('/') + 1);
+    }
+
+    private static String text(Value value) {
+        return (value instanceof Value.Secret secret ? secret.reveal() : value) instanceof Value.Scalar scalar
+                ? scalar.written()
+                : "";
+    }
+}

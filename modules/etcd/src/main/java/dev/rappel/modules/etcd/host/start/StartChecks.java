@@ -1,0 +1,160 @@
+package dev.rappel.modules.etcd.host.start;
+
+import dev.rappel.engine.module.HostAccess;
+import dev.rappel.engine.module.Parallel;
+import dev.rappel.engine.text.Failure;
+import dev.rappel.modules.BestEffortQuery;
+import dev.rappel.modules.Failures;
+import dev.rappel.modules.SafetyQuery;
+import dev.rappel.modules.ScriptFactory;
+import dev.rappel.modules.etcd.cluster.MemberAccessByHost;
+import dev.rappel.modules.etcd.host.member.DiscoveredMember;
+import dev.rappel.modules.etcd.host.member.HostProblem;
+import dev.rappel.modules.etcd.host.member.MemberDiscovery;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Runs the {@link StartCheck}s that apply to a start. On a member without a fault, that takes one round trip. */
+public final class StartChecks {
+    private static final long MAX_SCRIPT_BYTES = 1 << 20;
+
+    private StartChecks() {}
+
+    /** Returns the findings, which are shared for as long as the discovery is. */
+    public static StartFindings run(HostAccess host, MemberStart start, MemberAccessByHost connections)
+            throws Failure, InterruptedException {
+        return host.share(
+                List.of(StartChecks.class, host.name(), start, connections.of(host)), MemberDiscovery.LIFETIME, () -> {
+                    MemberStart next = withEditedScripts(host, withLiveManifestPath(start));
+                    StartFindings findings = evaluate(host, next, connections);
+                    // A member in a crash loop can exit while its process is examined.
+                    return !findings.all().isEmpty() && hasExited(host, next.member())
+                            ? evaluate(host, next.withMember(next.member().stopped(), next.config()), connections)
+                            : findings;
+                });
+    }
+
+    private static StartFindings evaluate(HostAccess host, MemberStart start, MemberAccessByHost connections)
+            throws Failure, InterruptedException {
+        Map<Boolean, List<StartCheck>> byBatching = Stream.of(StartCheck.values())
+                .filter(check -> check.appliesTo(start.occasion()))
+                .filter(check -> start.certaintyOf(check.inputs().stream()) != StartInput.Certainty.UNKNOWN)
+                .collect(Collectors.partitioningBy(
+                        check -> !check.rule().queries(start).isEmpty()
+                                || !check.rule().files(start).isEmpty()));
+        List<StartCheck> batched = byBatching.getOrDefault(true, List.of());
+        StartProbe probe = new StartProbe(host, connections, start);
+        // The other checks may wait for the cluster, which takes longer than prefetched answers last.
+        try (var others = Parallel.start(() -> evaluate(byBatching.getOrDefault(false, List.of()), start, probe))) {
+            host.prefetch(
+                    batched.stream()
+                            .flatMap(check -> check.rule().queries(start).stream())
+                            .map(SafetyQuery::script)
+                            .distinct()
+                            .toList(),
+                    batched.stream()
+                            .flatMap(check -> check.rule().files(start).stream())
+                            .distinct()
+                            .toList());
+            List<StartFindings.Finding> findings = evaluate(batched, start, probe);
+            findings.addAll(others.get());
+            findings.sort(Comparator.comparing(StartFindings.Finding::check));
+            return new StartFindings(findings);
+        }
+    }
+
+    private static List<StartFindings.Finding> evaluate(List<StartCheck> checks, MemberStart start, StartProbe probe)
+            throws Failure, InterruptedException {
+        List<StartFindings.Finding> findings = new ArrayList<>();
+        for (StartCheck check : checks) {
+            try {
+                for (Fault fault : check.rule().evaluate(start, probe)) {
+                    StartInput.Certainty certainty =
+                            start.certaintyOf(Stream.concat(check.inputs().stream(), fault.restsOn().stream()));
+                    boolean deferred = start.has(MemberStart.Trait.AFTER_COMMAND) && !check.protectsData();
+                    if ((certainty == StartInput.Certainty.KNOWN && !deferred)
+                            || fault.severity() == Fault.Severity.ADVICE) {
+                        findings.add(new StartFindings.Finding(
+                                check, fault.problem(), true, blocks(check, fault, start, probe)));
+                    } else if (certainty != StartInput.Certainty.UNKNOWN) {
+                        HostProblem problem = new HostProblem(
+                                "unless a task changes this before the start, "
+                                        + fault.problem().what(),
+                                fault.problem().help());
+                        findings.add(new StartFindings.Finding(check, problem, true, false));
+                    }
+                }
+            } catch (Failure failure) {
+                Failures.throwIfUnreachable(failure);
+                findings.add(StartFindings.unchecked(check, failure));
+            }
+        }
+        return findings;
+    }
+
+    private static boolean blocks(StartCheck check, Fault fault, MemberStart start, StartProbe probe)
+            throws Failure, InterruptedException {
+        return switch (fault.severity()) {
+            case ADVICE -> false;
+            case RISK -> start.has(MemberStart.Trait.STRICT);
+            // The rollback of a member that is down has nothing to lose from a start that fails.
+            case HARM -> start.occasion() != Occasion.ROLLBACK || check.protectsData() || probe.isServing();
+        };
+    }
+
+    /** Discovery reports a manifest under the path of its draft, but an operator edits the kubelet's file. */
+    private static MemberStart withLiveManifestPath(MemberStart start) {
+        String live = start.member().property("Manifest");
+        if (live.isEmpty() || start.occasion() == Occasion.NEW_MEMBER) {
+            return start;
+        }
+        DiscoveredMember member = start.member()
+                .withTexts(start.member().texts().stream()
+                        .map(text -> text.role() == DiscoveredMember.Role.MANIFEST
+                                ? new DiscoveredMember.FoundText(
+                                        text.role(), live, text.text(), text.mode(), text.owner(), text.changed())
+                                : text)
+                        .toList());
+        return start.withMember(member, MemberStart.of(start.occasion(), member).config());
+    }
+
+    /** Behind a wrapper, discovery takes the options from the process. Those are outdated once a file has changed. */
+    private static MemberStart withEditedScripts(HostAccess host, MemberStart start)
+            throws Failure, InterruptedException {
+        DiscoveredMember member = start.member();
+        if (!start.config().wrapper() || !member.runsOldConfig() || !member.isRoot()) {
+            return start;
+        }
+        host.prefetch(List.of(), member.scripts());
+        List<DiscoveredMember.FoundText> texts = new ArrayList<>();
+        for (DiscoveredMember.FoundText text : member.texts()) {
+            boolean unread =
+                    text.role() == DiscoveredMember.Role.SCRIPT && text.text().isEmpty();
+            texts.add(
+                    unread
+                            ? text.with(
+                                    new String(
+                                            host.read(text.path(), MAX_SCRIPT_BYTES)
+                                                    .orElseGet(() -> new byte[0]),
+                                            StandardCharsets.UTF_8),
+                                    text.changed())
+                            : text);
+        }
+        return start.withMember(
+                member, start.config().withScriptedFlags(member.withTexts(texts).sources()));
+    }
+
+    private static boolean hasExited(HostAccess host, DiscoveredMember member) throws Failure, InterruptedException {
+        if (member.process().isEmpty() || !member.isRoot()) {
+            return false;
+        }
+        String pid = Long.toString(member.process().get().pid());
+        return !BestEffortQuery.output(host, ScriptFactory.reading("[ -d \"/proc/$1/root/\" ] || echo exited", pid))
+                .isBlank();
+    }
+}
