@@ -51,7 +51,7 @@ public final class Playbook34 {
 
     /**
      * Like {@link #withoutConfiguration}, but host variables choose between replacing the binary
-     * and only restarting.
+     * and only restarting. A command precedes the roll, so the start checks only warn in the plan.
      */
     public static String turnByTurn() throws IOException {
         String text = replaced(withoutConfiguration(), """
@@ -68,6 +68,8 @@ public final class Playbook34 {
                     image_archive: "{{etcd_image_archive}}"
                   when: turn == "replace"
             """);
+        String findLeader = "    - name: Find the leader\n";
+        text = replaced(text, findLeader, "    - command: touch /run/before-roll\n\n" + findLeader);
         return replaced(text, "      etcd.start:\n", "      etcd.start:\n        always: \"{{restart_anyway}}\"\n");
     }
 }

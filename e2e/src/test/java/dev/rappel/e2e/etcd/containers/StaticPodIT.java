@@ -119,10 +119,14 @@ final class StaticPodIT {
             assertSucceeds(undone);
             assertEveryMemberRuns("--max-wals=7", false);
 
-            var broken =
-                    roll.rappel("run", roll.written("broken.yml", edit.formatted(MANIFEST, "--no-such-flag")), "-y");
+            var broken = roll.rappel(
+                    "run",
+                    roll.written("broken.yml", edit.formatted(MANIFEST, "--no-such-flag")),
+                    "-y",
+                    "-e",
+                    "etcd_waive_checks=options");
             assertThat(broken.status()).isNotZero();
-            assertThat(broken.out() + broken.err()).contains("rolled back");
+            assertThat(broken.out() + broken.err()).contains("--no-such-flag (" + MANIFEST, "rolled back");
             assertEveryMemberRuns("--no-such-flag", false);
 
             var removal = roll.rappel(

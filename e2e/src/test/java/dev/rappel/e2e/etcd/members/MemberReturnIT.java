@@ -55,7 +55,8 @@ final class MemberReturnIT {
                 - systemd: {name: etcd, state: restarted}
             """);
 
-        assertThat(run(roll, 8, playbook, "-e", "etcd_quorum_timeout=2s")).contains("etcd2 → etcd1", "etcd3 → etcd1");
+        assertThat(run(roll, 8, playbook, "-e", "etcd_quorum_timeout=2s", "-e", "etcd_waive_checks=crl"))
+                .contains("etcd2 → etcd1", "etcd3 → etcd1");
 
         assertThat(roll.processes())
                 .containsEntry("etcd2", before.get("etcd2"))
@@ -200,7 +201,8 @@ final class MemberReturnIT {
         on(roll, refusePeers + " && systemctl restart etcd");
 
         // The cause precedes the run, so the member is still isolated after its rollback.
-        assertThat(run(roll, 9, restart, "-e", "etcd_quorum_timeout=2s")).contains("cannot establish new connections");
+        assertThat(run(roll, 9, restart, "-e", "etcd_quorum_timeout=2s", "-e", "etcd_waive_checks=crl"))
+                .contains("cannot establish new connections");
         // The plan must not see the option, or it would block the start.
         on(roll, """
             systemctl stop etcd && sed -i /CRL/d /etc/etcd.env && mkdir -p /etc/systemd/system/etcd.service.d

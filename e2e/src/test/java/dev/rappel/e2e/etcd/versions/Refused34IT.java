@@ -128,7 +128,8 @@ final class Refused34IT {
     @Test
     void a_binary_that_rejects_its_options_is_detected_before_anything_is_stopped() throws Exception {
         Map<String, String> before = roll.processes();
-        LocalCommand.Result run = run(Playbook34.SHIPPED, "3.4.23", "-e", "etcd_any_patch=true");
+        LocalCommand.Result run =
+                run(Playbook34.SHIPPED, "3.4.23", "-e", "etcd_any_patch=true", "-e", "etcd_waive_checks=version");
         assertThat(run.status()).isEqualTo(FAILED);
         assertThat(run.out() + run.err())
                 .contains("etcd 3.4.23 rejects the new options")

@@ -53,7 +53,7 @@ final class Return34IT {
         try (LoadClient client = LoadClient.start(roll.load("back/").perSecond(RATE))) {
             LocalCommand.Result refused = roll.rappel("run", playbook, Playbook34.to(old, "-y", "-e", ANY));
             report = client.stop();
-            assertThat(refused.status()).as(refused.out() + refused.err()).isEqualTo(8);
+            assertThat(refused.status()).as(refused.out() + refused.err()).isEqualTo(4);
             assertThat(refused.out() + refused.err())
                     .contains("next-cluster-version-compatible")
                     .contains("etcd-back-to-3.5.yml");

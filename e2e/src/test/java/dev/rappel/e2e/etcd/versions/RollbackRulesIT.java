@@ -44,7 +44,9 @@ final class RollbackRulesIT {
                 - systemd: {name: etcd, state: restarted}
             """);
 
-        assertThat(roll.rappel("run", playbook, "-y").status()).isIn(ROLLED_BACK, ROLLBACK_INCOMPLETE);
+        assertThat(roll.rappel("run", playbook, "-y", "-e", "etcd_waive_checks=options")
+                        .status())
+                .isIn(ROLLED_BACK, ROLLBACK_INCOMPLETE);
 
         for (String host : roll.hosts()) {
             assertThat(exec(roll, host, "cat /etc/etcd.env")).as(host).doesNotContain("many");
@@ -82,7 +84,7 @@ final class RollbackRulesIT {
                 - lineinfile: {path: /etc/etcd.env, regexp: ^ETCD_DATA_DIR=, line: ETCD_DATA_DIR=/srv/moved}
                 - systemd: {name: etcd, state: started}
             """);
-        run(roll, ROLLED_BACK, playbook);
+        run(roll, ROLLED_BACK, playbook, "-e", "etcd_waive_checks=data-dir");
         assertServing(roll, TestSite.NEW);
 
         exec(roll, "etcd1", "rm -rf /srv/moved");

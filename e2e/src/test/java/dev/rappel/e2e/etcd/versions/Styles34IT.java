@@ -109,6 +109,8 @@ final class Styles34IT {
                     "-e",
                     "etcd_any_patch=true",
                     "-e",
+                    "etcd_waive_checks=version",
+                    "-e",
                     "etcd_backups=" + directory);
             assertThat(plan.status()).as(STYLES[i].word()).isZero();
             assertThat(plan.out())
