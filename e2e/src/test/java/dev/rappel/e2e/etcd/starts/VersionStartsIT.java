@@ -1,0 +1,163 @@
+package dev.rappel.e2e.etcd.starts;
+
+import static dev.rappel.e2e.etcd.starts.Play.RESTART;
+import static dev.rappel.e2e.etcd.starts.Play.setOption;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import dev.rappel.e2e.etcd.Playbook34;
+import dev.rappel.e2e.etcd.SharedLab;
+import dev.rappel.e2e.etcd.TestSite;
+import dev.rappel.lab.process.ProgressListener;
+import dev.rappel.lab.release.EtcdVersion;
+import dev.rappel.lab.release.Release;
+import dev.rappel.lab.release.ReleaseArch;
+import dev.rappel.lab.release.ReleaseStore;
+import dev.rappel.testkit.LabTest;
+import java.util.Optional;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+
+/** A start into another minor version gets the conditions of that step, whichever task causes it. */
+@LabTest
+@ExtendWith(SharedLab.class)
+@Tag("versions")
+@Tag("slow")
+final class VersionStartsIT {
+    private static final EtcdVersion V3_5 = Playbook34.OLD;
+    private static final EtcdVersion V3_6 = TestSite.NEW;
+    private static final EtcdVersion V3_7 = TestSite.OLD;
+
+    private final TestSite site;
+
+    VersionStartsIT(TestSite site) {
+        this.site = site;
+    }
+
+    private StartLab cluster(int members, EtcdVersion version) throws Exception {
+        return new StartLab(site.cluster(StartLab.spec(members, version)));
+    }
+
+    private String installTask(EtcdVersion version) throws Exception {
+        return "etcd.binary: {version: %s, archive: %s}"
+                .formatted(version, site.release(version).archive());
+    }
+
+    /** Replaces etcd1's binary without a restart, as another tool would. */
+    private void replaceBinary(StartLab lab, EtcdVersion version) throws Exception {
+        site.host("etcd1").put(site.release(version).etcd(), "/srv/binary", "0755", "root");
+        lab.exec("mv /srv/binary /usr/local/bin/etcd");
+    }
+
+    private static void assume34IsAvailable() throws Exception {
+        Optional<Release> release =
+                ReleaseStore.ofThisUser().obtain(ReleaseStore.LAST_34, ReleaseArch.current(), ProgressListener.NO_OP);
+        assumeTrue(release.isPresent(), "skipped: etcd 3.4.45 is not available; see RAPPEL_RELEASES in docs/lab.md");
+    }
+
+    @Test
+    void a_downgrade_must_be_enabled() throws Exception {
+        Play play = Play.of("etcd.stop: {}", installTask(V3_6), RESTART);
+        HarmfulStart start = new HarmfulStart("version", "a downgrade", "", play, "exits_with '3.7.0.* not supported'");
+
+        assertThat(cluster(1, V3_7).assertPrevented(start)).contains("3.7.1 → 3.6.14", "downgrade");
+    }
+
+    @Test
+    void a_minor_version_cannot_be_skipped() throws Exception {
+        // The raft snapshots keep 3.7 from reading the WAL entries of 3.5, which is another check's harm.
+        StartLab lab = new StartLab(site.cluster(StartLab.spec(3, V3_5).flag("snapshot-count", "1")));
+        replaceBinary(lab, V3_7);
+        Play play = Play.of(RESTART).with("-l", "etcd1");
+
+        String waiver = lab.assertBlocked(play).waiver("version");
+        String waived = lab.run(play.with("-e", waiver)).expect(0);
+
+        // 3.7 starts, but cannot read the entry with which a member of 3.5 announces itself.
+        lab.exec("etcd2", "stop; start");
+        lab.exec("exits_with 'invalid wire-format'");
+        assertThat(waived).contains("3.5.33 → 3.7.1");
+    }
+
+    @Test
+    void etcd_3_4_needs_the_compatibility_option() throws Exception {
+        assume34IsAvailable();
+        StartLab lab = cluster(1, V3_5);
+        replaceBinary(lab, ReleaseStore.LAST_34);
+
+        lab.assertPrevented(new HarmfulStart(
+                "version", "3.5 to 3.4", "", Play.of(RESTART), "exits_with 'lower than determined cluster version'"));
+    }
+
+    @Test
+    void v2_keys_block_a_start_of_3_6() throws Exception {
+        StartLab lab = new StartLab(site.cluster(StartLab.spec(1, V3_5).flag("enable-v2", "true")));
+
+        lab.assertPrevented(new HarmfulStart(
+                "v2-data",
+                "a v2 key",
+                "curl -fsS -XPUT http://127.0.0.1:2379/v2/keys/network -d value=x",
+                Play.of(installTask(V3_6), setOption("ENABLE_V2", "false"), RESTART),
+                "exits_with 'disallowed.* v2'"));
+    }
+
+    @Test
+    void wal_entries_of_3_5_block_a_start_of_3_7_1() throws Exception {
+        StartLab lab = cluster(1, V3_5);
+        replaceBinary(lab, V3_6);
+        lab.exec("stop; start");
+        lab.roll().storageIs("3.6.0");
+        Play play = Play.of("etcd.config: {to: 3.7.1}", installTask(V3_7), "etcd.start: {}");
+
+        lab.assertPrevented(
+                new HarmfulStart("wal-entries", "no raft snapshot", "", play, "exits_with 'invalid wire-format'"));
+    }
+
+    @Test
+    void authentication_blocks_a_start_of_3_4() throws Exception {
+        assume34IsAvailable();
+        StartLab lab = cluster(3, V3_5);
+        replaceBinary(lab, ReleaseStore.LAST_34);
+        String peer = "--endpoints=" + site.host("etcd2").address() + ":2379";
+        Play play = Play.of(setOption("NEXT_CLUSTER_VERSION_COMPATIBLE", "true"), RESTART)
+                .with("-e", "etcd_auth_user=root", "-e", "etcd_auth_password=s3cret-pw");
+
+        lab.assertPrevented(new HarmfulStart(
+                "access-control",
+                "a password that is set through 3.5 is empty on 3.4",
+                "ctl user add root:s3cret-pw; ctl user grant-role root root; ctl auth enable",
+                play,
+                "ctl " + peer + " --user root:s3cret-pw user add ann:her-pw; retry accepts_empty_password ann"));
+    }
+
+    @Test
+    void a_patch_floor_and_a_missing_snapshot_are_only_warnings() throws Exception {
+        StartLab lab = cluster(1, V3_6);
+
+        assertThat(lab.run(Play.of(installTask(V3_7), RESTART)).expect(0))
+                .contains("3.6.14 → 3.7.1")
+                .containsPattern("warning.*3\\.7\\.4")
+                .containsPattern("warning.*snapshot");
+
+        lab.roll().assertAllOn("3.7.1");
+    }
+
+    @Test
+    void an_upgrade_like_that_of_kubespray_passes() throws Exception {
+        StartLab lab = cluster(3, V3_5);
+        for (String host : lab.roll().hosts()) {
+            lab.roll().written(host + ".j2", lab.exec(host, "sed '1s/v3.*/v{{ release }}/' /etc/etcd.env") + "\n");
+            site.host(host).put(site.release(V3_6).etcd(), "/srv/binary", "0755", "root");
+        }
+        Play play = Play.ansible(
+                "copy: {src: /srv/binary, dest: /usr/local/bin/etcd, mode: '0755', remote_src: true}, notify: restart",
+                "template: {src: '{{ inventory_hostname }}.j2', dest: /etc/etcd.env}, notify: restart",
+                "service: {name: etcd, state: started, enabled: true}");
+
+        lab.run(play.handler(RESTART).with("-e", "release=" + V3_6)).expect(0);
+
+        lab.roll().assertAllOn("3.6.14");
+        lab.execOnAll("serves kept");
+    }
+}
