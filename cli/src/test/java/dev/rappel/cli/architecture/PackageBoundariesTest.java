@@ -49,7 +49,7 @@ final class PackageBoundariesTest {
             "modules.etcd.host",
             "ArchiveArchitectureReader ArchiveVersionReader BinaryTrial BinaryVersionCache ConfigFileInstaller"
                     + " ContainerDataCheck CrashLoopWatch DirectoryProblem DiscoveredMember FileRevert HostProblem ImageName"
-                    + " KeepsStartConditions LoadedUnit LocalReleaseCache MemberContainer MemberDiscovery MemberModules"
+                    + " KeepsStartConditions LiveManifest LoadedUnit LocalReleaseCache MemberContainer MemberDiscovery MemberModules"
                     + " MemberRebootArguments MemberRestartArguments MemberRestartModule MemberScripts MemberStart MemberTimeouts"
                     + " Occasion OptionConflicts OutageRestart PackagedBinary PeerConnections PeerHandshake PeerMemberList"
                     + " PeerReachability PeerUrlCheck PeerUrlUpdate RestartGuard RestartNeed RollbackVersion StartCheck StartChecks"

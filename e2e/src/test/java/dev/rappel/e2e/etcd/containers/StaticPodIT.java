@@ -142,6 +142,23 @@ final class StaticPodIT {
         assertThat(report.verdict()).as(report.text()).isEqualTo(LoadReport.Verdict.KEPT);
     }
 
+    @Test
+    void a_reboot_is_judged_by_the_live_manifest_and_not_by_a_leftover_draft() throws Exception {
+        String play = "- {hosts: etcd1, become: true, tasks: [%s]}\n";
+        assertSucceeds(roll.rappel(
+                "run",
+                roll.written("draft.yml", play.formatted("etcd.options: {options: {trusted-ca-file: /missing.crt}}")),
+                "-y"));
+        try {
+            var start = roll.rappel("plan", roll.written("start.yml", play.formatted("etcd.start: {}")));
+            assertThat(start.out()).contains("/missing.crt");
+            var reboot = roll.rappel("plan", roll.written("reboot.yml", play.formatted("reboot: {}")));
+            assertThat(reboot.out()).contains("guard for etcd").doesNotContain("/missing.crt");
+        } finally {
+            assertSucceeds(new Command(roll.directory()).run(List.of("undo", "--yes")));
+        }
+    }
+
     private static void assertEveryMemberRuns(String flag, boolean expected) throws Exception {
         for (String host : roll.hosts()) {
             String command = roll.host(host).exec("pgrep -ax etcd").out();

@@ -19,6 +19,7 @@ import dev.rappel.engine.run.state.Attempt;
 import dev.rappel.engine.run.state.RunLog;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.value.Value;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -52,6 +53,9 @@ public final class Gate {
 
     /** How often the gate starts over for one act. A member in a crash loop can differ in each search. */
     private static final int MAX_ROUNDS = 30;
+
+    /** A start is reviewed again after a longer wait, because the run that was waited for may have changed the cluster. */
+    private static final Duration REVIEW_LIFETIME = Duration.ofSeconds(10);
 
     private final RunLog log;
     private final RunControl control;
@@ -150,6 +154,7 @@ public final class Gate {
         private final DisruptionMutex.Locks clusters;
         private final List<AffectedMember> locked = new ArrayList<>();
         private boolean exclusive;
+        private TimeSource.Stopwatch sinceReview = control.stopwatch();
 
         private Pass(Place place, Runnable release) {
             this.holder = place.host();
@@ -162,11 +167,7 @@ public final class Gate {
         public void run(Request.ForAct request, TaskHostAccess host, Allowed allowed)
                 throws Failure, InterruptedException {
             exclusive = false;
-            Optional<GuardVerdict.Denied> unfit =
-                    waitFor(request, () -> RunHosts.retryOnce(() -> starts.denial(request)));
-            if (unfit.isPresent()) {
-                require(request, unfit.get());
-            }
+            reviewStart(request);
             if (!request.act().disrupts()) {
                 allowed.run(request.found(), TaskHostAccess.Check.NONE);
                 return;
@@ -179,6 +180,15 @@ public final class Gate {
                     allowed);
         }
 
+        private void reviewStart(Request.ForAct request) throws Failure, InterruptedException {
+            Optional<GuardVerdict.Denied> unfit =
+                    waitFor(request, () -> RunHosts.retryOnce(() -> starts.denial(request)));
+            if (unfit.isPresent()) {
+                require(request, unfit.get());
+            }
+            sinceReview = control.stopwatch();
+        }
+
         /** Runs steps right after the guards have allowed them. */
         public void run(Request request, List<Step> steps, TaskHostAccess host, Allowed allowed)
                 throws Failure, InterruptedException {
@@ -187,6 +197,10 @@ public final class Gate {
             int checks = 1;
             for (int round = 0; round < MAX_ROUNDS; round++) {
                 Request reserved = reserve(current, host.checkedBy(TaskHostAccess.Check.NONE));
+                if (reserved instanceof Request.ForAct act
+                        && sinceReview.elapsed().compareTo(REVIEW_LIFETIME) > 0) {
+                    reviewStart(act);
+                }
                 GuardVerdictExpiry expiry = GuardVerdictExpiry.from(host, checks, steps);
                 GuardVerdict own = ownVerdict(reserved);
                 current = own instanceof GuardVerdict.Allowed ? findAgain(reserved) : reserved;

@@ -145,6 +145,19 @@ final class SafetyQueriesTest {
                         host -> String.valueOf(V2KeysCheck.isInSnapshot(host, "data", "1.snap")),
                         "true",
                         true),
+                row(
+                        "raft snapshots",
+                        "put data/member/snap/02-00000000000000ff.snap",
+                        script("downgrade/raft-snapshots.sh", "data"),
+                        "0+ff",
+                        true),
+                row(
+                        "running version",
+                        MEMBER
+                                + "put opt/etcd '#!/bin/sh' 'echo etcd Version: 3.6.1'; chmod 755 opt/etcd; ln -s /proc/self proc/self",
+                        script("guard/version.sh", "7"),
+                        "3.6.1",
+                        false),
                 row("WAL ahead", WALS, script("host/start/wal-continues.sh", "a", "b"), "ahead", true),
                 row("WAL behind", WALS, script("host/start/wal-continues.sh", "b", "a"), "", true),
                 row("new segment", WALS, script("host/start/wal-continues.sh", "a", "c"), "ahead", true),

@@ -39,10 +39,8 @@ record ApiServerHost(
         Set<String> affectedUnits) {
     static final String BINARY = "kube-apiserver";
 
-    /** The shell functions that find control plane processes and their manifests. */
-    static final String FUNCTIONS = ProcessFinder.WITH_MANIFESTS;
-
-    private static final String SCRIPT = FUNCTIONS + ScriptFactory.text(ApiServerHost.class, "api-server.sh");
+    private static final String SCRIPT =
+            ProcessFinder.WITH_MANIFESTS + ScriptFactory.text(ApiServerHost.class, "api-server.sh");
     private static final int CLUSTER_ID_LENGTH = 16;
     private static final int DEFAULT_PORT = 6443;
 

@@ -11,6 +11,7 @@ import dev.rappel.engine.text.Failure;
 import dev.rappel.modules.Countdown;
 import dev.rappel.modules.SafetyQuery;
 import dev.rappel.modules.ScriptFactory;
+import dev.rappel.modules.systemd.ProcessFinder;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -28,7 +29,7 @@ record GuardedApiServer(String hostName, ApiServerHost server, Readiness before,
         implements ServiceMember {
     private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
     private static final String STOPPED =
-            ApiServerHost.FUNCTIONS + ScriptFactory.text(GuardedApiServer.class, "stopped.sh");
+            ProcessFinder.WITH_MANIFESTS + ScriptFactory.text(GuardedApiServer.class, "stopped.sh");
 
     @Override
     public Optional<String> clusterId() {

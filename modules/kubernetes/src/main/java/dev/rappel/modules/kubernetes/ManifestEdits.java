@@ -8,6 +8,7 @@ import dev.rappel.engine.module.Step;
 import dev.rappel.modules.ScriptFactory;
 import dev.rappel.modules.file.path.FileEffect;
 import dev.rappel.modules.file.path.HostPath;
+import dev.rappel.modules.systemd.ProcessFinder;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -22,7 +23,7 @@ import java.util.stream.Stream;
  */
 final class ManifestEdits {
     private static final String AWAIT =
-            ApiServerHost.FUNCTIONS + ScriptFactory.text(ManifestEdits.class, "await-kubelet.sh");
+            ProcessFinder.WITH_MANIFESTS + ScriptFactory.text(ManifestEdits.class, "await-kubelet.sh");
 
     /** Covers the kubelet's periodic listing of the directory (20 s) and a pod's default grace period (30 s). */
     private static final Duration STOP_TIMEOUT = Duration.ofSeconds(60);

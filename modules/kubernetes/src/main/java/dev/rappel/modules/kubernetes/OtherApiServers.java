@@ -6,6 +6,7 @@ import dev.rappel.engine.text.Failure;
 import dev.rappel.modules.KeywordLines;
 import dev.rappel.modules.SafetyQuery;
 import dev.rappel.modules.ScriptFactory;
+import dev.rappel.modules.systemd.ProcessFinder;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -21,7 +22,7 @@ import java.util.Set;
 record OtherApiServers(List<Server> servers, List<String> unreachable) {
     private static final int MAX_PARALLEL_QUERIES = 20;
     private static final String ETCD_ONLY =
-            ApiServerHost.FUNCTIONS + ScriptFactory.text(OtherApiServers.class, "etcd-only.sh");
+            ProcessFinder.WITH_MANIFESTS + ScriptFactory.text(OtherApiServers.class, "etcd-only.sh");
 
     /**
      * Another API server.

@@ -18,6 +18,7 @@ import dev.rappel.modules.Outputs;
 import dev.rappel.modules.ResultBuilder;
 import dev.rappel.modules.SafetyQuery;
 import dev.rappel.modules.ScriptFactory;
+import dev.rappel.modules.systemd.ProcessFinder;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -41,9 +42,9 @@ public final class RestartModule implements DisruptingModule<RestartArguments, R
             .results(Outputs.bool("running", "Whether the component is running on the host."));
 
     private static final String COMPONENT =
-            ApiServerHost.FUNCTIONS + ScriptFactory.text(RestartModule.class, "component.sh");
+            ProcessFinder.WITH_MANIFESTS + ScriptFactory.text(RestartModule.class, "component.sh");
     private static final String RESTART =
-            ApiServerHost.FUNCTIONS + ScriptFactory.text(RestartModule.class, "restart.sh");
+            ProcessFinder.WITH_MANIFESTS + ScriptFactory.text(RestartModule.class, "restart.sh");
     private static final Duration SCRIPT_MARGIN = Duration.ofMinutes(1);
 
     /**

@@ -6,6 +6,7 @@ import dev.rappel.modules.KeywordLines;
 import dev.rappel.modules.SafetyQuery;
 import dev.rappel.modules.ScriptFactory;
 import dev.rappel.modules.file.path.HostPath;
+import dev.rappel.modules.systemd.ProcessFinder;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Base64;
@@ -20,7 +21,7 @@ import java.util.stream.Collectors;
  */
 record StaticPods(boolean kubeletRuns, Set<HostPath> directories, List<Installed> manifests) {
     private static final String SCRIPT =
-            ApiServerHost.FUNCTIONS + ScriptFactory.text(StaticPods.class, "static-pods.sh");
+            ProcessFinder.WITH_MANIFESTS + ScriptFactory.text(StaticPods.class, "static-pods.sh");
 
     /**
      * A manifest in one of the directories.

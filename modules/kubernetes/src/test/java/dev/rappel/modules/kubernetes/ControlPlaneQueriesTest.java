@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rappel.modules.SafetyQuery;
 import dev.rappel.modules.ScriptFactory;
+import dev.rappel.modules.systemd.ProcessFinder;
 import dev.rappel.testkit.QueryFaults;
 import java.nio.file.Path;
 import java.util.stream.Stream;
@@ -32,26 +33,26 @@ final class ControlPlaneQueriesTest {
                 row(
                         "API server",
                         API_SERVER + ETCD,
-                        after(ApiServerHost.FUNCTIONS, "api-server.sh"),
+                        after(ProcessFinder.WITH_MANIFESTS, "api-server.sh"),
                         "server kube-apiserver.service 95.08.*address 192.0.2.1.*peer 192.0.2.9\nresolved a 192.0.2.1",
                         false),
-                row("etcd only", ETCD, after(ApiServerHost.FUNCTIONS, "etcd-only.sh"), "address 192.0.2.1", true),
+                row("etcd only", ETCD, after(ProcessFinder.WITH_MANIFESTS, "etcd-only.sh"), "address 192.0.2.1", true),
                 row(
                         "component",
                         API_SERVER,
-                        after(ApiServerHost.FUNCTIONS, "component.sh", "kube-apiserver", "proc/uptime"),
+                        after(ProcessFinder.WITH_MANIFESTS, "component.sh", "kube-apiserver", "proc/uptime"),
                         "pid 9.*changed.*",
                         false),
                 row(
                         "static pods",
                         "process 5 kubelet; put etc/kubernetes/manifests/a x",
-                        after(ApiServerHost.FUNCTIONS, "static-pods.sh"),
+                        after(ProcessFinder.WITH_MANIFESTS, "static-pods.sh"),
                         "kubelet running.*eAo=.*",
                         false),
                 row(
                         "stopped",
                         "tool systemctl 'echo ActiveState=failed'",
-                        after(ApiServerHost.FUNCTIONS, "stopped.sh", "etcd", "etcd.service"),
+                        after(ProcessFinder.WITH_MANIFESTS, "stopped.sh", "etcd", "etcd.service"),
                         "stopped",
                         false));
     }

@@ -17,6 +17,7 @@ import dev.rappel.modules.etcd.host.member.BinaryVersionCache;
 import dev.rappel.modules.etcd.host.member.DiscoveredMember;
 import dev.rappel.modules.etcd.host.member.MemberDiscovery;
 import dev.rappel.modules.etcd.host.restart.MemberRestartArguments;
+import dev.rappel.modules.etcd.host.start.LiveManifest;
 import dev.rappel.modules.etcd.host.start.LoadedUnit;
 import dev.rappel.modules.etcd.host.start.MemberStart;
 import dev.rappel.modules.etcd.host.start.Occasion;
@@ -115,7 +116,9 @@ record StartGuard(HostAccess host, UpcomingStart upcoming, GuardSettings setting
     /** @param reviewed the members so far, of which a unit may be another name */
     private StartReview review(String unit, Set<String> reviewed) throws Failure, InterruptedException {
         boolean isMember = unit.equals(configuredUnit()) || interruptedUnits().contains(unit);
-        Waivers waivers = settings.fromVariables(Waivers.class, host.name());
+        Waivers waivers = settings.taskArguments(host.name()).orElse(null) instanceof MemberRestartArguments arguments
+                ? arguments.waivers()
+                : settings.fromVariables(Waivers.class, host.name());
         DiscoveredMember member;
         try {
             if (!isMeantForEtcd(unit)) {
@@ -123,7 +126,7 @@ record StartGuard(HostAccess host, UpcomingStart upcoming, GuardSettings setting
                         unit,
                         unit.matches("(k3s|k0s|rke2).*") ? "its distribution configures etcd" : "set etcd_unit to it");
             }
-            member = new MemberDiscovery(BinaryVersionCache.persistent()).on(host, unit);
+            member = discover(unit);
         } catch (Failure failure) {
             Failures.throwIfUnreachable(failure);
             return lacksSystemd()
@@ -157,6 +160,12 @@ record StartGuard(HostAccess host, UpcomingStart upcoming, GuardSettings setting
         return start.whyIncomplete()
                 .map(why -> review.and(unreadable(member.displayName(), why)))
                 .orElse(review);
+    }
+
+    private DiscoveredMember discover(String unit) throws Failure, InterruptedException {
+        DiscoveredMember member = new MemberDiscovery(BinaryVersionCache.persistent()).on(host, unit);
+        boolean installsDraft = occasion() == Occasion.ROLLBACK || (isEtcdModule() && !upcoming.reboots());
+        return installsDraft ? member : LiveManifest.withoutDraft(host, member);
     }
 
     /** Whether a command starts the member next, and nothing reloads systemd until then. */

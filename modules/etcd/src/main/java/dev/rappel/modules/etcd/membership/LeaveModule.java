@@ -30,7 +30,7 @@ import dev.rappel.modules.etcd.host.restart.RestartGuard;
 import dev.rappel.modules.etcd.host.start.MemberStart;
 import dev.rappel.modules.etcd.host.start.Occasion;
 import dev.rappel.modules.etcd.host.start.StartChecks;
-import dev.rappel.modules.etcd.host.start.StartFindings;
+import dev.rappel.modules.etcd.host.start.Waivers;
 import dev.rappel.modules.etcd.leadership.LeadershipTransfer;
 import dev.rappel.modules.etcd.rpc.ListedMember;
 import dev.rappel.modules.etcd.rpc.MemberAlarm;
@@ -334,7 +334,11 @@ public record LeaveModule(MemberDiscovery discovery) implements ResultlessModule
                     .remove(PlannedMemberRemoval.of(act).member());
         } else if (act.disrupts()) {
             StepRunner.run(host, act.subject() + " was not stopped", act.steps());
-            remove(host, connections, PlannedMemberRemoval.of(act).member());
+            remove(
+                    host,
+                    connections,
+                    PlannedMemberRemoval.of(act).member(),
+                    call.args().waivers());
         } else {
             for (Step step : act.steps()) {
                 ScriptResult result = StepRunner.run(host, step);
@@ -348,19 +352,16 @@ public record LeaveModule(MemberDiscovery discovery) implements ResultlessModule
     }
 
     /** Removes the stopped member, and starts it again if the removal fails. */
-    private void remove(HostAccess host, MemberAccessByHost connections, long member)
+    private void remove(HostAccess host, MemberAccessByHost connections, long member, Waivers waivers)
             throws Failure, InterruptedException {
         try {
             new MembershipChange(host, connections).remove(member);
         } catch (Failure refused) {
             DiscoveredMember local = discovery.on(host, connections.of(host).unit());
-            List<String> faults =
-                    StartChecks.run(host, MemberStart.of(Occasion.ROLLBACK, local), connections).all().stream()
-                            .filter(StartFindings.Finding::blocks)
-                            .map(finding -> finding.problem().toString())
-                            .toList();
-            if (!faults.isEmpty()) {
-                throw refused.help(local.unit() + " stays stopped: " + String.join("; ", faults));
+            Optional<HostProblem> blocker = StartChecks.run(host, MemberStart.of(Occasion.ROLLBACK, local), connections)
+                    .blocker(waivers);
+            if (blocker.isPresent()) {
+                throw refused.help(local.unit() + " stays stopped: " + blocker.get());
             }
             StepRunner.run(
                     host,

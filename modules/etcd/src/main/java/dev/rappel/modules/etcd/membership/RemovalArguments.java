@@ -8,6 +8,7 @@ import dev.rappel.engine.value.FlattenedRecord;
 import dev.rappel.modules.CommaSeparated;
 import dev.rappel.modules.etcd.cluster.MemberAccess;
 import dev.rappel.modules.etcd.consistency.HashTimeout;
+import dev.rappel.modules.etcd.host.start.Waivers;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -33,6 +34,7 @@ public record RemovalArguments(
         Optional<String> address,
 
         @FlattenedRecord HashTimeout hash,
+        @FlattenedRecord Waivers waivers,
         @FlattenedRecord MemberAccess access) {
     static final String VARIABLE = "etcd_remove";
 

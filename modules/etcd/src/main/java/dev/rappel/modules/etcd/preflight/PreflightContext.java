@@ -6,6 +6,7 @@ import dev.rappel.engine.module.Parallel;
 import dev.rappel.engine.module.ScriptResult;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.value.VersionNumber;
+import dev.rappel.modules.Failures;
 import dev.rappel.modules.etcd.cluster.ClusterProblem;
 import dev.rappel.modules.etcd.cluster.ClusterQuery;
 import dev.rappel.modules.etcd.cluster.ClusterState;
@@ -20,6 +21,7 @@ import dev.rappel.modules.etcd.host.member.ImageName;
 import dev.rappel.modules.etcd.host.member.MemberDiscovery;
 import dev.rappel.modules.etcd.host.member.PackagedBinary;
 import dev.rappel.modules.etcd.host.start.MemberStart;
+import dev.rappel.modules.etcd.host.start.StartCheck;
 import dev.rappel.modules.etcd.host.start.StartChecks;
 import dev.rappel.modules.etcd.host.start.StartFindings;
 import dev.rappel.modules.etcd.rpc.AuthStatus;
@@ -121,11 +123,18 @@ record PreflightContext(
                 StartFindings findings = member.isUnit() && member.isRoot()
                         ? StartChecks.run(host, MemberStart.ofPreflight(member, to), connections)
                         : StartFindings.NONE;
+                List<PackagedBinary> owned = List.of();
+                try {
+                    owned = packaged.get();
+                } catch (Failure unknown) {
+                    Failures.throwIfUnreachable(unknown);
+                    findings = findings.and(StartFindings.warning(StartCheck.BINARY, unknown));
+                }
                 return new HostReport(
                         host.name(),
                         Optional.of(member),
                         Optional.empty(),
-                        packaged.get(),
+                        owned,
                         findings,
                         member.clock() - (before + took / 2),
                         took / 2);

@@ -12,6 +12,7 @@ import dev.rappel.modules.etcd.cluster.MemberAccess;
 import dev.rappel.modules.etcd.cluster.MemberReason;
 import dev.rappel.modules.etcd.cluster.MemberReport;
 import dev.rappel.modules.etcd.consistency.HashTimeout;
+import dev.rappel.modules.etcd.host.start.Waivers;
 import dev.rappel.modules.etcd.rpc.ListedMember;
 import dev.rappel.modules.etcd.rpc.MemberStatus;
 import java.time.Duration;
@@ -140,6 +141,7 @@ final class LostMemberSearchTest {
                 Duration.ofSeconds(15),
                 Optional.empty(),
                 new HashTimeout(Duration.ofMinutes(1)),
+                Waivers.NONE,
                 MemberAccess.DEFAULTS);
     }
 

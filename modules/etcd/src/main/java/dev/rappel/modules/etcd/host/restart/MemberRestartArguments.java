@@ -8,6 +8,7 @@ import dev.rappel.engine.value.FlattenedRecord;
 import dev.rappel.modules.CommaSeparated;
 import dev.rappel.modules.etcd.cluster.MemberAccess;
 import dev.rappel.modules.etcd.cluster.WithMemberAccess;
+import dev.rappel.modules.etcd.host.start.Waivers;
 import dev.rappel.modules.etcd.rpc.MemberAlarm;
 import java.time.Duration;
 import java.util.List;
@@ -50,6 +51,7 @@ public record MemberRestartArguments(
         @ExampleValue("https://10.0.0.14:2380")
         String peerUrls,
 
+        @FlattenedRecord Waivers waivers,
         @FlattenedRecord MemberAccess access)
         implements WithMemberAccess {
 
@@ -61,7 +63,7 @@ public record MemberRestartArguments(
             Optional<Duration> quorumTimeout,
             Optional<String> alarms,
             MemberAccess access) {
-        this(deadline, readOnly, always, quorumTimeout, alarms, "", access);
+        this(deadline, readOnly, always, quorumTimeout, alarms, "", Waivers.NONE, access);
     }
 
     public List<String> wantedPeerUrls() {

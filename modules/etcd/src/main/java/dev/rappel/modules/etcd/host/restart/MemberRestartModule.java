@@ -125,7 +125,8 @@ public final class MemberRestartModule implements DisruptingModule<MemberRestart
         if (call.args().readOnly()) {
             return state.isFresh() || !member.isUnit()
                     ? state
-                    : state.withHindrance(check(host, member, call).blocker(Waivers.NONE));
+                    : state.withHindrance(
+                            check(host, member, call).blocker(call.args().waivers()));
         }
         return state.isFresh() && !call.args().always()
                 ? state

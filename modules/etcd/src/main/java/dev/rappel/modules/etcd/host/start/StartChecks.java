@@ -30,7 +30,7 @@ public final class StartChecks {
             throws Failure, InterruptedException {
         return host.share(
                 List.of(StartChecks.class, host.name(), start, connections.of(host)), MemberDiscovery.LIFETIME, () -> {
-                    MemberStart next = withEditedScripts(host, withLiveManifestPath(start));
+                    MemberStart next = withEditedScripts(host, LiveManifest.withLivePath(start));
                     StartFindings findings = evaluate(host, next, connections);
                     // A member in a crash loop can exit while its process is examined.
                     return !findings.all().isEmpty() && hasExited(host, next.member())
@@ -105,22 +105,6 @@ public final class StartChecks {
             // The rollback of a member that is down has nothing to lose from a start that fails.
             case HARM -> start.occasion() != Occasion.ROLLBACK || check.protectsData() || probe.isServing();
         };
-    }
-
-    /** Discovery reports a manifest under the path of its draft, but an operator edits the kubelet's file. */
-    private static MemberStart withLiveManifestPath(MemberStart start) {
-        String live = start.member().property("Manifest");
-        if (live.isEmpty() || start.occasion() == Occasion.NEW_MEMBER) {
-            return start;
-        }
-        DiscoveredMember member = start.member()
-                .withTexts(start.member().texts().stream()
-                        .map(text -> text.role() == DiscoveredMember.Role.MANIFEST
-                                ? new DiscoveredMember.FoundText(
-                                        text.role(), live, text.text(), text.mode(), text.owner(), text.changed())
-                                : text)
-                        .toList());
-        return start.withMember(member, MemberStart.of(start.occasion(), member).config());
     }
 
     /** Behind a wrapper, discovery takes the options from the process. Those are outdated once a file has changed. */

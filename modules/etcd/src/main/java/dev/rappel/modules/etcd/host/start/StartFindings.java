@@ -31,6 +31,12 @@ public record StartFindings(List<Finding> all) {
         return new StartFindings(List.of(unchecked(StartCheck.DATA_DIR, failure)));
     }
 
+    /** Returns the warning about a related query that has no answer. */
+    public static StartFindings warning(StartCheck check, Failure failure) {
+        return new StartFindings(
+                List.of(new Finding(check, new HostProblem(failure.getMessage(), failure.help()), false, false)));
+    }
+
     static Finding unchecked(StartCheck check, Failure failure) {
         String what = "the start check `" + check.id() + "` could not be made: " + failure.getMessage();
         return new Finding(check, new HostProblem(what, failure.help()), false, check.protectsData());
