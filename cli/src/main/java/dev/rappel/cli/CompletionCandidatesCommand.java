@@ -9,9 +9,9 @@ import dev.rappel.engine.inventory.Host;
 import dev.rappel.engine.inventory.HostGroup;
 import dev.rappel.engine.inventory.Inventory;
 import dev.rappel.engine.inventory.read.InventoryReader;
-import dev.rappel.engine.platform.HomeDirectory;
 import dev.rappel.engine.text.DiagnosticCollector;
 import dev.rappel.engine.text.Failure;
+import dev.rappel.engine.text.LocalPaths;
 import dev.rappel.lab.LabFault;
 import dev.rappel.lab.LabSpec;
 import dev.rappel.lab.process.CacheDirectory;
@@ -68,7 +68,7 @@ final class CompletionCandidatesCommand implements Callable<Integer> {
 
     /** Strips quotes and expands a leading tilde, since shells pass words exactly as typed. */
     private static String unquote(String word) {
-        return HomeDirectory.expand(word.replaceAll("['\"\\\\]", ""));
+        return LocalPaths.expandHome(word.replaceAll("['\"\\\\]", ""));
     }
 
     /**

@@ -22,6 +22,7 @@ import dev.rappel.cli.help.HelpText;
 import dev.rappel.cli.lab.LabCommand;
 import dev.rappel.cli.lab.PassThroughCommand;
 import dev.rappel.cli.rehearse.RehearseCommand;
+import dev.rappel.cli.session.DirectoryOption;
 import dev.rappel.cli.terminal.ExitCode;
 import dev.rappel.cli.terminal.OutputCapabilities;
 import dev.rappel.cli.terminal.SignalHandling;
@@ -130,6 +131,7 @@ public final class Main implements Callable<Integer>, SignalHandling.Source {
 
     public static void main(String[] args) {
         HomeDirectory.honourEnvironment();
+        DirectoryOption.enterIfGiven(args);
         if (args.length > 0 && CONNECTING.contains(args[0])) {
             // Warms up SSH while arguments and files are parsed. No host is contacted until they
             // are valid.

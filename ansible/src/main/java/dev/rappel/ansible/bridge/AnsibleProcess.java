@@ -3,6 +3,7 @@ package dev.rappel.ansible.bridge;
 import dev.rappel.engine.platform.DirectoryDeleter;
 import dev.rappel.engine.platform.Threads;
 import dev.rappel.engine.text.Failure;
+import dev.rappel.engine.text.LocalPaths;
 import dev.rappel.engine.value.DurationText;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -103,7 +104,7 @@ record AnsibleProcess(Process process, Path socket, String version) {
     }
 
     private static Process spawn(List<String> command, Optional<String> configFile) throws IOException {
-        ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true);
+        ProcessBuilder builder = LocalPaths.process(command).redirectErrorStream(true);
         // Ansible refuses to start in any other encoding.
         builder.environment().put("LC_ALL", "C.UTF-8");
         configFile.ifPresent(file -> builder.environment().put("ANSIBLE_CONFIG", file));

@@ -3,9 +3,9 @@ package dev.rappel.ansible.playbook;
 import dev.rappel.ansible.task.Nodes;
 import dev.rappel.ansible.task.Refusal;
 import dev.rappel.ansible.vars.AnsibleErrorCode;
-import dev.rappel.engine.platform.HomeDirectory;
 import dev.rappel.engine.playbook.read.AnsibleSettings;
 import dev.rappel.engine.text.Diagnostic;
+import dev.rappel.engine.text.LocalPaths;
 import dev.rappel.engine.text.SourceSpan;
 import dev.rappel.engine.value.YamlNode;
 import java.nio.file.Files;
@@ -26,13 +26,13 @@ record RoleFinder(AnsibleSettings settings, Path playbookDirectory, YamlFiles fi
      */
     Role find(String name, Optional<Role> user, List<String> collections, SourceSpan span) throws Refusal {
         List<Path> directories = new ArrayList<>(roleDirectories(user));
-        directories.addAll(List.of(playbookDirectory, Path.of("").toAbsolutePath()));
+        directories.addAll(List.of(playbookDirectory, LocalPaths.directory()));
         try {
             Stream<String> prefixes = Stream.concat(user.flatMap(Role::collection).stream(), collections.stream());
             Optional<Role> found = Stream.concat(Stream.of(name), prefixes.map(prefix -> prefix + "." + name))
                     .flatMap(qualified -> inCollection(qualified, user).stream())
                     .findFirst();
-            String expanded = HomeDirectory.expand(name);
+            String expanded = LocalPaths.expandHome(name);
             return found.or(() -> directories.stream()
                             .map(directory -> directory.resolve(expanded).normalize())
                             .filter(Files::isDirectory)

@@ -1,5 +1,6 @@
 package dev.rappel.cli.command;
 
+import dev.rappel.engine.text.LocalPaths;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import picocli.CommandLine.ITypeConverter;
@@ -13,7 +14,7 @@ public final class PathConverter implements ITypeConverter<Path> {
             throw new TypeConversionException("a path cannot be empty");
         }
         try {
-            return Path.of(text);
+            return LocalPaths.of(text);
         } catch (InvalidPathException e) {
             throw new TypeConversionException("`"
                     + text

@@ -23,6 +23,7 @@ import dev.rappel.engine.report.PlanText;
 import dev.rappel.engine.report.UnknownHostsText;
 import dev.rappel.engine.secret.KnownSecrets;
 import dev.rappel.engine.text.Failure;
+import dev.rappel.engine.text.LocalPaths;
 import dev.rappel.engine.text.syntax.ShellWords;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -159,7 +160,7 @@ public final class PlanCommand implements Callable<Integer> {
         if (noSave || (out == null && !worthSaving)) {
             return Optional.empty();
         }
-        Path file = out == null ? Path.of("plan-" + id + ".json") : out;
+        Path file = out == null ? LocalPaths.of("plan-" + id + ".json") : out;
         if (Files.isRegularFile(file) && inputs.stream().anyMatch(input -> isSameFile(file, input.path()))) {
             throw Failure.of(Failure.Kind.USAGE, "--out " + file + " would overwrite a file that the plan reads")
                     .help("name another file, such as plan.json");

@@ -1,6 +1,7 @@
 package dev.rappel.cli.command;
 
 import dev.rappel.cli.session.ShippedFiles;
+import dev.rappel.engine.text.LocalPaths;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -25,10 +26,10 @@ public final class PlaybookFinder implements ITypeConverter<Path> {
     public Path convert(String argument) {
         Path path = new PathConverter().convert(argument);
         // A directory of the same name, such as an inventory, must not hide a shipped playbook.
-        if (path.getNameCount() != 1 || path.isAbsolute() || Files.isRegularFile(path)) {
+        if (argument.contains("/") || Files.isRegularFile(path)) {
             return path;
         }
-        Path withExtension = Path.of(argument + ".yml");
+        Path withExtension = LocalPaths.of(argument + ".yml");
         if (Files.isRegularFile(withExtension)) {
             return withExtension;
         }

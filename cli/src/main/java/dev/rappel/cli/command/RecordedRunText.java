@@ -7,6 +7,7 @@ import dev.rappel.engine.event.Event;
 import dev.rappel.engine.event.NextCommand;
 import dev.rappel.engine.fleet.RecordedFleet;
 import dev.rappel.engine.journal.RecordedRun;
+import dev.rappel.engine.plan.PlanDirectory;
 import dev.rappel.engine.report.AdHocEnds;
 import dev.rappel.engine.report.FleetText;
 import dev.rappel.engine.report.LocalWriters;
@@ -15,6 +16,7 @@ import dev.rappel.engine.report.RunSummaryText;
 import dev.rappel.engine.secret.KnownSecrets;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.text.TerminalCapabilities.TextStyle;
+import java.nio.file.Path;
 import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.List;
@@ -50,6 +52,8 @@ record RecordedRunText(OutputSanitizer style, ZoneId zone) {
                 style.paint(TextStyle.BOLD, "run") + "  ",
                 style.line(run.name() + "   journal " + entry.journal())));
         lines.addAll(style.wrap(0, "  ", style.line(run.plan().line())));
+        PlanDirectory.original(run.plan())
+                .ifPresent(directory -> lines.add("  " + style.line("directory " + directory)));
         lines.addAll(style.wrap(
                 0,
                 "  ",
@@ -113,9 +117,13 @@ record RecordedRunText(OutputSanitizer style, ZoneId zone) {
         return line(run);
     }
 
-    /** Returns the name of a run and what it ran. */
+    /** Returns the name of a run and what it ran, with its directory unless the command was typed there. */
     String title(RecordedRun run) {
-        return style.line(run.name() + "  " + run.plan().line());
+        return style.line(run.name() + "  " + run.plan().line()
+                + PlanDirectory.existing(run.plan())
+                        .filter(directory -> !directory.equals(Path.of("").toAbsolutePath()))
+                        .map(directory -> "   in " + directory)
+                        .orElse(""));
     }
 
     /** Returns a heading and one line for each run; nothing if there is no run. */

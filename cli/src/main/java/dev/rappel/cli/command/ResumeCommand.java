@@ -10,6 +10,7 @@ import dev.rappel.cli.session.PlanCreation;
 import dev.rappel.cli.session.PlaybookOptions;
 import dev.rappel.cli.session.PlaybookRunOptions;
 import dev.rappel.cli.session.RunHistory;
+import dev.rappel.cli.session.RunMachines;
 import dev.rappel.cli.session.SavedPlan;
 import dev.rappel.cli.terminal.ExitCode;
 import dev.rappel.engine.fleet.RecordedFleet;
@@ -21,6 +22,7 @@ import dev.rappel.engine.text.Failure;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -85,6 +87,7 @@ public final class ResumeCommand implements Callable<Integer> {
                 .orElseThrow(() -> Failure.of(Failure.Kind.REFUSED, "no run to resume")
                         .why("the latest run with changes has finished")
                         .help("to resume another run: rappel resume RUN (rappel status lists them)"));
+        inputs.enterDirectoryOf(previous, history, connectionOptions.directory(), access);
         PlaybookOptions extraOptions = inputs.added(access);
         return switch (previous) {
             case History.Single(RunHistory.Entry entry) -> resume(run, history, entry, extraOptions);
@@ -150,12 +153,29 @@ public final class ResumeCommand implements Callable<Integer> {
                     plan.playbooks(),
                     saved.withLimit(HostLimit.narrow(remaining.limit(), HostLimit.excluding(added)))));
         };
-        return run.execute(
-                plan.plan().request().become(),
-                Optional.of(continuation),
-                step,
-                Optional.of(previous),
-                now -> requireSameServices(previous.run(), now, run));
+        try {
+            return run.execute(
+                    plan.plan().request().become(),
+                    Optional.of(continuation),
+                    step,
+                    Optional.of(previous),
+                    now -> requireSameServices(previous.run(), now, run));
+        } catch (Failure failure) {
+            if (failure.reason() instanceof RunMachines.Replaced(List<String> replaced)) {
+                run.suggest(Stream.concat(
+                                Stream.of(commands.planFor(replaced)),
+                                remaining
+                                        .retry(
+                                                commands,
+                                                commands.resume(named.run().name()),
+                                                List.of(),
+                                                hosts,
+                                                replaced)
+                                        .stream())
+                        .toList());
+            }
+            throw failure;
+        }
     }
 
     private static void requireSameServices(RecordedRun previous, Plan now, PlanAndRun run) throws Failure {

@@ -11,6 +11,7 @@ import dev.rappel.engine.event.NextCommand;
 import dev.rappel.engine.fleet.RecordedFleet;
 import dev.rappel.engine.journal.EventJson;
 import dev.rappel.engine.journal.RecordedRun;
+import dev.rappel.engine.plan.PlanDirectory;
 import dev.rappel.engine.secret.KnownSecrets;
 import dev.rappel.engine.text.Failure;
 import java.io.PrintWriter;
@@ -79,12 +80,15 @@ public final class RunStatusCommand implements Callable<Integer> {
 
     private static ObjectNode json(RunHistory.Entry entry, List<NextCommand> next, CommandOutput output) {
         RecordedRun run = entry.run();
-        return new EventJson(output.secrets())
+        ObjectNode status = new EventJson(output.secrets())
                 .write(run.summary(ZoneId.systemDefault(), next))
                 .put("event", "status")
                 .put("well", run.isDone())
                 .put("state", state(run))
                 .put("journal", entry.journal().toString());
+        PlanDirectory.original(run.plan()).ifPresent(directory -> status.put("directory", directory.toString()));
+        PlanDirectory.inventories(run.plan()).forEach(status.putArray("inventories")::add);
+        return status;
     }
 
     private static String state(RecordedRun run) {

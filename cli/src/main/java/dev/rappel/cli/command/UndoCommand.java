@@ -74,6 +74,7 @@ public final class UndoCommand implements Callable<Integer> {
                         : Optional.of(history.named(name)))
                 .orElseThrow(() ->
                         Failure.of(Failure.Kind.REFUSED, "no run to undo").why("no recorded run has changed a host"));
+        inputs.enterDirectoryOf(chosen, history, connectionOptions.directory(), access);
         return switch (chosen) {
             case History.Single(RunHistory.Entry entry) ->
                 new RunReversal(run, history, entry)

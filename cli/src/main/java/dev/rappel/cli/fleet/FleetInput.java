@@ -5,15 +5,18 @@ import dev.rappel.cli.session.PlanCreation;
 import dev.rappel.cli.session.PlaybookOptions;
 import dev.rappel.cli.session.SavedPlan;
 import dev.rappel.engine.fleet.FleetRequest;
+import dev.rappel.engine.inventory.pattern.HostLimit;
 import dev.rappel.engine.ledger.Ledger;
 import dev.rappel.engine.plan.Plan;
+import dev.rappel.engine.plan.PlanBinding;
 import dev.rappel.engine.plan.PlanRequest;
 import dev.rappel.engine.secret.KnownSecrets;
 import dev.rappel.engine.text.Failure;
-import java.nio.file.Files;
+import dev.rappel.engine.text.LocalPaths;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -50,9 +53,9 @@ public record FleetInput(List<Path> playbooks, PlaybookOptions options, String e
     FleetRequest toRequest(List<String> clusters) throws Failure {
         PlanRequest given = request();
         PlanRequest absolute = new PlanRequest(
-                given.playbooks().stream().map(FleetInput::absolute).toList(),
-                given.inventories().stream().map(FleetInput::absolute).toList(),
-                given.limit().map(limit -> limit.startsWith("@") ? "@" + absolute(limit.substring(1)) : limit),
+                given.playbooks().stream().map(LocalPaths::absoluteIfFile).toList(),
+                given.inventories().stream().map(LocalPaths::absoluteIfFile).toList(),
+                given.limit().map(HostLimit::withAbsolutePaths),
                 given.extra(),
                 given.tags(),
                 given.skipTags(),
@@ -74,15 +77,9 @@ public record FleetInput(List<Path> playbooks, PlaybookOptions options, String e
                         false,
                         InstalledModules.get().pluginGuards(),
                         Optional.empty(),
-                        false),
+                        false,
+                        PlanBinding.here(Map.of())),
                 each,
                 clusters);
-    }
-
-    /** Leaves alone what is not a file, such as a list of hosts. */
-    private static String absolute(String input) {
-        return Files.exists(Path.of(input))
-                ? Path.of(input).toAbsolutePath().normalize().toString()
-                : input;
     }
 }

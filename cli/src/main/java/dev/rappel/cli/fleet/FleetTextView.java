@@ -1,5 +1,6 @@
 package dev.rappel.cli.fleet;
 
+import dev.rappel.cli.session.SavedPlan;
 import dev.rappel.cli.terminal.CommandOutput;
 import dev.rappel.cli.terminal.OutputCapabilities;
 import dev.rappel.cli.terminal.TerminalQuestions;
@@ -21,7 +22,6 @@ import dev.rappel.engine.run.control.TimeSource;
 import dev.rappel.engine.text.Diagnostic;
 import dev.rappel.engine.text.DiagnosticCollector;
 import dev.rappel.engine.text.Failure;
-import dev.rappel.engine.text.syntax.ShellWords;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.ZoneId;
@@ -131,7 +131,7 @@ final class FleetTextView implements FleetView {
 
     @Override
     public void saved(Path file) {
-        print(List.of("Saved. Run it: rappel run " + style.text(ShellWords.quote(file.toString()))));
+        print(List.of("Saved. Run it: " + style.text(SavedPlan.runCommand(file))));
     }
 
     @Override

@@ -20,8 +20,8 @@ import dev.rappel.engine.registry.Modules;
 import dev.rappel.engine.secret.KnownSecrets;
 import dev.rappel.engine.text.DiagnosticCollector;
 import dev.rappel.engine.text.Failure;
+import dev.rappel.engine.text.LocalPaths;
 import dev.rappel.engine.text.SourceText;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
@@ -123,7 +123,7 @@ public final class GuardsCommand implements Callable<Integer> {
         }
         DiagnosticCollector problems = new DiagnosticCollector();
         Optional<LoadedGuardFile> file = modules.guardFiles()
-                .find(name, List.of(Path.of("")), new SourceText("the command line", name).all(), problems);
+                .find(name, List.of(LocalPaths.of("")), new SourceText("the command line", name).all(), problems);
         output.problems(problems);
         if (file.isEmpty()) {
             return ExitCode.INVALID;

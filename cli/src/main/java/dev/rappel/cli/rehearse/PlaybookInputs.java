@@ -7,6 +7,7 @@ import dev.rappel.cli.terminal.CommandOutput;
 import dev.rappel.engine.plan.check.MissingLocalFileCheck;
 import dev.rappel.engine.playbook.model.Task;
 import dev.rappel.engine.text.Failure;
+import dev.rappel.engine.text.LocalPaths;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -22,7 +23,7 @@ record PlaybookInputs(List<Path> playbooks, Optional<Path> rollback, PlaybookOpt
 
     /** Returns the directory whose {@code group_vars} and {@code host_vars} apply. */
     Path directory() {
-        return playbooks.isEmpty() ? Path.of("") : playbooks.getFirst().resolveSibling("");
+        return playbooks.isEmpty() ? LocalPaths.of("") : playbooks.getFirst().resolveSibling("");
     }
 
     /**

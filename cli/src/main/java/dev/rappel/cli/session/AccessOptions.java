@@ -6,10 +6,9 @@ import dev.rappel.engine.inventory.InventoryVariable;
 import dev.rappel.engine.inventory.config.AnsibleConfig;
 import dev.rappel.engine.inventory.config.AnsibleSetting;
 import dev.rappel.engine.plan.AccessSettings;
-import dev.rappel.engine.platform.HomeDirectory;
+import dev.rappel.engine.text.LocalPaths;
 import dev.rappel.engine.text.SourceText;
 import dev.rappel.engine.value.Value;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -39,6 +38,12 @@ public final class AccessOptions {
         return inputs;
     }
 
+    /** Precedes a change of the working directory. */
+    public void makePathsAbsolute() {
+        privateKey = privateKey == null ? null : LocalPaths.absolute(privateKey);
+        inputs.makePathsAbsolute();
+    }
+
     /** Takes the options that were not given from an earlier command. */
     void inherit(AccessSettings earlier) {
         user = Optional.ofNullable(user).or(earlier::user).orElse(null);
@@ -60,7 +65,7 @@ public final class AccessOptions {
     AccessSettings settings() {
         return new AccessSettings(
                 Optional.ofNullable(user),
-                Optional.ofNullable(privateKey).map(AccessOptions::absolutePath),
+                Optional.ofNullable(privateKey).map(LocalPaths::absolute),
                 inputs.passwordSources().stream()
                         .map(VaultId::repeatableArgument)
                         .toList(),
@@ -80,11 +85,5 @@ public final class AccessOptions {
 
     private static InventoryVariable variable(String name, String option, String value) {
         return new InventoryVariable(name, new Value.Text(value), new SourceText(option, value).all());
-    }
-
-    /** Expands {@code ~/} and makes the path absolute, since a saved plan may be run from another directory. */
-    static String absolutePath(String file) {
-        String expanded = HomeDirectory.expand(file);
-        return Path.of(expanded).toAbsolutePath().toString();
     }
 }

@@ -7,6 +7,7 @@ import dev.rappel.engine.inventory.config.AnsibleConfigReader;
 import dev.rappel.engine.inventory.config.AnsibleSetting;
 import dev.rappel.engine.plan.PlanRequest;
 import dev.rappel.engine.text.DiagnosticCollector;
+import dev.rappel.engine.text.LocalPaths;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -88,8 +89,7 @@ public final class AnsibleOptions {
         if (config.isPresent()) {
             return;
         }
-        AnsibleConfigReader reader =
-                new AnsibleConfigReader(System.getenv(), Path.of("").toAbsolutePath(), problems);
+        AnsibleConfigReader reader = new AnsibleConfigReader(System.getenv(), LocalPaths.directory(), problems);
         if (!isEnabled()) {
             config = Optional.of(reader.readSearchPaths());
             return;

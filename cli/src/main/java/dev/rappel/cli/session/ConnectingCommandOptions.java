@@ -12,6 +12,7 @@ import dev.rappel.engine.value.Value;
 import java.time.Duration;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** Connection and output options shared by all commands that connect to hosts. */
@@ -60,6 +61,13 @@ public final class ConnectingCommandOptions {
             paramLabel = "TIME",
             description = "How long a host stays locked after the last heartbeat of this command (default: 2m).")
     private String lockTimeout = DurationText.print(HostConnections.LOCK_TIMEOUT);
+
+    @Mixin
+    private DirectoryOption directory = new DirectoryOption();
+
+    public DirectoryOption directory() {
+        return directory;
+    }
 
     Duration lockTimeout() throws Failure {
         Duration timeout = OptionValues.duration("--lock-timeout", lockTimeout);

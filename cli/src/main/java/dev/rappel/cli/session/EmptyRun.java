@@ -32,7 +32,8 @@ public final class EmptyRun {
                 false,
                 earlier.pluginGuards(),
                 earlier.ansibleCore(),
-                earlier.hasAllFiles());
+                earlier.hasAllFiles(),
+                earlier.binding());
         Path directory = state.newRun(now, plan.id(), previous.scope());
         previous.markResumedBy(directory);
         try (RunFiles files = RunFiles.in(directory, secrets)) {

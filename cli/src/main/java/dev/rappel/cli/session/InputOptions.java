@@ -7,6 +7,7 @@ import dev.rappel.engine.inventory.config.AnsibleSetting;
 import dev.rappel.engine.plan.AccessSettings;
 import dev.rappel.engine.playbook.read.AnsibleCoreUse;
 import dev.rappel.engine.text.Failure;
+import dev.rappel.engine.text.LocalPaths;
 import dev.rappel.engine.value.DurationText;
 import dev.rappel.engine.value.Vault;
 import java.io.File;
@@ -69,6 +70,14 @@ public final class InputOptions {
         }
         scriptTimeout = givenScriptTimeout().or(earlier::scriptTimeout).orElse(null);
         noAnsibleCore |= earlier.noAnsibleCore();
+    }
+
+    void makePathsAbsolute() {
+        vaultIds = vaultIds.stream()
+                .map(VaultId::parse)
+                .map(id -> id.label() + "@" + id.source())
+                .toList();
+        passwordFiles = passwordFiles.stream().map(LocalPaths::absolute).toList();
     }
 
     boolean forbidsAnsibleCore() {

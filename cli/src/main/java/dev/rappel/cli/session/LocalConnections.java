@@ -8,6 +8,7 @@ import dev.rappel.engine.playbook.model.Playbook;
 import dev.rappel.engine.ssh.config.SshTarget;
 import dev.rappel.engine.text.Diagnostic;
 import dev.rappel.engine.text.DiagnosticCollector;
+import dev.rappel.engine.text.LocalPaths;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
@@ -58,7 +59,7 @@ final class LocalConnections {
     }
 
     private static Path directory(Play play) {
-        Path file = Path.of(play.span().source().name()).toAbsolutePath().normalize();
+        Path file = LocalPaths.of(play.span().source().name()).toAbsolutePath().normalize();
         return Objects.requireNonNullElse(file.getParent(), file);
     }
 }

@@ -62,20 +62,33 @@ public final class PlanCreation implements AutoCloseable {
         /** @param hosts the hosts that the playbooks select */
         Ledger ledger(KnownSecrets secrets, List<String> hosts) throws Failure;
 
+        /** Returns the machines that the hosts must still be. An undo checks them in its plan instead. */
+        default RunMachines machines() {
+            return RunMachines.NONE;
+        }
+
         /**
          * Continues the playbook after this run, even if that was an {@code undo}.
          *
          * @param earlierHosts those of the run; any that the playbooks no longer select are left out
          */
         static Continuation after(RecordedRun run, List<String> earlierHosts) {
-            return (secrets, hosts) -> {
-                Set<String> selected = Set.copyOf(hosts);
-                Ledger ledger = run.ledgerWithout(
-                        earlierHosts.stream()
-                                .filter(host -> !selected.contains(host))
-                                .toList(),
-                        secrets);
-                return run.isUndo() ? ledger.undoing(List.of(), UndoOptions.NONE) : ledger;
+            return new Continuation() {
+                @Override
+                public RunMachines machines() {
+                    return RunMachines.of(run);
+                }
+
+                @Override
+                public Ledger ledger(KnownSecrets secrets, List<String> hosts) throws Failure {
+                    Set<String> selected = Set.copyOf(hosts);
+                    Ledger ledger = run.ledgerWithout(
+                            earlierHosts.stream()
+                                    .filter(host -> !selected.contains(host))
+                                    .toList(),
+                            secrets);
+                    return run.isUndo() ? ledger.undoing(List.of(), UndoOptions.NONE) : ledger;
+                }
             };
         }
     }
@@ -313,6 +326,8 @@ public final class PlanCreation implements AutoCloseable {
             }
             opened = opened.without(unreachable.keySet());
         }
+        RunMachines known = continuation.map(Continuation::machines).orElse(RunMachines.NONE);
+        known.requireSame(opened);
         String id = newId();
         if (locksFirst.isPresent()) {
             new SessionConnector(opened).tryLock(RunExecution.lockHolder(StateDirectory.name(locksFirst.get(), id)));
@@ -321,7 +336,7 @@ public final class PlanCreation implements AutoCloseable {
         AtomicReference<String> task = new AtomicReference<>("");
         SessionPlanner.Planned planned;
         try (WaitLine _ = waiting(() -> "observing " + hosts + awaited(silences) + task.get())) {
-            planned = new SessionPlanner(opened)
+            planned = new SessionPlanner(opened, known)
                     .plan(id, request, List.copyOf(unreachable.keySet()), title -> task.set(": " + title));
         }
         return new Result.Created(

@@ -25,6 +25,7 @@ import dev.rappel.engine.template.TemplateErrorCode;
 import dev.rappel.engine.text.Diagnostic;
 import dev.rappel.engine.text.DiagnosticCollector;
 import dev.rappel.engine.text.Failure;
+import dev.rappel.engine.text.LocalPaths;
 import dev.rappel.engine.text.SourceText;
 import dev.rappel.engine.text.SourceTextReader;
 import java.nio.file.Path;
@@ -140,7 +141,7 @@ final class PlaybookLoader {
                 case INVENTORY -> {}
             }
         });
-        inMemory.ifPresent(source -> playbooks.add(reader.read(source, Path.of(source.name()))));
+        inMemory.ifPresent(source -> playbooks.add(reader.read(source, LocalPaths.of(source.name()))));
         inventory.ifPresent(i -> checkConnections(i, playbooks, request.extra(), problems));
         if (playbooks.isEmpty()) {
             inventory.ifPresent(reader::checkGuards);

@@ -12,6 +12,7 @@ import dev.rappel.engine.playbook.model.TagSelection;
 import dev.rappel.engine.secret.SecretMasker;
 import dev.rappel.engine.text.DiagnosticCollector;
 import dev.rappel.engine.text.Failure;
+import dev.rappel.engine.text.LocalPaths;
 import dev.rappel.engine.text.syntax.ShellWords;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -215,7 +216,7 @@ public final class PlaybookOptions {
 
     public PlanRequest toRequest(List<Path> playbooks, boolean become) {
         return new PlanRequest(
-                playbooks.stream().map(Path::toString).toList(),
+                playbooks.stream().map(LocalPaths::asWritten).toList(),
                 hosts.inventories(),
                 hosts.limit(),
                 hosts.extra().stream().map(PlaybookOptions::withAbsolutePath).toList(),
@@ -233,9 +234,8 @@ public final class PlaybookOptions {
      * Makes the path in {@code @FILE} absolute, since a saved plan may be run from another
      * directory.
      */
-    private static String withAbsolutePath(String extra) {
-        return mapFileArgument(
-                extra, file -> Path.of(file).toAbsolutePath().normalize().toString());
+    public static String withAbsolutePath(String extra) {
+        return mapFileArgument(extra, LocalPaths::absolute);
     }
 
     /** Maps the path of an {@code @FILE} argument, and returns any other argument unchanged. */

@@ -3,6 +3,7 @@ package dev.rappel.cli.session;
 import dev.rappel.engine.inventory.Host;
 import dev.rappel.engine.inventory.Inventory;
 import dev.rappel.engine.plan.PlanRequest;
+import dev.rappel.engine.text.LocalPaths;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
@@ -18,6 +19,7 @@ public final class PublicNames {
                 .forEach(extra -> names.removeIf(extra::equals));
         request.task().ifPresent(task -> names.removeIf(task.arguments()::equals));
         request.config().values().values().forEach(names::addAll);
+        names.add(LocalPaths.directory().toString());
         return names;
     }
 

@@ -4,6 +4,7 @@ import dev.rappel.engine.event.NextCommand;
 import dev.rappel.engine.journal.JournalReader;
 import dev.rappel.engine.journal.RecordedRun;
 import dev.rappel.engine.plan.Plan;
+import dev.rappel.engine.plan.PlanDirectory;
 import dev.rappel.engine.plan.PlanRequest;
 import dev.rappel.engine.plan.resolve.WriteScope;
 import dev.rappel.engine.secret.KnownSecrets;
@@ -132,12 +133,12 @@ public record RunHistory(Path directory, Optional<Path> former) {
     List<Entry> unfinished() throws Failure {
         List<Entry> unfinished = new ArrayList<>();
         Set<List<Object>> repeated = new HashSet<>();
-        Set<List<String>> finished = new HashSet<>();
+        Set<List<List<String>>> finished = new HashSet<>();
         for (Entry entry : recent(onHosts(), MAX_SEARCHED)) {
             RecordedRun run = entry.run();
             if (run.isDone() && !run.isUndo()) {
                 repeated.add(work(run));
-                finished.add(run.plan().request().arguments());
+                finished.add(List.of(run.plan().request().arguments(), PlanDirectory.inventories(run.plan())));
             } else if (!run.isDone()
                     && run.hasChanges()
                     && !run.wasRefused()
@@ -338,7 +339,13 @@ public record RunHistory(Path directory, Optional<Path> former) {
     /** Identifies the tasks and hosts of a run. Its variables may have been corrected since. */
     private static List<Object> work(RecordedRun run) {
         PlanRequest request = run.plan().request();
-        return List.of(request.line(), request.task(), request.limit(), request.tags(), request.skipTags());
+        return List.of(
+                request.line(),
+                PlanDirectory.inventories(run.plan()),
+                request.task(),
+                request.limit(),
+                request.tags(),
+                request.skipTags());
     }
 
     /** Identifies the playbooks and the inventory of a plan, whatever the working directory. */
@@ -346,11 +353,15 @@ public record RunHistory(Path directory, Optional<Path> former) {
         return List.of(Set.copyOf(plan.directFiles()), plan.request().cluster());
     }
 
-    /** Returns the arguments of {@code run} with which a stopped run offers to roll it back. */
-    private static Stream<List<String>> rollbacks(RecordedRun run) {
+    /** Returns the arguments of {@code run} with which a stopped run offers to roll it back, and its inventories. */
+    private static Stream<List<List<String>>> rollbacks(RecordedRun run) {
         return run.next().stream()
                 .filter(command -> command.purpose() == NextCommand.Purpose.ROLLBACK)
-                .map(command ->
-                        command.arguments().subList(1, command.arguments().size()));
+                .map(command -> List.of(
+                        command.arguments().stream()
+                                .skip(1)
+                                .takeWhile(argument -> !argument.equals(PlanDirectory.OPTION))
+                                .toList(),
+                        PlanDirectory.inventories(run.plan())));
     }
 }

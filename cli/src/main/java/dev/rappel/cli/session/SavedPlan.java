@@ -7,6 +7,7 @@ import dev.rappel.engine.journal.RecordedRun;
 import dev.rappel.engine.module.ServiceGuard;
 import dev.rappel.engine.plan.AdHocTask;
 import dev.rappel.engine.plan.Plan;
+import dev.rappel.engine.plan.PlanDirectory;
 import dev.rappel.engine.plan.PlanRequest;
 import dev.rappel.engine.plan.saved.PlanDifference;
 import dev.rappel.engine.plan.saved.PlanFile;
@@ -19,6 +20,7 @@ import dev.rappel.engine.secret.SecretMasker;
 import dev.rappel.engine.secret.SecretsFile;
 import dev.rappel.engine.text.DiagnosticCollector;
 import dev.rappel.engine.text.Failure;
+import dev.rappel.engine.text.LocalPaths;
 import dev.rappel.engine.text.syntax.ShellWords;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -56,7 +58,7 @@ public record SavedPlan(Path file, Plan plan) {
 
     /** Returns the command line that runs the plan in a file. */
     public static String runCommand(Path file) {
-        return "rappel run " + ShellWords.quote(file.toString());
+        return PlanDirectory.runCommand(file.toString());
     }
 
     /** Warns if a plan was written without its secrets, and returns whether {@code rappel run} can read it back. */
@@ -132,8 +134,8 @@ public record SavedPlan(Path file, Plan plan) {
                 .filter(argument -> !secrets.unseal(argument).contains(SecretMasker.MASK)
                         && !argument.matches("@/dev/(fd/[0-9]+|stdin)"))
                 .filter(argument -> !argument.startsWith("@")
-                        || Files.isReadable(
-                                Path.of(resolvePath(secrets.unseal(argument).substring(1)))))
+                        || Files.isReadable(LocalPaths.of(
+                                resolvePath(secrets.unseal(argument).substring(1)))))
                 .toList();
         return new SavedPlan(
                 file,
@@ -266,7 +268,7 @@ public record SavedPlan(Path file, Plan plan) {
     public List<Path> playbooks() {
         return plan.request().playbooks().stream()
                 .map(this::resolvePath)
-                .map(Path::of)
+                .map(LocalPaths::of)
                 .toList();
     }
 
@@ -275,24 +277,24 @@ public record SavedPlan(Path file, Plan plan) {
      * again, or the one that has moved together with the playbook.
      */
     private String moved(String saved, PlaybookOptions given) {
-        Path path = Path.of(saved);
+        Path path = LocalPaths.of(saved);
         if (Files.exists(path)) {
             return saved;
         }
         Stream<Path> passed = given.hosts().extra().stream()
                 .filter(argument -> argument.startsWith("@"))
-                .map(argument -> Path.of(argument.substring(1)))
+                .map(argument -> LocalPaths.of(argument.substring(1)))
                 .filter(other -> Objects.equals(other.getFileName(), path.getFileName()));
         Stream<Path> inCheckout = plan.request().playbooks().stream()
                 .map(playbook -> Path.of(playbook).normalize())
-                .filter(playbook -> !playbook.isAbsolute() && Files.exists(playbook))
+                .filter(playbook -> !playbook.isAbsolute() && Files.exists(LocalPaths.of(playbook.toString())))
                 .flatMap(playbook -> plan.directFiles().stream()
                         .map(Path::of)
                         .filter(input -> input.endsWith(playbook))
                         .map(input -> input.resolve("../".repeat(playbook.getNameCount()))
                                 .normalize()))
                 .filter(path::startsWith)
-                .map(checkout -> checkout.relativize(path))
+                .map(checkout -> LocalPaths.of(checkout.relativize(path).toString()))
                 .filter(Files::isRegularFile);
         return Stream.concat(passed, inCheckout).map(Path::toString).findFirst().orElse(saved);
     }
@@ -306,7 +308,7 @@ public record SavedPlan(Path file, Plan plan) {
      * plan may be run from another directory; or the path beside the plan, if both have moved.
      */
     private String resolvePath(String input) {
-        if (Files.exists(Path.of(input))) {
+        if (Files.exists(LocalPaths.of(input))) {
             return input;
         }
         Path moved = file.resolveSibling(input);

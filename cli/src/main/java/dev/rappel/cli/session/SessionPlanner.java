@@ -2,8 +2,11 @@ package dev.rappel.cli.session;
 
 import dev.rappel.engine.Session;
 import dev.rappel.engine.plan.Plan;
+import dev.rappel.engine.plan.PlanBinding;
 import dev.rappel.engine.plan.PlanRequest;
+import dev.rappel.engine.plan.PlannedOutcome;
 import dev.rappel.engine.plan.PlayPlan;
+import dev.rappel.engine.plan.TaskPlan;
 import dev.rappel.engine.plan.observe.IdentityProbe;
 import dev.rappel.engine.plan.order.StrategyHostSorter;
 import dev.rappel.engine.plan.planner.ObservedResult;
@@ -14,7 +17,7 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /** Creates the plan of a session, with the file hashes and host identities that show later whether it is stale. */
-record SessionPlanner(PlaybookSession session) {
+record SessionPlanner(PlaybookSession session, RunMachines ofEarlierRuns) {
     /** A plan and the values learned on each host while planning. */
     record Planned(
             Plan plan, LearnedValues learnedValues, boolean printsMessages, List<ObservedResult> observedResults) {}
@@ -33,6 +36,12 @@ record SessionPlanner(PlaybookSession session) {
         List<Plan.FileHash> files =
                 PlanInputHashes.of(session.loaded(), session.inventory(), plays, planned.files(), session.secrets());
 
+        boolean onlyReads = plays.stream()
+                .flatMap(play -> play.tasks().stream())
+                .filter(task -> !task.readOnly())
+                .flatMap(TaskPlan::outcomes)
+                .noneMatch(PlannedOutcome::mayChange);
+        RunMachines machines = onlyReads ? ofEarlierRuns : ofEarlierRuns.updatedBy(RunMachines.observe(session));
         return new Planned(
                 new Plan(
                         id,
@@ -46,7 +55,8 @@ record SessionPlanner(PlaybookSession session) {
                         false,
                         session.calls().modules().pluginGuards(),
                         session.loaded().request().ansible().core().version(),
-                        true),
+                        true,
+                        PlanBinding.here(machines.ids())),
                 planned.values(),
                 planned.speaks(),
                 planned.observedResults());

@@ -5,6 +5,7 @@ import dev.rappel.engine.platform.HomeDirectory;
 import dev.rappel.engine.secret.DigestKey;
 import dev.rappel.engine.secret.KnownSecrets;
 import dev.rappel.engine.text.Failure;
+import dev.rappel.engine.text.LocalPaths;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -46,7 +47,11 @@ public record StateDirectory(Path directory, Optional<Path> former) {
         Optional<Path> xdg = Optional.ofNullable(environment.get("XDG_STATE_HOME"))
                 .filter(s -> s.startsWith("/"))
                 .map(s -> Path.of(s).resolve("rappel"));
-        return configured.map(Path::of).or(() -> xdg).orElse(home.resolve(".local/state/rappel"));
+        return configured
+                .map(LocalPaths::expandHome)
+                .map(Path::of)
+                .or(() -> xdg)
+                .orElse(home.resolve(".local/state/rappel"));
     }
 
     private static boolean isOther(Path former, Path directory) {

@@ -4,6 +4,7 @@ import dev.rappel.cli.terminal.TerminalQuestions;
 import dev.rappel.cli.terminal.WaitLine;
 import dev.rappel.engine.inventory.read.LocalProgram;
 import dev.rappel.engine.text.Failure;
+import dev.rappel.engine.text.LocalPaths;
 import dev.rappel.engine.value.Vault;
 import java.io.IOException;
 import java.io.InputStream;
@@ -34,7 +35,7 @@ record VaultId(String label, String source) {
     }
 
     static VaultId ofFile(String label, String file) {
-        return new VaultId(label, AccessOptions.absolutePath(file));
+        return new VaultId(label, LocalPaths.absolute(file));
     }
 
     /** Returns the {@code --vault-id} for a later command. That command prompts in place of a pipe, which is gone. */

@@ -74,6 +74,11 @@ public interface Hosts {
         return machine(host);
     }
 
+    /** Returns the content of {@code /etc/machine-id}; empty if there is none, and for a control machine that only helps other hosts. */
+    default Optional<String> installationId(String host) throws Failure, InterruptedException {
+        return Optional.empty();
+    }
+
     /** Whether {@link #clear} has anything to kill. Makes no round trip. */
     default boolean hasOrphans(String host) throws Failure {
         return false;

@@ -3,9 +3,11 @@ package dev.rappel.engine.journal;
 import dev.rappel.engine.event.NextCommand;
 import dev.rappel.engine.module.RollbackRecipe;
 import dev.rappel.engine.plan.Plan;
+import dev.rappel.engine.plan.PlanDirectory;
 import dev.rappel.engine.plan.PlanRequest;
 import dev.rappel.engine.secret.KnownSecrets;
 import dev.rappel.engine.secret.SecretMasker;
+import dev.rappel.engine.text.LocalPaths;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -24,15 +26,21 @@ public final class NextCommands {
 
     private final PlanRequest request;
     private final List<Path> files;
+    private final Optional<Path> directory;
     private final KnownSecrets secrets;
 
     public NextCommands(Plan plan, KnownSecrets secrets) {
-        this(plan.request(), plan.directFiles().stream().map(Path::of).toList(), secrets);
+        this(plan.request(), plan.directFiles().stream().map(Path::of).toList(), PlanDirectory.existing(plan), secrets);
     }
 
     /** @param files the absolute paths of the files that the request was read from; empty in its working directory */
     public NextCommands(PlanRequest request, List<Path> files, KnownSecrets secrets) {
+        this(request, files, Optional.empty(), secrets);
+    }
+
+    private NextCommands(PlanRequest request, List<Path> files, Optional<Path> directory, KnownSecrets secrets) {
         this.request = request;
+        this.directory = directory;
         this.files = List.copyOf(files);
         this.secrets = secrets;
     }
@@ -56,6 +64,11 @@ public final class NextCommands {
         return repeat(NextCommand.Purpose.PLAN, "plan");
     }
 
+    /** The command that plans the same request for some of its hosts. */
+    public NextCommand planFor(List<String> hosts) {
+        return new NextCommands(request.withLimit(String.join(",", hosts)), files, directory, secrets).plan();
+    }
+
     public NextCommand resume(String run) {
         return ofRun(NextCommand.Purpose.RESUME, "resume", run);
     }
@@ -67,7 +80,13 @@ public final class NextCommands {
     private NextCommand ofRun(NextCommand.Purpose purpose, String verb, String run) {
         List<String> arguments = new ArrayList<>(List.of(verb, run));
         if (request.inventories().stream().anyMatch(PlanRequest::isPipe)) {
-            request.inventories().forEach(inventory -> arguments.addAll(List.of("-i", locate(inventory))));
+            request.inventories()
+                    .forEach(inventory -> arguments.addAll(List.of(
+                            "-i",
+                            directory
+                                    .map(known ->
+                                            LocalPaths.in(known, inventory).toString())
+                                    .orElseGet(() -> locate(inventory)))));
         }
         request.extra().stream()
                 .filter(extra -> secrets.needsInput(extra) || PlanRequest.isPipe(extra))
@@ -141,9 +160,12 @@ public final class NextCommands {
                 request.cluster());
     }
 
-    private static List<String> arguments(String verb, PlanRequest next) {
-        return Stream.concat(Stream.of(next.task().isPresent() ? "exec" : verb), next.arguments().stream())
-                .toList();
+    /** Names the directory, because variables and inventories can hold relative paths too. */
+    private List<String> arguments(String verb, PlanRequest next) {
+        List<String> arguments = new ArrayList<>(List.of(next.task().isPresent() ? "exec" : verb));
+        arguments.addAll(next.arguments());
+        directory.ifPresent(known -> arguments.addAll(List.of(PlanDirectory.OPTION, known.toString())));
+        return arguments;
     }
 
     private NextCommand command(
@@ -174,7 +196,8 @@ public final class NextCommands {
     private String siblingPlaybook(String name) {
         return playbooks().stream()
                 .map(playbook -> Path.of(playbook).resolveSibling(name))
-                .filter(Files::isRegularFile)
+                .filter(sibling -> Files.isRegularFile(
+                        directory.orElseGet(LocalPaths::directory).resolve(sibling)))
                 .map(Path::toString)
                 .findFirst()
                 .orElse(name);
@@ -186,8 +209,9 @@ public final class NextCommands {
      */
     private String locate(String given) {
         Path path = Path.of(given).normalize();
-        if (files.stream()
-                .anyMatch(file -> file.startsWith(path.toAbsolutePath().normalize()))) {
+        if (directory.isPresent()
+                || files.stream()
+                        .anyMatch(file -> file.startsWith(path.toAbsolutePath().normalize()))) {
             return given;
         }
         return files.stream()

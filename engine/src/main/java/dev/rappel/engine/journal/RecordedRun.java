@@ -220,6 +220,11 @@ public final class RecordedRun {
         return folded().ledger().entries();
     }
 
+    /** Returns the recorded states of the hosts, including those of the runs that it continues. */
+    public List<HostRecord> records() {
+        return folded().ledger().records();
+    }
+
     /** Whether the run was going to change a host, has changed one, or continues a run that has. */
     public boolean hasChanges() {
         return plan().changes() || !entries().isEmpty();

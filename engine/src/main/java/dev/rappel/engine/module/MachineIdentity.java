@@ -62,7 +62,8 @@ public record MachineIdentity(String id, Set<String> addresses) {
                 addresses.stream().map(MachineIdentity::digest).collect(Collectors.toSet()));
     }
 
-    private static String digest(String text) {
+    /** Returns the form in which plans store an ID or an address. */
+    public static String digest(String text) {
         return Sha256.of(text.getBytes(StandardCharsets.UTF_8)).substring(0, 16);
     }
 

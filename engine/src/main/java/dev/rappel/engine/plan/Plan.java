@@ -33,7 +33,8 @@ public record Plan(
         boolean legacy,
         List<String> pluginGuards,
         Optional<String> ansibleCore,
-        boolean hasAllFiles) {
+        boolean hasAllFiles,
+        PlanBinding binding) {
     public Plan {
         files = List.copyOf(files);
         plays = List.copyOf(plays);
@@ -56,7 +57,19 @@ public record Plan(
             List<HostIdentity> identities,
             Ledger resumed,
             boolean legacy) {
-        this(id, made, request, files, plays, identities, resumed, legacy, List.of(), Optional.empty(), false);
+        this(
+                id,
+                made,
+                request,
+                files,
+                plays,
+                identities,
+                resumed,
+                legacy,
+                List.of(),
+                Optional.empty(),
+                false,
+                PlanBinding.NONE);
     }
 
     /** Summarizes what the plan is for in one line. */
@@ -66,12 +79,34 @@ public record Plan(
 
     public Plan with(PlanRequest other) {
         return new Plan(
-                id, made, other, files, plays, identities, resumed, legacy, pluginGuards, ansibleCore, hasAllFiles);
+                id,
+                made,
+                other,
+                files,
+                plays,
+                identities,
+                resumed,
+                legacy,
+                pluginGuards,
+                ansibleCore,
+                hasAllFiles,
+                binding);
     }
 
     public Plan resuming(Ledger ledger) {
         return new Plan(
-                id, made, request, files, plays, identities, ledger, legacy, pluginGuards, ansibleCore, hasAllFiles);
+                id,
+                made,
+                request,
+                files,
+                plays,
+                identities,
+                ledger,
+                legacy,
+                pluginGuards,
+                ansibleCore,
+                hasAllFiles,
+                binding);
     }
 
     /**

@@ -90,11 +90,14 @@ public record PlanRequest(
 
     /** Returns a copy whose limit also excludes these hosts. */
     public PlanRequest without(List<String> hosts) {
-        Optional<String> narrowed = Optional.of(HostLimit.narrow(limit, HostLimit.excluding(hosts)));
+        return withLimit(HostLimit.narrow(limit, HostLimit.excluding(hosts)));
+    }
+
+    public PlanRequest withLimit(String other) {
         return new PlanRequest(
                 playbooks,
                 inventories,
-                narrowed,
+                Optional.of(other),
                 extra,
                 tags,
                 skipTags,

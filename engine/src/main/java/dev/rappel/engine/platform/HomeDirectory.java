@@ -56,9 +56,4 @@ public final class HomeDirectory {
             return false;
         }
     }
-
-    /** Replaces a leading {@code ~} with the home directory. {@code ~USER} is left as it is. */
-    public static String expand(String path) {
-        return path.equals("~") || path.startsWith("~/") ? System.getProperty(HOME) + path.substring(1) : path;
-    }
 }

@@ -1,6 +1,7 @@
 package dev.rappel.engine.platform;
 
 import dev.rappel.engine.text.Failure;
+import dev.rappel.engine.text.LocalPaths;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStream;
@@ -157,7 +158,7 @@ public final class LocalCommand {
      * @throws InterruptedException if interrupted; the process has been killed
      */
     public Result run() throws Failure, InterruptedException {
-        ProcessBuilder builder = new ProcessBuilder(words);
+        ProcessBuilder builder = LocalPaths.process(words);
         builder.environment().putAll(environment);
         directory.ifPresent(f -> builder.directory(f.toFile()));
         if (input instanceof Input.File(Path file)) {

@@ -1,6 +1,7 @@
 package dev.rappel.engine.platform;
 
 import dev.rappel.engine.text.Failure;
+import dev.rappel.engine.text.LocalPaths;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -27,7 +28,7 @@ public final class UserCacheDirectory {
     public static Path of(Map<String, String> environment, Path home) {
         String own = environment.getOrDefault("RAPPEL_CACHE", "");
         if (!own.isBlank()) {
-            return Path.of(own).toAbsolutePath();
+            return Path.of(LocalPaths.expandHome(own)).toAbsolutePath();
         }
         String xdg = environment.getOrDefault("XDG_CACHE_HOME", "");
         // The XDG specification requires relative paths to be ignored.

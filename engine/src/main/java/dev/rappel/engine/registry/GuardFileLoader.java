@@ -3,6 +3,7 @@ package dev.rappel.engine.registry;
 import dev.rappel.engine.text.Diagnostic;
 import dev.rappel.engine.text.DiagnosticCollector;
 import dev.rappel.engine.text.DidYouMean;
+import dev.rappel.engine.text.LocalPaths;
 import dev.rappel.engine.text.SourceSpan;
 import dev.rappel.engine.text.SourceText;
 import dev.rappel.engine.text.SourceTextReader;
@@ -97,13 +98,8 @@ public final class GuardFileLoader {
                 Diagnostic.error(GuardErrorCode.UNKNOWN_GUARD, "the guard file `" + entry + "` does not exist", span);
         try {
             List<Path> candidates = directories.stream()
-                    .map(directory -> directory
-                            .resolve(
-                                    entry.startsWith("~/")
-                                            ? System.getProperty("user.home") + entry.substring(1)
-                                            : entry)
-                            .toAbsolutePath()
-                            .normalize())
+                    .map(directory ->
+                            LocalPaths.in(directory, entry).toAbsolutePath().normalize())
                     .distinct()
                     .toList();
             Optional<Path> found = candidates.stream().filter(Files::exists).findFirst();

@@ -5,10 +5,12 @@ import dev.rappel.engine.event.Event.HostStatus;
 import dev.rappel.engine.event.Event.HostSummary;
 import dev.rappel.engine.journal.RecordedRun;
 import dev.rappel.engine.module.GuardVerdict;
+import dev.rappel.engine.plan.PlanDirectory;
 import dev.rappel.engine.report.HtmlTemplate.FailurePanel;
 import dev.rappel.engine.secret.KnownSecrets;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.text.TerminalCapabilities;
+import dev.rappel.engine.text.syntax.ShellWords;
 import dev.rappel.engine.value.Value;
 import dev.rappel.engine.value.ValueText;
 import java.time.Instant;
@@ -102,7 +104,11 @@ public final class HtmlReport {
         return new HtmlTemplate.Header(
                 HtmlTemplate.title(run.plan().request()),
                 run.name(),
-                run.plan().request().quotedArguments(),
+                run.plan().request().quotedArguments()
+                        + PlanDirectory.original(run.plan())
+                                .map(directory ->
+                                        " " + ShellWords.join(List.of(PlanDirectory.OPTION, directory.toString())))
+                                .orElse(""),
                 HtmlTemplate.timestamp(run.began(), zone),
                 OutputSanitizer.time(run.took()),
                 run.start().by(),

@@ -5,6 +5,7 @@ import dev.rappel.engine.module.Act;
 import dev.rappel.engine.plan.CommandTurns;
 import dev.rappel.engine.plan.GuardedCluster;
 import dev.rappel.engine.plan.Plan;
+import dev.rappel.engine.plan.PlanDirectory;
 import dev.rappel.engine.plan.PlannedOutcome;
 import dev.rappel.engine.plan.PlayPlan;
 import dev.rappel.engine.plan.RewritingMember;
@@ -179,8 +180,8 @@ public final class PlanText {
         }
         saved.ifPresent(file -> {
             line.append("\n")
-                    .append(blocked == 0 ? "Saved. Run it: rappel run " : "Saved: ")
-                    .append(style.text(ShellWords.quote(file)));
+                    .append(blocked == 0 ? "Saved. Run it: " : "Saved: ")
+                    .append(style.text(blocked == 0 ? PlanDirectory.runCommand(file) : ShellWords.quote(file)));
         });
         return line.toString();
     }

@@ -83,6 +83,7 @@ final class HostConnection {
     private boolean closed;
     private volatile boolean expectsLock;
     private volatile @Nullable String machineId;
+    private volatile Optional<String> installationId = Optional.empty();
     private final Deque<Unfinished> unfinished = new ConcurrentLinkedDeque<>();
 
     private final Deque<UploadShell> uploadShells = new ArrayDeque<>();
@@ -523,7 +524,14 @@ final class HostConnection {
 
     private String queryMachineId() throws Failure, InterruptedException {
         ScriptOutput output = run(anyUser(), MachineIdScript.SCRIPT, RemoteShell.MAX_OUTPUT_BYTES);
-        return output.status() == 0 ? output.outText().strip() : target.name();
+        List<String> lines = output.status() == 0 ? output.outText().lines().toList() : List.of();
+        installationId = lines.stream().skip(1).filter(line -> !line.isBlank()).findFirst();
+        return lines.isEmpty() ? target.name() : lines.getFirst();
+    }
+
+    Optional<String> installationId() throws Failure, InterruptedException {
+        String _ = machineId(); // One query answers both.
+        return installationId;
     }
 
     /** Returns a user whose shell is open already, for a query that gives all users the same answer. */

@@ -126,6 +126,11 @@ public final class HostConnections implements Hosts, AutoCloseable {
     }
 
     @Override
+    public Optional<String> installationId(String host) throws Failure, InterruptedException {
+        return connection(host).installationId();
+    }
+
+    @Override
     public boolean hasOrphans(String host) throws Failure {
         return connection(host).hasOrphans();
     }

@@ -27,9 +27,9 @@ public final class BundledPlaybooks {
         return directory()
                 .filter(path::startsWith)
                 .map(directory -> path.substring(directory.length()))
-                .filter(file -> file.matches("[^/]+\\.yml") && !Files.exists(Path.of(file)))
+                .filter(file -> file.matches("[^/]+\\.yml") && !Files.exists(LocalPaths.of(file)))
                 .map(BundledPlaybooks::withoutSuffix)
-                .filter(name -> !Files.isRegularFile(Path.of(name)))
+                .filter(name -> !Files.isRegularFile(LocalPaths.of(name)))
                 .orElse(path);
     }
 

@@ -1,5 +1,6 @@
 package dev.rappel.engine.value;
 
+import dev.rappel.engine.text.LocalPaths;
 import java.lang.reflect.ParameterizedType;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -28,7 +29,7 @@ sealed interface DecodingTarget {
             } else if (as.isEnum()) {
                 return constant(as, ((Value.Scalar) open).written());
             } else if (as == Path.class) {
-                return Path.of(((Value.Scalar) open).written());
+                return LocalPaths.of(((Value.Scalar) open).written());
             }
             return switch (open) {
                 case Value.Int(long number, var _) ->

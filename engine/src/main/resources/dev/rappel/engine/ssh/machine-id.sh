@@ -5,4 +5,8 @@ read -r name </proc/sys/kernel/hostname || exit 1
 for directory in /run/systemd/system /run /; do
   [ ! -r "$directory" ] || break
 done
-exec stat -L -c "$boot %d:%i $name" "$directory"
+stat -L -c "$boot %d:%i $name" "$directory" || exit
+# The second line identifies it until it is reinstalled.
+id=
+{ read -r id </etc/machine-id; } 2>/dev/null
+echo "$id"

@@ -2,6 +2,7 @@ package dev.rappel.ansible.jinja.filter;
 
 import dev.rappel.ansible.jinja.runtime.Budget;
 import dev.rappel.ansible.jinja.runtime.Py;
+import dev.rappel.engine.text.LocalPaths;
 import dev.rappel.engine.text.syntax.GlobPattern;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -16,7 +17,7 @@ public final class Glob {
 
     /** Returns the regular files that match. */
     public static List<Object> files(String pattern, Budget budget) {
-        return Py.list(expand(pattern, budget).filter(path -> Files.isRegularFile(Path.of(path))));
+        return Py.list(expand(pattern, budget).filter(path -> Files.isRegularFile(LocalPaths.of(path))));
     }
 
     private static Stream<String> expand(String pattern, Budget budget) {
@@ -35,7 +36,7 @@ public final class Glob {
     }
 
     private static List<String> list(String directory) {
-        try (Stream<Path> entries = Files.list(Path.of(directory))) {
+        try (Stream<Path> entries = Files.list(LocalPaths.of(directory))) {
             return entries.map(entry -> String.valueOf(entry.getFileName())).toList();
         } catch (IOException _) {
             return List.of();

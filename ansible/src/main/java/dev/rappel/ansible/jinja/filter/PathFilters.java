@@ -3,6 +3,7 @@ package dev.rappel.ansible.jinja.filter;
 import dev.rappel.ansible.jinja.runtime.JinjaException;
 import dev.rappel.ansible.jinja.runtime.Py;
 import dev.rappel.ansible.jinja.runtime.Strings;
+import dev.rappel.engine.text.LocalPaths;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -63,7 +64,7 @@ public final class PathFilters {
     }
 
     private static Path path(Object value) {
-        return Path.of(Py.string(value));
+        return LocalPaths.of(Py.string(value));
     }
 
     public static String basename(String path) {

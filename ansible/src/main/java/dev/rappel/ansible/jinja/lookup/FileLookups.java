@@ -10,6 +10,7 @@ import dev.rappel.ansible.jinja.runtime.FileSearch;
 import dev.rappel.ansible.jinja.runtime.JinjaException;
 import dev.rappel.ansible.jinja.runtime.Py;
 import dev.rappel.ansible.jinja.runtime.Strings;
+import dev.rappel.engine.text.LocalPaths;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -57,7 +58,7 @@ final class FileLookups {
                 .context()
                 .files()
                 .search()
-                .ifPresent(search -> matches.forEach(file -> search.source(Path.of(Py.string(file)))));
+                .ifPresent(search -> matches.forEach(file -> search.source(LocalPaths.of(Py.string(file)))));
         return matches;
     }
 

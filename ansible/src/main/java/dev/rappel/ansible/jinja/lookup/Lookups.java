@@ -12,6 +12,7 @@ import dev.rappel.ansible.jinja.runtime.JinjaException;
 import dev.rappel.ansible.jinja.runtime.Printer;
 import dev.rappel.ansible.jinja.runtime.Py;
 import dev.rappel.ansible.jinja.runtime.Strings;
+import dev.rappel.engine.text.LocalPaths;
 import dev.rappel.engine.text.SourceSpan;
 import dev.rappel.engine.value.Value;
 import java.nio.file.Files;
@@ -67,8 +68,9 @@ public final class Lookups {
             return Stream.empty();
         }
         return name.startsWith("/") || name.startsWith("~")
-                ? Stream.of(
-                        Path.of(PathFilters.expandHome(name)).toAbsolutePath().normalize())
+                ? Stream.of(LocalPaths.of(PathFilters.expandHome(name))
+                        .toAbsolutePath()
+                        .normalize())
                 : searchPath.stream()
                         .map(directory -> directory.toAbsolutePath().normalize())
                         .flatMap(directory -> Stream.of(directory.resolve(subdirectory), directory))

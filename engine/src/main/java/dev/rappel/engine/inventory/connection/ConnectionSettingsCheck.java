@@ -8,6 +8,7 @@ import dev.rappel.engine.inventory.config.IgnoredAnsibleConfig;
 import dev.rappel.engine.text.Diagnostic;
 import dev.rappel.engine.text.DiagnosticCode;
 import dev.rappel.engine.text.DiagnosticCollector;
+import dev.rappel.engine.text.LocalPaths;
 import dev.rappel.engine.text.SourceSpan;
 import dev.rappel.engine.value.Value;
 import java.nio.file.Path;
@@ -33,7 +34,7 @@ public final class ConnectionSettingsCheck {
 
     /** @param readsAnsibleConfig whether {@code ansible.cfg} applies to this command */
     public ConnectionSettingsCheck(boolean readsAnsibleConfig) {
-        this.config = readsAnsibleConfig ? Optional.empty() : Optional.of(IgnoredAnsibleConfig.in(Path.of("")));
+        this.config = readsAnsibleConfig ? Optional.empty() : Optional.of(IgnoredAnsibleConfig.in(LocalPaths.of("")));
     }
 
     /**

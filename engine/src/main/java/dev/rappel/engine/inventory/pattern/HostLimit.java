@@ -5,6 +5,7 @@ import dev.rappel.engine.inventory.InventoryYamlParser;
 import dev.rappel.engine.inventory.TextPositions;
 import dev.rappel.engine.text.Diagnostic;
 import dev.rappel.engine.text.DiagnosticCollector;
+import dev.rappel.engine.text.LocalPaths;
 import dev.rappel.engine.text.SourceText;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
@@ -12,6 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The value of {@code --limit}: a pattern that filters the hosts selected by another pattern, preserving their order.
@@ -41,6 +43,15 @@ public record HostLimit(HostPattern pattern) {
             }
         }
         return valid ? Optional.of(new HostLimit(new HostPattern(text, parts))) : Optional.empty();
+    }
+
+    /** Makes the path of each {@code @FILE} absolute. */
+    public static String withAbsolutePaths(String limit) {
+        return Stream.of(limit.split(",", -1))
+                .map(piece -> piece.strip().startsWith("@")
+                        ? "@" + LocalPaths.absolute(piece.strip().substring(1).strip())
+                        : piece)
+                .collect(Collectors.joining(","));
     }
 
     /** Whether a limit only excludes hosts, as {@code !db2} does. */
@@ -75,7 +86,7 @@ public record HostLimit(HostPattern pattern) {
     private static Optional<Path> path(String name, DiagnosticCollector problems) {
         try {
             if (!name.isEmpty()) {
-                return Optional.of(Path.of(name));
+                return Optional.of(LocalPaths.of(name));
             }
         } catch (InvalidPathException e) {
             // Reported below.

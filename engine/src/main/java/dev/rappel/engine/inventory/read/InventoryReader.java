@@ -10,6 +10,7 @@ import dev.rappel.engine.text.Diagnostic;
 import dev.rappel.engine.text.DiagnosticCollector;
 import dev.rappel.engine.text.DidYouMean;
 import dev.rappel.engine.text.Failure;
+import dev.rappel.engine.text.LocalPaths;
 import dev.rappel.engine.text.SourceSpan;
 import dev.rappel.engine.text.SourceText;
 import dev.rappel.engine.text.SourceTextReader;
@@ -151,7 +152,7 @@ public final class InventoryReader {
             return Optional.empty();
         }
         try {
-            return Optional.of(Path.of(source));
+            return Optional.of(LocalPaths.of(source));
         } catch (InvalidPathException e) {
             problems.add(Diagnostic.error(InventoryErrorCode.NOT_FOUND, "`" + source + "` is not a valid path")
                     .note("it contains characters that the current locale cannot encode")
@@ -170,7 +171,7 @@ public final class InventoryReader {
                 ? Diagnostic.error(InventoryErrorCode.NO_HOSTS, title)
                 : Diagnostic.warning(InventoryErrorCode.NO_HOSTS, title);
         problems.add(
-                Files.isDirectory(Path.of(source))
+                Files.isDirectory(LocalPaths.of(source))
                         ? none.note("in a directory, hidden files and names ending in "
                                 + (ignoredSuffixes.equals(IGNORED_SUFFIXES)
                                         ? ".cfg, .bak, .txt, .md or ~"

@@ -1,6 +1,7 @@
 package dev.rappel.engine.inventory.read;
 
 import dev.rappel.engine.text.Failure;
+import dev.rappel.engine.text.LocalPaths;
 import dev.rappel.engine.text.SourceTextReader;
 import dev.rappel.engine.value.DurationText;
 import java.io.IOException;
@@ -46,7 +47,7 @@ public final class LocalProgram {
         command.addAll(arguments);
         String shown = "`" + (program + " " + String.join(" ", arguments)).strip() + "`";
         try {
-            Process process = new ProcessBuilder(command)
+            Process process = LocalPaths.process(command)
                     .inheritIO()
                     .redirectOutput(ProcessBuilder.Redirect.PIPE)
                     .start();

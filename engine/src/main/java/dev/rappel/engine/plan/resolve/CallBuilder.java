@@ -18,6 +18,7 @@ import dev.rappel.engine.registry.ModuleUseErrorCode;
 import dev.rappel.engine.secret.KnownSecrets;
 import dev.rappel.engine.text.Diagnostic;
 import dev.rappel.engine.text.DiagnosticCollector;
+import dev.rappel.engine.text.LocalPaths;
 import dev.rappel.engine.text.SourceSpan;
 import dev.rappel.engine.value.DeferredLookups;
 import dev.rappel.engine.value.EvaluationResult;
@@ -198,8 +199,10 @@ public final class CallBuilder<A extends Record> {
         if (input instanceof TemplatedValue.LocalFile) {
             return file;
         }
-        Path nextToPlaybook = Path.of(input.span().source().name()).resolveSibling(file);
-        return !Files.exists(nextToPlaybook) && Files.exists(file) ? file : nextToPlaybook;
+        Path nextToPlaybook =
+                LocalPaths.in(LocalPaths.of(input.span().source().name()).resolveSibling(""), file.toString());
+        Path inWorkingDirectory = LocalPaths.of(file.toString());
+        return !Files.exists(nextToPlaybook) && Files.exists(inWorkingDirectory) ? inWorkingDirectory : nextToPlaybook;
     }
 
     private void conditions(String name, TemplatedValue input) {

@@ -28,6 +28,7 @@ import dev.rappel.engine.plan.ExpectedInterruption;
 import dev.rappel.engine.plan.GuardedCluster;
 import dev.rappel.engine.plan.HostIdentity;
 import dev.rappel.engine.plan.Plan;
+import dev.rappel.engine.plan.PlanBinding;
 import dev.rappel.engine.plan.PlanRequest;
 import dev.rappel.engine.plan.PlannedOutcome;
 import dev.rappel.engine.plan.PlayPlan;
@@ -56,6 +57,8 @@ public final class PlanJson {
         SCHEMA.record(ServiceIdentity.class, unmasked("service"), unmasked("id"), "serving");
         SCHEMA.record(MachineIdentity.class, unmasked("id"), unmasked("addresses"));
         SCHEMA.record(HostIdentity.class, unmasked("host"), inline("identity"), "machine");
+        SCHEMA.record(
+                PlanBinding.class, unmasked("directory"), omitEmpty("machines").using(Codec.UNMASKED.byName()));
         Codec<List<PlayPlan>> plays = SCHEMA.codec(PlayPlan.class).list();
         SCHEMA.record(
                 Plan.class,
@@ -69,7 +72,8 @@ public final class PlanJson {
                 unstored("legacy", plan -> !plan.has("identities")),
                 omitEmpty("plugin_guards").unmasked(),
                 unmasked("ansible_core"),
-                omitEmpty("all_files"));
+                omitEmpty("all_files"),
+                inline("binding"));
     }
 
     private final Encoding encoding;

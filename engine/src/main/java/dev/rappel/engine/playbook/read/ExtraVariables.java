@@ -7,6 +7,7 @@ import dev.rappel.engine.playbook.check.VariableNameRules;
 import dev.rappel.engine.playbook.model.PlaybookErrorCode;
 import dev.rappel.engine.text.Diagnostic;
 import dev.rappel.engine.text.DiagnosticCollector;
+import dev.rappel.engine.text.LocalPaths;
 import dev.rappel.engine.text.SourceSpan;
 import dev.rappel.engine.text.SourceText;
 import dev.rappel.engine.text.syntax.ShellWords;
@@ -14,7 +15,6 @@ import dev.rappel.engine.value.Value;
 import dev.rappel.engine.value.YamlNode;
 import java.io.File;
 import java.nio.file.InvalidPathException;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -54,7 +54,7 @@ public final class ExtraVariables {
             return List.of();
         }
         try {
-            return VariableFile.read(Path.of(path), problems);
+            return VariableFile.read(LocalPaths.of(path), problems);
         } catch (InvalidPathException e) {
             problems.add(Diagnostic.error(PlaybookErrorCode.NO_SUCH_FILE, "invalid path", source.all())
                     .note("it contains characters that the current locale cannot encode")

@@ -9,6 +9,7 @@ import dev.rappel.engine.registry.LoadedGuardFile;
 import dev.rappel.engine.registry.Modules;
 import dev.rappel.engine.text.Diagnostic;
 import dev.rappel.engine.text.DiagnosticCollector;
+import dev.rappel.engine.text.LocalPaths;
 import dev.rappel.engine.text.SourceSpan;
 import dev.rappel.engine.value.SecretTexts;
 import dev.rappel.engine.value.Value;
@@ -59,7 +60,7 @@ final class GuardEntryReader {
             return List.of();
         }
         List<Path> directories = Stream.concat(
-                        request.sources().stream().flatMap(GuardEntryReader::directoryOf), Stream.of(Path.of("")))
+                        request.sources().stream().flatMap(GuardEntryReader::directoryOf), Stream.of(LocalPaths.of("")))
                 .toList();
         List<EnabledGuards.Entry> entries = new ArrayList<>();
         for (String name : names.get()) {

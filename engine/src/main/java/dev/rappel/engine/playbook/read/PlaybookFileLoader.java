@@ -5,6 +5,7 @@ import dev.rappel.engine.playbook.model.PlaybookErrorCode;
 import dev.rappel.engine.text.Diagnostic;
 import dev.rappel.engine.text.DiagnosticCollector;
 import dev.rappel.engine.text.DidYouMean;
+import dev.rappel.engine.text.LocalPaths;
 import dev.rappel.engine.text.SourceSpan;
 import dev.rappel.engine.text.SourceText;
 import dev.rappel.engine.text.SourceTextReader;
@@ -66,7 +67,7 @@ final class PlaybookFileLoader {
     static Optional<Path> find(String path, Path from, SourceSpan place, DiagnosticCollector problems) {
         Path file;
         try {
-            file = from.resolve(path).normalize();
+            file = LocalPaths.in(from, path).normalize();
         } catch (InvalidPathException e) {
             problems.add(Diagnostic.error(PlaybookErrorCode.NO_SUCH_FILE, "invalid path", place)
                     .note(e.getReason()));

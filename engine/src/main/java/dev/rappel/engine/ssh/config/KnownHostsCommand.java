@@ -4,6 +4,7 @@ import dev.rappel.engine.platform.Threads;
 import dev.rappel.engine.ssh.keys.KnownHosts;
 import dev.rappel.engine.ssh.keys.PublicKeyBlob;
 import dev.rappel.engine.text.Failure;
+import dev.rappel.engine.text.LocalPaths;
 import dev.rappel.engine.text.syntax.ShellWords;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -46,7 +47,7 @@ public record KnownHostsCommand(String text, SshConfigTokens tokens) {
                         .toList();
         Process process = null;
         try {
-            process = new ProcessBuilder(arguments)
+            process = LocalPaths.process(arguments)
                     .redirectInput(
                             ProcessBuilder.Redirect.from(Path.of("/dev/null").toFile()))
                     .redirectError(ProcessBuilder.Redirect.DISCARD)

@@ -1,5 +1,6 @@
 package dev.rappel.engine.ssh.config;
 
+import dev.rappel.engine.text.LocalPaths;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -50,8 +51,8 @@ record SshConfigFiles(Path home, Path systemDirectory) {
         for (int i = 0; i < arguments.size(); i++) {
             if (arguments.get(i).startsWith("-F")) {
                 boolean apart = arguments.get(i).equals("-F") && i + 1 < arguments.size();
-                selected.add(
-                        Path.of(apart ? arguments.get(++i) : arguments.get(i).substring(2)));
+                selected.add(LocalPaths.of(
+                        apart ? arguments.get(++i) : arguments.get(i).substring(2)));
             }
         }
         try {

@@ -1,5 +1,6 @@
 package dev.rappel.engine.ssh.config;
 
+import dev.rappel.engine.text.LocalPaths;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -101,7 +102,7 @@ final class SshConfigOutputParser {
                 command.filter(c -> jumps.isEmpty()).map(tokens::command),
                 unsupportedRoute,
                 named("knownhostscommand").map(c -> new KnownHostsCommand(c, tokens)),
-                named("revokedhostkeys").map(f -> Path.of(tokens.expand(f))),
+                named("revokedhostkeys").map(f -> LocalPaths.of(tokens.expand(f))),
                 seconds("connecttimeout", DEFAULT_CONNECT_TIMEOUT),
                 alive == 0 ? DEFAULT_ALIVE_INTERVAL : Duration.ofSeconds(alive),
                 alive == 0 ? ALIVE_COUNT : Math.max(1, number("serveralivecountmax", ALIVE_COUNT)));
@@ -178,13 +179,13 @@ final class SshConfigOutputParser {
                 : value.matches("\\$[A-Za-z_][A-Za-z_0-9]*")
                         ? local.variable(value.substring(1))
                         : Optional.of(tokens.expand(value));
-        return path.filter(p -> !p.isEmpty()).map(Path::of);
+        return path.filter(p -> !p.isEmpty()).map(LocalPaths::of);
     }
 
     private List<Path> each(String name, List<String> fallback, SshConfigTokens tokens) {
         return lines.getOrDefault(name, fallback).stream()
                 .filter(v -> !v.equals("none"))
-                .map(v -> Path.of(tokens.expand(v)))
+                .map(v -> LocalPaths.of(tokens.expand(v)))
                 .distinct()
                 .toList();
     }
@@ -199,14 +200,14 @@ final class SshConfigOutputParser {
         for (int from = 0; from < words.length; ) {
             int end = from + 1;
             for (int to = words.length; to > from + 1; to--) {
-                if (Files.isRegularFile(Path.of(tokens.expand(join(words, from, to))))) {
+                if (Files.isRegularFile(LocalPaths.of(tokens.expand(join(words, from, to))))) {
                     end = to;
                     break;
                 }
             }
             String path = join(words, from, end);
             if (!path.isEmpty() && !path.equals("none")) {
-                files.add(Path.of(tokens.expand(path)));
+                files.add(LocalPaths.of(tokens.expand(path)));
             }
             from = end;
         }

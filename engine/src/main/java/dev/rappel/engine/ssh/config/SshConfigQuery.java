@@ -2,6 +2,7 @@ package dev.rappel.engine.ssh.config;
 
 import dev.rappel.engine.platform.Threads;
 import dev.rappel.engine.text.Failure;
+import dev.rappel.engine.text.LocalPaths;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -114,7 +115,7 @@ public final class SshConfigQuery {
         withHash.addAll(2, List.of("-o", HASH));
         Process process;
         try {
-            process = new ProcessBuilder(withHash)
+            process = LocalPaths.process(withHash)
                     .redirectInput(
                             ProcessBuilder.Redirect.from(Path.of("/dev/null").toFile()))
                     .start();

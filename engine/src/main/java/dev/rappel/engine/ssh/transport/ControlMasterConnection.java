@@ -2,6 +2,7 @@ package dev.rappel.engine.ssh.transport;
 
 import dev.rappel.engine.ssh.config.SshSettings;
 import dev.rappel.engine.ssh.config.SshTarget;
+import dev.rappel.engine.text.LocalPaths;
 import dev.rappel.engine.text.syntax.ShellWords;
 import java.io.File;
 import java.io.IOException;
@@ -41,7 +42,7 @@ record ControlMasterConnection(List<String> arguments, String host) {
         command.addAll(arguments);
         command.addAll(List.of("--", host));
         try {
-            Process check = new ProcessBuilder(command)
+            Process check = LocalPaths.process(command)
                     .redirectInput(Redirect.from(new File("/dev/null")))
                     .redirectOutput(Redirect.DISCARD)
                     .redirectError(Redirect.DISCARD)

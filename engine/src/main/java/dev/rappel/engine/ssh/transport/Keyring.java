@@ -6,6 +6,7 @@ import dev.rappel.engine.ssh.keys.LoginKey;
 import dev.rappel.engine.ssh.keys.PrivateKeyFiles;
 import dev.rappel.engine.ssh.keys.PublicKeyBlob;
 import dev.rappel.engine.ssh.keys.SshAgent;
+import dev.rappel.engine.text.LocalPaths;
 import dev.rappel.engine.text.syntax.ShellWords;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -36,7 +37,7 @@ record Keyring(List<LoginKey> offered, List<Path> locked, List<String> notes) {
     static Keyring of(SshSettings settings, PrivateKeyFiles files, Optional<String> given) {
         List<String> notes = new ArrayList<>();
         // ssh silently drops an explicitly given key file that does not exist.
-        given.filter(f -> !Files.exists(Path.of(f))).ifPresent(f -> notes.add(f + " does not exist"));
+        given.filter(f -> !Files.exists(LocalPaths.of(f))).ifPresent(f -> notes.add(f + " does not exist"));
         List<SshAgent.Identity> agentKeys = List.of();
         Optional<SshAgent> agent = settings.agent().map(SshAgent::new);
         if (agent.isPresent()) {

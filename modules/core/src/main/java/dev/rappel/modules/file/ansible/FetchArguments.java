@@ -1,7 +1,7 @@
 package dev.rappel.modules.file.ansible;
 
-import dev.rappel.engine.platform.HomeDirectory;
 import dev.rappel.engine.text.Failure;
+import dev.rappel.engine.text.LocalPaths;
 import dev.rappel.engine.value.DefaultValue;
 import dev.rappel.engine.value.Doc;
 import dev.rappel.engine.value.ExampleValue;
@@ -51,7 +51,7 @@ public record FetchArguments(
 
     /** Returns {@code dest} as an absolute path; empty if it is relative and there is no playbook directory. */
     private Optional<Path> base() {
-        Path path = Path.of(HomeDirectory.expand(dest));
+        Path path = Path.of(LocalPaths.expandHome(dest));
         return (path.isAbsolute()
                         ? Optional.of(path)
                         : playbookDir.map(directory -> Path.of(directory).resolve(path)))

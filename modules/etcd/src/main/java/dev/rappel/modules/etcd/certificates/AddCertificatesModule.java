@@ -12,6 +12,7 @@ import dev.rappel.engine.module.Undo;
 import dev.rappel.engine.module.Upload;
 import dev.rappel.engine.platform.PemReader;
 import dev.rappel.engine.text.Failure;
+import dev.rappel.engine.text.LocalPaths;
 import dev.rappel.engine.value.DefaultFromVariable;
 import dev.rappel.engine.value.DefaultValue;
 import dev.rappel.engine.value.Doc;
@@ -94,7 +95,7 @@ public record AddCertificatesModule(MemberDiscovery discovery)
                 member.process().map(DiscoveredMember.RunningMember::owner).orElse(member.property("User"));
         List<Upload> missing = new ArrayList<>();
         for (Map.Entry<String, String> file : args.files().entrySet()) {
-            Path local = Path.of(file.getValue());
+            Path local = LocalPaths.of(file.getValue());
             FileContent content = LocalCertificateDirectory.content(local);
             HostFile old = present.get(file.getKey() + " key-file");
             boolean isKey = PemReader.read(local).text().contains("PRIVATE KEY");

@@ -2,6 +2,7 @@ package dev.rappel.modules.etcd.urls;
 
 import dev.rappel.engine.platform.PemReader;
 import dev.rappel.engine.text.Failure;
+import dev.rappel.engine.text.LocalPaths;
 import dev.rappel.modules.etcd.certificates.LocalCertificateDirectory;
 import dev.rappel.modules.etcd.certificates.MemberCertificate;
 import dev.rappel.modules.etcd.rpc.Endpoint;
@@ -135,7 +136,7 @@ record TlsSteps(
     /** Reads the file that an option will name after all steps. */
     Optional<PemReader> pem(MemberUrls member, String option) throws Failure, InterruptedException {
         String local = files.get(offer.getOrDefault(option, requireTls.getOrDefault(option, "")));
-        return local == null ? member.pem(option) : Optional.of(PemReader.read(Path.of(local)));
+        return local == null ? member.pem(option) : Optional.of(PemReader.read(LocalPaths.of(local)));
     }
 
     List<X509Certificate> cas(MemberUrls member, String option) throws Failure, InterruptedException {

@@ -1,0 +1,78 @@
+package dev.rappel.engine.plan;
+
+import dev.rappel.engine.text.LocalPaths;
+import dev.rappel.engine.text.syntax.ShellWords;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Finds the directory to which the relative paths of a plan refer. */
+public final class PlanDirectory {
+    /** The option that makes a command work in another directory. */
+    public static final String OPTION = "--chdir";
+
+    private PlanDirectory() {}
+
+    /** Returns the command line that runs a saved plan in the working directory of this command. */
+    public static String runCommand(String file) {
+        Path entered = LocalPaths.of("");
+        return "rappel run "
+                + ShellWords.join(entered.isAbsolute() ? List.of(file, OPTION, entered.toString()) : List.of(file));
+    }
+
+    /** Returns the directory in which the plan was created, whether or not it still exists. */
+    public static Optional<Path> original(Plan plan) {
+        return plan.binding().directory().map(Path::of).or(() -> inferred(plan));
+    }
+
+    /** Like {@link #original}, but empty if the checkout has moved: the directory has none of the plan's inputs. */
+    public static Optional<Path> existing(Plan plan) {
+        List<Path> inputs = relativeInputs(plan);
+        return original(plan)
+                .filter(Files::isDirectory)
+                .filter(directory -> inputs.isEmpty()
+                        || inputs.stream().map(directory::resolve).anyMatch(Files::exists));
+    }
+
+    /** Returns the inventories with absolute paths, by which two environments with the same file names differ. */
+    public static List<String> inventories(Plan plan) {
+        Path directory = existing(plan).orElseGet(LocalPaths::directory);
+        return plan.request().inventories().stream()
+                .map(inventory -> inventory.contains(",")
+                        ? inventory
+                        : LocalPaths.in(directory, inventory).normalize().toString())
+                .toList();
+    }
+
+    /** An older plan has only the absolute paths of its files. Its directory is one from which its inputs lead to them. */
+    private static Optional<Path> inferred(Plan plan) {
+        List<Path> inputs = relativeInputs(plan);
+        Set<Path> known = plan.directFiles().stream()
+                .flatMap(file -> Stream.iterate(Path.of(file), Objects::nonNull, Path::getParent))
+                .collect(Collectors.toSet());
+        Stream<Path> ancestors = known.stream()
+                .filter(path -> !Files.isRegularFile(path))
+                .sorted(Comparator.comparingInt(Path::getNameCount).thenComparing(Comparator.naturalOrder()));
+        return Stream.concat(Stream.of(LocalPaths.directory()), ancestors)
+                .filter(directory -> !inputs.isEmpty()
+                        && inputs.stream()
+                                .allMatch(input ->
+                                        known.contains(directory.resolve(input).normalize())))
+                .findFirst();
+    }
+
+    private static List<Path> relativeInputs(Plan plan) {
+        return Stream.concat(
+                        plan.request().playbooks().stream(),
+                        plan.request().inventories().stream().filter(inventory -> !inventory.contains(",")))
+                .map(input -> Path.of(LocalPaths.expandHome(input)))
+                .filter(path -> !path.isAbsolute())
+                .toList();
+    }
+}
