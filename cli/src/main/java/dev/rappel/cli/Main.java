@@ -138,7 +138,7 @@ public final class Main implements Callable<Integer>, SignalHandling.Source {
             HostConnections.prepare();
         }
         SignalHandling signals = SignalHandling.of(Thread.currentThread());
-        StandardOutput out = new StandardOutput();
+        StandardOutput out = new StandardOutput(signals);
         PrintWriter writer = out.writer();
         int code = signals.code(execute(commandLine(signals, args).setOut(writer), args));
         writer.flush();

@@ -3,7 +3,6 @@ package dev.rappel.cli.fleet;
 import dev.rappel.cli.session.SavedPlan;
 import dev.rappel.cli.terminal.CommandOutput;
 import dev.rappel.cli.terminal.OutputCapabilities;
-import dev.rappel.cli.terminal.TerminalQuestions;
 import dev.rappel.engine.event.Event;
 import dev.rappel.engine.fleet.ClusterPlans;
 import dev.rappel.engine.fleet.ClusterRecord;
@@ -63,7 +62,7 @@ final class FleetTextView implements FleetView {
         this.verbose = verbose;
         this.style = OutputCapabilities.out(output.secrets());
         this.text = new FleetText(style);
-        this.live = TerminalQuestions.terminal().isPresent() && !OutputCapabilities.isDumb();
+        this.live = OutputCapabilities.isTerminal() && !OutputCapabilities.isDumb();
         this.ticker = live
                 ? Optional.of(Threads.start("progress", () -> Threads.repeatUntilInterrupted(TICK, this::drawBar)))
                 : Optional.empty();

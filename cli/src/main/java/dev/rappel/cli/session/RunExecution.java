@@ -100,11 +100,8 @@ public record RunExecution(
             PlanCreation.Result.Created made, RunFiles files, Optional<LiveRunView> live, EventListener plain) {
         PlaybookSession session = made.session();
 
-        Prompter prompter = output.json()
-                ? Prompter.NON_INTERACTIVE
-                : TerminalQuestions.terminal()
-                        .<Prompter>map(console -> new TerminalPrompter(console, output.out(), live))
-                        .orElse(Prompter.NON_INTERACTIVE);
+        Prompter prompter =
+                output.json() || !TerminalQuestions.canAsk() ? Prompter.NON_INTERACTIVE : new TerminalPrompter(live);
         EventListener view = live.<EventListener>map(l -> l).orElse(plain);
         boolean printsResults = made.plan().request().task().isPresent() && !output.json();
         // The result of a read-only task, such as `stat`, is what the operator has asked for.

@@ -7,9 +7,7 @@ import dev.rappel.cli.terminal.TerminalQuestions;
 import dev.rappel.engine.run.control.RunSettings;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.value.DurationText;
-import java.io.Console;
 import java.time.Duration;
-import java.util.Optional;
 import picocli.CommandLine.Option;
 
 /** Approval and reconnect options, shared by the commands that change hosts. */
@@ -41,13 +39,12 @@ public sealed class RunOptions permits PlaybookRunOptions {
         if (yes) {
             return;
         }
-        Optional<Console> console = output.json() ? Optional.empty() : TerminalQuestions.terminal();
-        if (console.isEmpty()) {
+        if (output.json() || !TerminalQuestions.canAsk()) {
             throw Failure.of(Failure.Kind.REFUSED, "not run: the plan requires approval")
                     .why("no terminal is available for the prompt; nothing was touched")
                     .help("approve it in advance with --yes");
         }
-        if (!TerminalQuestions.confirm(console.get(), "Run it?")) {
+        if (!TerminalQuestions.confirm("Run it?")) {
             throw Failure.of(Failure.Kind.REFUSED, "not run: the plan was not approved")
                     .why("nothing was touched");
         }

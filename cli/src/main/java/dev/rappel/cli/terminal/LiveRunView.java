@@ -92,7 +92,7 @@ public final class LiveRunView implements EventListener, AutoCloseable {
             RunText text,
             Supplier<Map<String, String>> backgroundStatus,
             EventListener fallback) {
-        if (TerminalQuestions.terminal().isEmpty() || OutputCapabilities.isDumb()) {
+        if (!OutputCapabilities.isTerminal() || OutputCapabilities.isDumb()) {
             return Optional.empty();
         }
         return LiveLines.open(TerminalBuilder.SystemOutput.SysOut)

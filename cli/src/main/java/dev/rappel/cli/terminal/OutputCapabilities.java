@@ -3,8 +3,10 @@ package dev.rappel.cli.terminal;
 import dev.rappel.engine.report.OutputSanitizer;
 import dev.rappel.engine.secret.KnownSecrets;
 import dev.rappel.engine.text.TerminalCapabilities;
+import java.io.Console;
 import java.io.IOException;
 import java.nio.charset.Charset;
+import java.util.Optional;
 import org.jline.terminal.spi.SystemStream;
 import org.jline.terminal.spi.TerminalProvider;
 import picocli.CommandLine.Help.Ansi;
@@ -44,7 +46,7 @@ public final class OutputCapabilities {
 
     /** Returns the width of the terminal on standard output; 0 or less if there is none or it has no size. */
     private static int terminalColumns() {
-        if (TerminalQuestions.terminal().isEmpty()) {
+        if (!isTerminal()) {
             return 0;
         }
         try {
@@ -52,6 +54,11 @@ public final class OutputCapabilities {
         } catch (IOException | RuntimeException | LinkageError unsupported) {
             return 0;
         }
+    }
+
+    /** Whether both standard input and standard output are a terminal. */
+    public static boolean isTerminal() {
+        return Optional.ofNullable(System.console()).filter(Console::isTerminal).isPresent();
     }
 
     /** Whether the terminal lacks cursor control. */

@@ -70,6 +70,10 @@ public final class SignalHandling {
         this.unfinished = unfinished;
     }
 
+    boolean isStopRequested() {
+        return stopRequests.get() > 0;
+    }
+
     /** Sets the command that an abort prints from now on. */
     public void resumeWith(NextCommand command) {
         resume = Optional.of(command);

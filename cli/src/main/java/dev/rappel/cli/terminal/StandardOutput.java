@@ -15,6 +15,12 @@ public final class StandardOutput extends OutputStream {
     private final OutputStream out = new FileOutputStream(FileDescriptor.out);
     private @Nullable IOException writeError;
 
+    private final SignalHandling signals;
+
+    public StandardOutput(SignalHandling signals) {
+        this.signals = signals;
+    }
+
     /** Returns a writer in the encoding of standard output. */
     public PrintWriter writer() {
         Charset charset = Charset.forName(System.getProperty("stdout.encoding", "UTF-8"));
@@ -28,12 +34,17 @@ public final class StandardOutput extends OutputStream {
 
     @Override
     public synchronized void write(byte[] bytes, int from, int count) throws IOException {
-        if (writeError != null) {
+        if (writeError != null && !signals.isStopRequested()) {
             throw writeError;
         }
         try {
             out.write(bytes, from, count);
         } catch (IOException e) {
+            // Ctrl-C also kills a program such as tee, but the operator must see how the run has ended.
+            if (signals.isStopRequested()) {
+                TerminalInput.write(bytes, from, count);
+                return;
+            }
             writeError = e;
             throw e;
         }

@@ -40,9 +40,7 @@ public final class WaitLine implements AutoCloseable {
     /** Shows nothing unless the output is text on a terminal. */
     public static WaitLine show(CommandOutput output, Supplier<String> what) {
         return new WaitLine(
-                output,
-                what,
-                !output.json() && TerminalQuestions.terminal().isPresent() && !OutputCapabilities.isDumb());
+                output, what, !output.json() && OutputCapabilities.isTerminal() && !OutputCapabilities.isDumb());
     }
 
     /** Hides the line while something else, such as a prompt, uses the terminal. */
