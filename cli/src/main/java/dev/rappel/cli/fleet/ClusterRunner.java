@@ -5,6 +5,7 @@ import dev.rappel.cli.session.PlanCreation;
 import dev.rappel.cli.session.PlaybookSession;
 import dev.rappel.cli.session.RunExecution;
 import dev.rappel.cli.session.RunFiles;
+import dev.rappel.cli.terminal.SignalHandling;
 import dev.rappel.engine.event.Event;
 import dev.rappel.engine.event.EventListener;
 import dev.rappel.engine.ledger.Place;
@@ -32,12 +33,14 @@ final class ClusterRunner {
     private final Duration reconnect;
     private final boolean rollsBack;
     private final CommandMetrics metrics;
+    private final SignalHandling signals;
     private final Set<PlanRunner> running = ConcurrentHashMap.newKeySet();
 
     /** Serializes the runs that change nothing but lock a shared host. Those that change something are scheduled. */
     private final ReentrantLock sharedHosts = new ReentrantLock();
 
-    ClusterRunner(Duration reconnect, boolean rollsBack, CommandMetrics metrics) {
+    ClusterRunner(Duration reconnect, boolean rollsBack, CommandMetrics metrics, SignalHandling signals) {
+        this.signals = signals;
         this.metrics = metrics;
         this.rollsBack = rollsBack;
         this.reconnect = reconnect;
@@ -66,7 +69,7 @@ final class ClusterRunner {
                                 .withApproval(approved));
         running.add(runner);
         try {
-            return runner.run(made.plan(), session.loaded().playbooks());
+            return runner.run(made.plan(), session.loaded().playbooks(), signals::cause);
         } finally {
             running.remove(runner);
         }

@@ -109,7 +109,7 @@ public final class FleetRun {
     private ExitCode execute(Job job) throws Failure, InterruptedException {
         RolloutPolicy policy = rolloutOptions.applyTo(RolloutPolicy.DEFAULT);
         Duration firstWaveTimeout = rolloutOptions.firstWaveTimeout();
-        ClusterRunner runner = new ClusterRunner(runOptions.reconnect(), runOptions.rollsBack(), metrics);
+        ClusterRunner runner = new ClusterRunner(runOptions.reconnect(), runOptions.rollsBack(), metrics, signals);
         FleetInput given = job.input();
         FleetInput input = new FleetInput(
                 given.playbooks(), given.options(), given.each(), given.become() || connectionOptions.become());

@@ -84,7 +84,7 @@ public record RunExecution(
             PlanRunner runner = runner(made, files, live, plain);
             running.add(runner);
             signals.trackUnfinished(runner::unfinishedChanges);
-            return runner.run(made.plan(), made.session().loaded().playbooks());
+            return runner.run(made.plan(), made.session().loaded().playbooks(), signals::cause);
         } finally {
             debugLog.ifPresent(DebugLog::close);
             signals.trackUnfinished(List::of);

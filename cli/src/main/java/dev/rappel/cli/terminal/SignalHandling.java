@@ -2,14 +2,17 @@ package dev.rappel.cli.terminal;
 
 import dev.rappel.engine.event.NextCommand;
 import dev.rappel.engine.platform.Threads;
+import dev.rappel.engine.run.control.StopCause;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.IntConsumer;
 import java.util.function.Supplier;
 import org.jline.utils.Signals;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Handles SIGINT, SIGTERM and SIGHUP. The first stop request interrupts the command, which then
@@ -22,7 +25,7 @@ public final class SignalHandling {
     private final Thread command;
     private final IntConsumer halt;
     private final AtomicInteger stopRequests = new AtomicInteger();
-    private final AtomicBoolean interrupted = new AtomicBoolean();
+    private final AtomicReference<@Nullable StopCause> cause = new AtomicReference<>();
     private volatile CompletableFuture<Void> listening = CompletableFuture.completedFuture(null);
     private volatile boolean terminated;
     private volatile Supplier<List<String>> unfinished = List::of;
@@ -91,19 +94,24 @@ public final class SignalHandling {
 
     /** Handles SIGHUP by stopping the command at a safe point. A closed terminal never causes an immediate exit. */
     void hangUp() {
-        interrupt();
+        interrupt(StopCause.HANG_UP);
+    }
+
+    /** Returns why the command was interrupted. */
+    public StopCause cause() {
+        return Objects.requireNonNullElse(cause.get(), StopCause.SHUTDOWN);
     }
 
     /** Interrupts the command at most once, because a second interrupt could abort its cleanup. */
-    private void interrupt() {
-        if (interrupted.compareAndSet(false, true)) {
+    private void interrupt(StopCause why) {
+        if (cause.compareAndSet(null, why)) {
             command.interrupt();
         }
     }
 
     void requestStop() {
         if (stopRequests.incrementAndGet() == 1) {
-            interrupt();
+            interrupt(terminated ? StopCause.SHUTDOWN : StopCause.OPERATOR);
             return;
         }
         int code = ExitCode.INTERRUPTED.number();

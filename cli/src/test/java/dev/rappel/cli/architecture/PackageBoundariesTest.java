@@ -26,7 +26,7 @@ final class PackageBoundariesTest {
                     + " TemplatedValue TemplatedValueEvaluator UnknownDelegateDiagnostic");
 
     @ArchTest
-    static final ArchRule run = boundary("engine.run", "PlanRunner Prompter RunSettings TimeSource");
+    static final ArchRule run = boundary("engine.run", "PlanRunner Prompter RunSettings StopCause TimeSource");
 
     @ArchTest
     static final ArchRule ssh =

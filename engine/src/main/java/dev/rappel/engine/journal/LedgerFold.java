@@ -105,6 +105,9 @@ public final class LedgerFold {
     /** The changes that a killed run has left open. */
     private Set<Long> carriedOpen = Set.of();
 
+    /** The iteration that has ended last on each host in this run. */
+    private final Map<String, Place> lastEnded = new HashMap<>();
+
     /** Whether the run has got past locking its hosts. */
     private boolean begun;
 
@@ -350,6 +353,7 @@ public final class LedgerFold {
     }
 
     private void end(Event.TaskEnded ended) {
+        lastEnded.put(ended.place().host(), ended.place());
         Running task = running.remove(ended.place());
         if (task == null || task.result.isEmpty() || ended.end() == Event.TaskEnd.FAILED) {
             return;
@@ -455,13 +459,12 @@ public final class LedgerFold {
     }
 
     private void end(Event.RunEnded ended) {
-        if (!begun
-                || ended.failure()
-                        .filter(failure -> failure.kind() == Failure.Kind.INTERRUPTED)
-                        .isPresent()) {
-            return;
+        boolean stopped = ended.failure()
+                .filter(failure -> failure.kind() == Failure.Kind.INTERRUPTED)
+                .isPresent();
+        if (begun && (!stopped || BatchFailure.areStops(failures))) {
+            settle(ended.failure().isPresent());
         }
-        settle(ended.failure().isPresent());
     }
 
     private void settle(boolean failed) {
@@ -638,6 +641,20 @@ public final class LedgerFold {
     /** Whether this run has started a change, or continues an unfinished one. A refusal is then no longer harmless. */
     public synchronized boolean hasChangedHosts() {
         return !carriedOpen.isEmpty() || entries.hasAnyFrom(firstOwnId);
+    }
+
+    /** Whether this run has ended a task on its host, or a later one. */
+    public synchronized boolean hasPassed(Place task) {
+        return Optional.ofNullable(lastEnded.get(task.host()))
+                .filter(last -> !last.isBefore(task))
+                .isPresent();
+    }
+
+    /** Whether a stop request has led to the rollback of a host. */
+    public synchronized boolean isRollingBackForStop(String host) {
+        return failures.stream()
+                .flatMap(failure -> failure.hosts().stream())
+                .anyMatch(state -> state.host().equals(host) && state.isStopped());
     }
 
     /** Whether this run is an {@code undo}. */

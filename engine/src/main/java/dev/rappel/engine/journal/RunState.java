@@ -205,7 +205,7 @@ public final class RunState {
 
     private HostStatus undone(Event.UndoEnded ended, HostStatus before) {
         if (ended.stuck().isEmpty()) {
-            if (ended.partly() && !ledger.isUndo()) {
+            if (ended.partly() && !ledger.isUndo() && !ledger.isRollingBackForStop(ended.host())) {
                 return HostStatus.PARTLY; // An undo has no play to finish.
             }
             return ended.partly() || !ended.kept().isEmpty() ? HostStatus.PARTLY_PUT_BACK : HostStatus.PUT_BACK;

@@ -1,6 +1,7 @@
 package dev.rappel.engine.journal;
 
 import dev.rappel.engine.event.NextCommand;
+import dev.rappel.engine.ledger.BatchFailure;
 import dev.rappel.engine.ledger.HostRecord;
 import dev.rappel.engine.ledger.Ledger;
 import dev.rappel.engine.module.RollbackRecipe;
@@ -40,7 +41,10 @@ public final class WaysOn {
         this.end = end;
         this.commands = new NextCommands(plan, secrets);
         // The run asks before its last event has settled the ledger.
-        this.ledger = end == Failure.Kind.INTERRUPTED ? state.ledger() : LedgerFold.settledAfterFailure(state.ledger());
+        this.ledger = end == Failure.Kind.INTERRUPTED
+                        && !BatchFailure.areStops(state.ledger().failures())
+                ? state.ledger()
+                : LedgerFold.settledAfterFailure(state.ledger());
     }
 
     /** Returns the commands for the run of this name, the preferred one first. */

@@ -25,6 +25,16 @@ public record BatchFailure(int play, int task, List<HostState> hosts) {
         public HostState {
             blocks = List.copyOf(blocks);
         }
+
+        /** Returns a host whose member was down at a stop request. Its blocks stay open, because {@code always} may run commands. */
+        public static HostState stopped(String host) {
+            return new HostState(
+                    host, Optional.of(Failure.of(Failure.Kind.INTERRUPTED, "stopped on request")), false, List.of());
+        }
+
+        public boolean isStopped() {
+            return failure.filter(why -> why.kind() == Failure.Kind.INTERRUPTED).isPresent();
+        }
     }
 
     /**
@@ -34,6 +44,13 @@ public record BatchFailure(int play, int task, List<HostState> hosts) {
      * @param end the index after its last task
      */
     public record OpenBlock(int start, int always, int end) {}
+
+    /** Whether there are rollbacks, and a stop request has caused them all. A resumed run then goes forward again. */
+    public static boolean areStops(List<BatchFailure> failures) {
+        return !failures.isEmpty()
+                && failures.stream()
+                        .allMatch(failure -> failure.hosts().stream().anyMatch(HostState::isStopped));
+    }
 
     /** Returns the first host that failed. */
     public String culprit() {

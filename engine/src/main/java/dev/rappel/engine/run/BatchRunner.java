@@ -39,7 +39,24 @@ record BatchRunner(
         control.beginBatch(batch);
         Set<String> crashed = crashedBeforeResume(play, batch);
         BatchTaskRunner runner = runners.create(play, batch);
-        Optional<BatchTaskRunner.Failures> failures = new BatchSchedule(log, playbook, runner).run();
+        Optional<BatchTaskRunner.Failures> failures;
+        try {
+            failures = new BatchSchedule(log, playbook, runner).run();
+        } catch (InterruptedException stopped) {
+            StoppedBatch remainder = new StoppedBatch(log, control, runner, recovery);
+            failures = remainder.bringMembersBack();
+            if (failures.isEmpty()) {
+                return remainder.rollBack().orElseThrow(() -> stopped);
+            }
+        }
+        return finish(runner, failures, crashed);
+    }
+
+    private List<HostFailure> finish(
+            BatchTaskRunner runner, Optional<BatchTaskRunner.Failures> failures, Set<String> crashed)
+            throws InterruptedException {
+        int play = runner.queue().play();
+        List<String> batch = runner.queue().hosts();
         List<String> unfinished = batch.stream()
                 .filter(host -> failures.isPresent()
                         && !(runner.isDone(host) && log.ledger().awaited(host).isEmpty()))

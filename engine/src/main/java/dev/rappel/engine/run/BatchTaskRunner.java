@@ -131,7 +131,7 @@ final class BatchTaskRunner {
 
     /** Runs a task on hosts that have reached it. A host that is deferred stays at the task. */
     Optional<Failures> run(List<String> due, int number) throws InterruptedException {
-        control.checkStop();
+        control.checkStop(due);
         Task task = play.tasks().get(number);
         due.stream()
                 .filter(host -> !deferred.containsKey(host))
@@ -141,7 +141,7 @@ final class BatchTaskRunner {
         }
         List<String> executors = task.runOnce() ? once(task, number, due) : inTurnOrder(task, due);
         Map<String, Ended> ended = new ConcurrentHashMap<>();
-        Parallel.SteadyWork<String, Boolean> work = host -> runOn(host, number, ended);
+        Parallel.SteadyWork<String, Boolean> work = host -> control.forHost(host, () -> runOn(host, number, ended));
         List<Boolean> completed = task.throttle().isPresent()
                 ? new Parallel(Math.min(
                                 task.throttle().getAsInt(), control.settings().forks()))

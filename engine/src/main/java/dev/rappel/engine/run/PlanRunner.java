@@ -27,6 +27,7 @@ import dev.rappel.engine.run.approval.Approvals;
 import dev.rappel.engine.run.approval.HostPrecheck;
 import dev.rappel.engine.run.control.RunControl;
 import dev.rappel.engine.run.control.RunSettings;
+import dev.rappel.engine.run.control.StopCause;
 import dev.rappel.engine.run.control.TimeSource;
 import dev.rappel.engine.run.guard.BatchQueue;
 import dev.rappel.engine.run.guard.ClusterReservations;
@@ -60,6 +61,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -90,8 +92,10 @@ public final class PlanRunner {
         this.events = new EventLog(journal, listener);
         this.settings = settings;
         // Flush pending events first, so that a prompt appears below them.
-        this.control =
-                new RunControl(settings.with(settings.prompt().beforeEachPrompt(events::flush)), hosts.observations());
+        this.control = new RunControl(
+                settings.with(settings.prompt().beforeEachPrompt(events::flush)),
+                hosts.observations(),
+                () -> events.emit(new Event.StopRequested(settings.time().now())));
         this.background = new BackgroundTasks(settings.time(), events::emit);
     }
 
@@ -101,6 +105,11 @@ public final class PlanRunner {
      * failure of kind INTERRUPTED.
      */
     public Event.RunEnded run(Plan plan, List<Playbook> playbooks) {
+        return run(plan, playbooks, () -> StopCause.SHUTDOWN);
+    }
+
+    /** @param cause says why this thread was interrupted */
+    public Event.RunEnded run(Plan plan, List<Playbook> playbooks, Supplier<StopCause> cause) {
         CompletableFuture<Event.RunEnded> end = new CompletableFuture<>();
         // Run on a separate thread, so that an interrupt never lands in the middle of an act.
         Threads.start("run", () -> {
@@ -117,8 +126,7 @@ public final class PlanRunner {
                     return end.get();
                 } catch (InterruptedException interrupt) {
                     interrupted = true;
-                    control.requestStop(() ->
-                            events.emit(new Event.StopRequested(settings.time().now())));
+                    requestStop(cause.get());
                 }
             }
         } catch (ExecutionException e) {
@@ -135,6 +143,11 @@ public final class PlanRunner {
                 Thread.currentThread().interrupt();
             }
         }
+    }
+
+    /** Stops the run from any thread, as an interrupt of its own does. */
+    public void requestStop(StopCause cause) {
+        control.requestStop(cause);
     }
 
     /** Returns a status line for each background task, by task name. */
@@ -185,6 +198,7 @@ public final class PlanRunner {
                     journal,
                     settings.holder(),
                     ProcessHandle.current().pid()));
+            control.setExemptions(new StopExemptions(log.ledger(), plan));
             playbook = new RunPlaybook(inventory, calls, plays, plan);
             RunHosts hosts = new RunHosts(log, control, playbook, connections, machines, background);
 

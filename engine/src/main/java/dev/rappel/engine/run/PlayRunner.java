@@ -152,6 +152,9 @@ record PlayRunner(
 
     private void confirm(int play, List<String> batch) throws Failure, InterruptedException {
         String names = String.join(", ", batch);
+        if (control.stopCause().isPresent()) {
+            throw new InterruptedException("nobody is there to confirm");
+        }
         boolean yes = control.interruptibly(() ->
                         control.settings().prompt().answer("Continue with " + names + "? [y/N]", Optional.empty()))
                 .filter(reply -> reply.strip().matches("(?i)y|yes"))

@@ -56,7 +56,8 @@ record RecoveryRunner(
     /** Handles a failure that is in the ledger. Returns the hosts that have failed, with the results of their rollbacks. */
     List<HostFailure> handle(BatchFailure failure) throws InterruptedException {
         rollback.revertSharedPaths(failure.hosts());
-        List<HostRollback.Result> results = control.each(failure.hosts(), host -> rollBack(host, failure));
+        List<HostRollback.Result> results =
+                control.each(failure.hosts(), host -> control.forHost(host.host(), () -> rollBack(host, failure)));
         boolean othersRolledBack = results.stream().anyMatch(HostRollback.Result::rolledBack);
         // One runner for all hosts, so that a `run_once` task in `always` runs once.
         BatchTaskRunner runner = runners.create(

@@ -15,9 +15,13 @@ import java.util.stream.Collectors;
 record RunFailure(RunLog log, RunState state) {
 
     /** A killed run's changes count, so that the kill does not alter the exit code. A stale plan remains just that. */
-    Failure of(List<HostFailure> failures) {
-        if (failures.size() == 1 && failures.getFirst().failure().kind() == Failure.Kind.INTERRUPTED) {
-            return failures.getFirst().failure();
+    Failure of(List<HostFailure> all) {
+        List<HostFailure> failures = all.stream()
+                .filter(failed -> failed.failure().kind() != Failure.Kind.INTERRUPTED
+                        || failed.stuck().isPresent())
+                .toList();
+        if (failures.isEmpty()) {
+            return all.getFirst().failure();
         }
         boolean stale = failures.stream().anyMatch(failed -> failed.failure().kind() == Failure.Kind.STALE);
         return HostFailure.combine(

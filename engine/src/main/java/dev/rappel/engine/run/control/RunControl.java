@@ -5,24 +5,47 @@ import dev.rappel.engine.ledger.Place;
 import dev.rappel.engine.module.Parallel;
 import dev.rappel.engine.text.Failure;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.Set;
+import java.util.function.Supplier;
 
 /**
  * Controls when the work of a run proceeds: on how many hosts at once, by which clock, and until the user asks it to
- * stop. Observations and waits are then interrupted; a change in progress completes, and nothing starts after it.
+ * stop. Observations and waits are then interrupted; a change in progress completes, and nothing starts after it
+ * but the {@link Exemptions}.
  */
 public final class RunControl {
+    private static final ScopedValue<Optional<String>> HOST = ScopedValue.newInstance();
+
     private final RunSettings settings;
     private final Observations observations;
     private final Parallel parallel;
     private final SharedPrompts prompts;
-    private final Set<Thread> interruptible = new HashSet<>();
-    private boolean stopRequested;
+
+    /** The threads that a stop may interrupt, with the hosts that they work for. */
+    private final Map<Thread, Optional<String>> interruptible = new HashMap<>();
+
+    private final Set<Thread> asking = new HashSet<>();
+
+    /** The hosts that cannot go on, because their question has got no answer. */
+    private final Set<String> unanswered = new HashSet<>();
+
+    private final Runnable announceStop;
+    private Optional<StopCause> stop = Optional.empty();
+    private Exemptions exemptions = (_, _) -> false;
+
+    /** Decides which work goes on after a stop request. */
+    @FunctionalInterface
+    public interface Exemptions {
+        /** @param host empty for the work of the run as a whole */
+        boolean include(StopCause cause, Optional<String> host);
+    }
 
     /** An operation that is safe to interrupt at any point. */
     @FunctionalInterface
@@ -42,7 +65,9 @@ public final class RunControl {
         void on(String host) throws Failure, InterruptedException;
     }
 
-    public RunControl(RunSettings settings, Observations observations) {
+    /** @param announceStop reports the first stop request */
+    public RunControl(RunSettings settings, Observations observations, Runnable announceStop) {
+        this.announceStop = announceStop;
         this.observations = observations;
         this.settings = settings;
         this.prompts = new SharedPrompts(settings.prompt());
@@ -74,7 +99,17 @@ public final class RunControl {
 
     /** Works on as many items at once as the run has forks. */
     public <T, R> List<R> each(List<T> items, Parallel.SteadyWork<T, R> work) throws InterruptedException {
-        return parallel.each(items, work);
+        Optional<String> host = currentHost();
+        return parallel.each(items, item -> ScopedValue.where(HOST, host).call(() -> work.of(item)));
+    }
+
+    /** Attributes work to a host, whose exemption from a stop then applies to it. */
+    public <T> T forHost(String host, Supplier<T> work) {
+        return ScopedValue.where(HOST, Optional.of(host)).call(work::get);
+    }
+
+    private static Optional<String> currentHost() {
+        return HOST.orElse(Optional.empty());
     }
 
     /** Checks hosts in parallel, and returns the failures in the order of the hosts. */
@@ -100,25 +135,76 @@ public final class RunControl {
         prompts.beginBatch(hosts);
     }
 
+    /** No question is exempt from a stop: nobody may be there to answer it. */
     public Optional<String> ask(Place place, String question, Optional<Duration> deadline)
             throws Failure, InterruptedException {
-        Optional<String> answer = prompts.answer(place, question, deadline);
-        observations.expire();
-        return answer;
+        try {
+            beginQuestion();
+            return interruptibly(() -> prompts.answer(place, question, deadline));
+        } catch (InterruptedException noAnswer) {
+            abandon(place.host());
+            throw noAnswer;
+        } finally {
+            endQuestion();
+            observations.expire();
+        }
     }
 
-    /** @param announce reports the first request; nothing new starts once it has been called */
-    public synchronized void requestStop(Runnable announce) {
-        if (!stopRequested) {
-            announce.run();
+    private synchronized void beginQuestion() throws InterruptedException {
+        if (stop.isPresent()) {
+            throw new InterruptedException("stopped on request");
         }
-        stopRequested = true;
-        interruptible.forEach(Thread::interrupt);
+        asking.add(Thread.currentThread());
+    }
+
+    private synchronized void endQuestion() {
+        asking.remove(Thread.currentThread());
+    }
+
+    private synchronized void abandon(String host) {
+        unanswered.add(host);
+        requestStop(StopCause.HANG_UP); // The terminal may have closed without a signal.
+    }
+
+    public synchronized boolean isUnanswered(String host) {
+        return unanswered.contains(host);
+    }
+
+    public synchronized void setExemptions(Exemptions exemptions) {
+        this.exemptions = exemptions;
+    }
+
+    /** Only the first request counts. */
+    public synchronized void requestStop(StopCause cause) {
+        if (stop.isEmpty()) {
+            announceStop.run();
+            stop = Optional.of(cause);
+            interruptible.forEach((thread, host) -> {
+                if (stops(host) || asking.contains(thread)) {
+                    thread.interrupt();
+                }
+            });
+        }
+    }
+
+    public synchronized Optional<StopCause> stopCause() {
+        return stop;
+    }
+
+    private synchronized boolean stops(Optional<String> host) {
+        return stop.filter(cause -> !exemptions.include(cause, host)).isPresent();
     }
 
     /** Throws if a stop was requested; call this before starting new work. */
-    public synchronized void checkStop() throws InterruptedException {
-        if (stopRequested) {
+    public void checkStop() throws InterruptedException {
+        if (stops(currentHost())) {
+            throw new InterruptedException("stopped on request");
+        }
+    }
+
+    /** Like {@link #checkStop()}, before work that these hosts do together. */
+    public void checkStop(List<String> hosts) throws InterruptedException {
+        if (hosts.stream().map(Optional::of).anyMatch(this::stops)) {
             throw new InterruptedException("stopped on request");
         }
     }
@@ -128,7 +214,8 @@ public final class RunControl {
         boolean outermost;
         synchronized (this) {
             checkStop();
-            outermost = interruptible.add(Thread.currentThread());
+            outermost = !interruptible.containsKey(Thread.currentThread());
+            interruptible.put(Thread.currentThread(), currentHost());
         }
         try {
             T result = wait.end();

@@ -93,8 +93,14 @@ public final class HostRollback {
             return unreachable ? failed.withPendingChanges(open) : failed.stuck(leftForInspection(open), open);
         }
         RollbackScope scope = RollbackScope.of(open, true);
-        Optional<Failure> stuck =
-                rollBack(host, scope, needed, pointOfNoReturn(scope).or(() -> irreversible(scope.irreversible())));
+        // What stays after a stop request needs no repair: a resumed run continues from it.
+        Optional<Failure> stuck = rollBack(
+                host,
+                scope,
+                needed,
+                pointOfNoReturn(scope)
+                        .or(() -> irreversible(scope.irreversible()))
+                        .filter(_ -> failure.kind() != Failure.Kind.INTERRUPTED));
         if (scope.pointOfNoReturn().isEmpty()) {
             scope.kept().forEach(entry -> log.reportKept(entry, "may hold data that exists nowhere else"));
         }

@@ -57,7 +57,9 @@ final class RestoredHostCheck {
         }
         requireStates();
         for (Reversal.Expected machine : expected) {
-            if (machine.soak().isPositive()) {
+            if (machine.soak().isPositive()
+                    && !log.ledger()
+                            .isRollingBackForStop(machine.change().place().host())) {
                 soak(machine);
             }
         }

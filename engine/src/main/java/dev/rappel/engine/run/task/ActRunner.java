@@ -44,6 +44,10 @@ public record ActRunner(RunLog log, RunControl control, RunHosts hosts, Guards g
         }
     }
 
+    void checkStop() throws InterruptedException {
+        control.checkStop();
+    }
+
     /** @throws InterruptedException if no new act may start */
     TimeSource.Stopwatch begin() throws InterruptedException {
         control.checkStop();

@@ -103,6 +103,7 @@ public final class ChangePipeline {
                             act,
                             host,
                             (members, check) -> { // reserves the clusters, finds the members, and asks the guards
+                                runner.checkStop();
                                 Request.ForAct allowed = act.with(members);
                                 journal.actStarted(allowed, pass.isExclusive(), turn.members());
                                 runner.perform(allowed, turn, host.checkedBy(check));

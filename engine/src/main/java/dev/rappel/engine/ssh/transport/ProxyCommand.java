@@ -2,6 +2,7 @@ package dev.rappel.engine.ssh.transport;
 
 import dev.rappel.engine.platform.Threads;
 import dev.rappel.engine.ssh.config.LocalUserAndHost;
+import dev.rappel.engine.text.LocalPaths;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -29,7 +30,10 @@ final class ProxyCommand extends Socket {
     /** Starts the command in the user's shell, as ssh does. */
     static ProxyCommand start(String command, LocalUserAndHost local) throws IOException {
         String shell = local.variable("SHELL").filter(s -> !s.isEmpty()).orElse("/bin/sh");
-        return new ProxyCommand(command, new ProcessBuilder(shell, "-c", "exec " + command).start());
+        // The terminal signals the whole process group, but a run needs its connections to stop safely.
+        List<String> shielded =
+                List.of("/bin/sh", "-c", "trap '' HUP INT; exec \"$@\"", "sh", shell, "-c", "exec " + command);
+        return new ProxyCommand(command, LocalPaths.process(shielded).start());
     }
 
     private void readStderr() {
