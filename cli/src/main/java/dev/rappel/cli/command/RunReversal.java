@@ -70,6 +70,8 @@ final class RunReversal {
                     .irreversible()
                     .forEach(change -> lines.add(
                             style.line("  cannot be undone: " + change.place().host() + "  " + change.line())));
+            NextCommandText.lines(latest.run().reversalsOfRemainingActs())
+                    .forEach(line -> lines.add("  " + style.text(line)));
             history.runs().latestUndoable().ifPresent(other -> {
                 lines.add(style.line("Changes of another run are still in place: "
                         + other.plan().line()));

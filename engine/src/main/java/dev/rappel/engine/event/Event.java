@@ -254,6 +254,9 @@ public sealed interface Event {
     /** A lookup that may have effects has returned. The result is opaque, and sealed in the journal. */
     record LookupRan(Instant at, Place place, String result) implements Bookkeeping {}
 
+    /** A rollback has restarted the services of a host, and its members serve again. Its checks follow. */
+    record ServicesRestored(Instant at, String host) implements Bookkeeping {}
+
     /** A guard has seen an interrupted member serve again. */
     record MemberReturned(Instant at, Place place, Interruption.Member member) implements Bookkeeping {}
 
@@ -286,6 +289,7 @@ public sealed interface Event {
      * @param partly whether some changes were kept on purpose
      * @param pointOfNoReturn whether changes were kept because an irreversible act relies on them
      * @param kept the subjects that were left as they are
+     * @param restVerified whether it is stuck only for changes that stay, and the others were reverted and verified
      */
     record UndoEnded(
             Instant at,
@@ -295,7 +299,8 @@ public sealed interface Event {
             boolean partly,
             boolean pointOfNoReturn,
             List<String> kept,
-            Duration took)
+            Duration took,
+            boolean restVerified)
             implements Event {
         public UndoEnded {
             left = List.copyOf(left);
@@ -304,7 +309,7 @@ public sealed interface Event {
 
         public UndoEnded(
                 Instant at, String host, Optional<Failure> stuck, List<String> left, boolean partly, Duration took) {
-            this(at, host, stuck, left, partly, false, List.of(), took);
+            this(at, host, stuck, left, partly, false, List.of(), took, false);
         }
     }
 
@@ -376,11 +381,22 @@ public sealed interface Event {
             List<HostSummary> hosts,
             Optional<Failure> failure,
             List<NextCommand> next,
-            Duration took)
+            Duration took,
+            EndState state)
             implements Event {
         public RunEnded {
             hosts = List.copyOf(hosts);
             next = List.copyOf(next);
+        }
+
+        public RunEnded(
+                Instant at,
+                String run,
+                List<HostSummary> hosts,
+                Optional<Failure> failure,
+                List<NextCommand> next,
+                Duration took) {
+            this(at, run, hosts, failure, next, took, EndState.NONE);
         }
     }
 

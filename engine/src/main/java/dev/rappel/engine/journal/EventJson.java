@@ -9,6 +9,7 @@ import static dev.rappel.engine.json.StoredField.unstored;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.rappel.engine.event.EndState;
 import dev.rappel.engine.event.Event;
 import dev.rappel.engine.event.NextCommand;
 import dev.rappel.engine.json.Codec;
@@ -87,7 +88,10 @@ public final class EventJson {
         SCHEMA.record(NextCommand.class, "purpose", "arguments", line, "inputs", omitEmpty("without"));
         StoredField well =
                 derived("well", Codec.BOOLEAN, (Event.RunEnded e) -> e.failure().isEmpty());
-        event("run_ended", Event.RunEnded.class, "run", well, "hosts", "failure", "next", "took");
+        SCHEMA.record(EndState.Service.class, "host", "name", "condition");
+        SCHEMA.record(EndState.Work.class, "host", "task", "act", "certain");
+        SCHEMA.record(EndState.class, omitEmpty("services"), omitEmpty("reverted"), omitEmpty("remaining"));
+        event("run_ended", Event.RunEnded.class, "run", well, "hosts", "failure", "next", "took", inline("state"));
     }
 
     private static void declareTaskEvents() {
@@ -171,6 +175,7 @@ public final class EventJson {
                 PLACE,
                 field("step").journalOnly(),
                 field("entry").journalOnly());
+        event("services_restored", Event.ServicesRestored.class, "host");
         event("undo_progressed", Event.UndoProgressed.class, "entries", "reached");
         event(
                 "undo_ended",
@@ -182,7 +187,8 @@ public final class EventJson {
                 omitEmpty("partly"),
                 omitEmpty("point_of_no_return"),
                 omitEmpty("kept"),
-                "took");
+                "took",
+                omitEmpty("rest_verified"));
     }
 
     /** @param fields the fields of the components that follow {@code at} */

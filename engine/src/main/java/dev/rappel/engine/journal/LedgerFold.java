@@ -516,7 +516,7 @@ public final class LedgerFold {
         return recipe;
     }
 
-    synchronized boolean hasBegunPlay() {
+    public synchronized boolean hasBegunPlay() {
         return begun;
     }
 

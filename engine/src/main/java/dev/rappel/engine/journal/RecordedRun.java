@@ -1,5 +1,6 @@
 package dev.rappel.engine.journal;
 
+import dev.rappel.engine.event.EndState;
 import dev.rappel.engine.event.Event;
 import dev.rappel.engine.event.Event.HostSummary;
 import dev.rappel.engine.event.NextCommand;
@@ -147,7 +148,19 @@ public final class RecordedRun {
 
     /** Like {@link #summary(ZoneId)}, with the commands that apply by now. */
     public Event.RunEnded summary(ZoneId zone, List<NextCommand> next) {
-        return new Event.RunEnded(last(), name(), hosts(), failure(zone), next, took());
+        return new Event.RunEnded(last(), name(), hosts(), failure(zone), next, took(), endState());
+    }
+
+    /** A run that was killed has not observed its services at its end. */
+    public EndState endState() {
+        return events.getLast() instanceof Event.RunEnded ended
+                ? ended.state()
+                : state() instanceof State.Killed ? folded().endState(List.of()) : EndState.NONE;
+    }
+
+    /** See {@link WaysOn#ofRemainingActs}. */
+    public List<NextCommand> reversalsOfRemainingActs() {
+        return WaysOn.ofRemainingActs(folded().ledger(), new NextCommands(plan(), new KnownSecrets()));
     }
 
     /** Returns the commands that the operator can run next; empty if the run is in progress or complete. */
@@ -155,7 +168,7 @@ public final class RecordedRun {
         // The journal's secrets are masked already.
         return failure(ZoneOffset.UTC)
                 .map(failure -> new WaysOn(plan(), folded(), failure.kind(), new KnownSecrets()).of(name()))
-                .orElse(List.of());
+                .orElseGet(() -> isUndo() && isDone() ? reversalsOfRemainingActs() : List.of());
     }
 
     /** Returns the hosts that were unreachable when the run last tried them. */

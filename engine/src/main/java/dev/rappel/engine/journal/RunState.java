@@ -1,5 +1,6 @@
 package dev.rappel.engine.journal;
 
+import dev.rappel.engine.event.EndState;
 import dev.rappel.engine.event.Event;
 import dev.rappel.engine.event.Event.HostStatus;
 import dev.rappel.engine.event.Event.HostSummary;
@@ -67,6 +68,7 @@ public final class RunState {
     /** The results of hosts that an undo had finished when another host's turn began to revert a file that they share. */
     private final Map<HostState, HostStatus> revertedByOthers = new HashMap<>();
 
+    private final Map<String, List<String>> kept = new HashMap<>();
     private List<PlayPlan> plays = List.of();
     private boolean countsLoopOnce;
 
@@ -164,6 +166,7 @@ public final class RunState {
                     revertedByOthers.forEach((host, status) -> host.status = status);
                 }
                 revertedByOthers.clear();
+                kept.computeIfAbsent(ended.host(), _ -> new ArrayList<>()).addAll(ended.kept());
                 of(ended.host()).unfinished.clear();
                 of(ended.host()).status = undone(ended, of(ended.host()).status);
                 if (isUnreachable(ended.stuck())) {
@@ -227,6 +230,11 @@ public final class RunState {
         return all;
     }
 
+    /** Returns what the run leaves behind if it ends now. */
+    public synchronized EndState endState(List<EndState.Service> services) {
+        return ChangeBalance.of(services, ledger.all(), kept);
+    }
+
     /** Returns how to roll back the current play, if that is known. */
     public synchronized Optional<RollbackRecipe> rollback() {
         return ledger.recipe();
@@ -237,7 +245,7 @@ public final class RunState {
     }
 
     /** Returns the hosts that were unreachable when the run last tried them. */
-    synchronized List<String> lostHosts() {
+    public synchronized List<String> lostHosts() {
         return hosts.keySet().stream().filter(lost::contains).toList();
     }
 

@@ -4,13 +4,17 @@ import dev.rappel.engine.event.NextCommand;
 import dev.rappel.engine.ledger.BatchFailure;
 import dev.rappel.engine.ledger.HostRecord;
 import dev.rappel.engine.ledger.Ledger;
+import dev.rappel.engine.module.Act;
+import dev.rappel.engine.module.RevertedByPlaybook;
 import dev.rappel.engine.module.RollbackRecipe;
 import dev.rappel.engine.plan.Plan;
 import dev.rappel.engine.plan.PlayPlan;
 import dev.rappel.engine.secret.KnownSecrets;
 import dev.rappel.engine.text.Failure;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -24,6 +28,7 @@ import java.util.stream.Stream;
  *   <li>Any other can be resumed.
  *   <li>It is taken back by its rollback playbook if it has one, and otherwise by {@code undo}, if that has anything to
  *       revert, the backups are kept, and no outage has replaced a service's state.
+ *   <li>An act that only a playbook takes back adds that playbook.
  *   <li>If hosts were lost, these are offered again without them.
  * </ol>
  */
@@ -63,12 +68,26 @@ public final class WaysOn {
             ways.add(commands.runAgain());
         }
         reversal(name, List.of()).ifPresent(ways::add);
+        ways.addAll(ofRemainingActs(ledger, commands));
         List<String> lost = state.lostHosts();
         if (!lost.isEmpty()) {
             ways.add(commands.without(commands.resume(name), List.of(), lost));
             reversal(name, lost).ifPresent(ways::add);
         }
         return ways;
+    }
+
+    /** Returns the playbooks that take back what neither a rollback nor an undo does, unless the run has a rollback playbook. */
+    public static List<NextCommand> ofRemainingActs(Ledger ledger, NextCommands commands) {
+        Map<String, Act> latest = new LinkedHashMap<>();
+        ledger.entries().forEach(entry -> entry.acts().forEach(act -> latest.put(act.subject(), act)));
+        return latest.values().stream()
+                .filter(_ -> ledger.playbookRollback().isEmpty())
+                .flatMap(act -> act.effects(RevertedByPlaybook.class))
+                .map(by -> new RollbackRecipe(
+                        Optional.of(by.playbook()), List.of(), List.of(), List.of(), Optional.empty()))
+                .flatMap(recipe -> commands.rollback(recipe, List.of(), List.of()).stream())
+                .toList();
     }
 
     /**

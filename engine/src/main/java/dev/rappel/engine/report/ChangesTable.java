@@ -87,7 +87,7 @@ final class ChangesTable {
             }
             case Event.UndoStepStarted e -> undoing.add(e.place());
             case Event.UndoEnded e
-            when e.stuck().isEmpty() ->
+            when e.stuck().isEmpty() || e.restVerified() ->
                 undoing.stream().filter(place -> place.host().equals(e.host())).forEach(undone::add);
             default -> {}
         }

@@ -375,8 +375,11 @@ public final class EventText implements RunText {
                     + took);
         }
         List<String> lines = new ArrayList<>();
-        lines.add(mark(TextStyle.ERROR, "✗") + host(ended.host()) + "  could not be " + RunSummaryText.reverted(isUndo)
-                + took);
+        String reverted = RunSummaryText.reverted(isUndo);
+        lines.add(
+                ended.restVerified()
+                        ? mark(TextStyle.WARNING, "<") + host(ended.host()) + "  " + reverted + " in part" + took
+                        : mark(TextStyle.ERROR, "✗") + host(ended.host()) + "  could not be " + reverted + took);
         failures.lines("", ended.stuck().get()).forEach(l -> lines.add("     " + l));
         return lines;
     }

@@ -53,6 +53,14 @@ final class HostTimeline {
     private Duration interrupted = Duration.ZERO;
     private Instant undoing;
 
+    /** The end of the run that last saw the ongoing interruption, until a later run finds that it has lasted. */
+    private Optional<Instant> unwatchedSince = Optional.empty();
+
+    /** Whether an interruption has ended between two runs, at an unknown time. */
+    private boolean endedUnwatched;
+
+    private boolean leftStopped;
+
     HostTimeline(TimeAxis axis) {
         this.axis = axis;
         this.undoing = axis.start();
@@ -83,7 +91,31 @@ final class HostTimeline {
         }
     }
 
+    void unwatchedSince(Instant at) {
+        unwatchedSince = unwatchedSince.or(() -> down.map(_ -> at));
+    }
+
+    /** Takes note of whether all services of the host were up at the end of a run. */
+    void observed(Instant at, boolean up) {
+        if (up) {
+            back(at);
+        } else {
+            unwatchedSince = Optional.empty();
+        }
+    }
+
+    /** A service that has to be started was down until now. */
+    void starting() {
+        unwatchedSince = Optional.empty();
+        leftStopped = false;
+    }
+
     void started(Event.ActStarted e) {
+        if (unwatchedSince.isPresent()
+                && (members.isEmpty() || !e.interruptions().isEmpty())) {
+            back(e.at()); // It is interrupted again, so it had come back.
+        }
+        unwatchedSince = Optional.empty();
         e.interruptions().stream()
                 .filter(interruption -> !interruption.undeclared())
                 .forEach(interruption -> members.add(interruption.member()));
@@ -93,6 +125,7 @@ final class HostTimeline {
         if (e.act().causesOutage()) {
             outages.add(e.place().title());
         }
+        leftStopped = stops(e.act());
         interrupt(e.at(), e.place(), e.act().line());
     }
 
@@ -131,13 +164,16 @@ final class HostTimeline {
     }
 
     void refused() {
+        unwatchedSince = Optional.empty();
         down = Optional.empty();
         members.clear();
         stopped.clear();
         outages.clear();
     }
 
-    private void back(Instant at) {
+    void back(Instant seen) {
+        Instant at = unwatchedSince.orElse(seen);
+        endedUnwatched |= unwatchedSince.isPresent();
         down.ifPresent(d -> {
             overlays.add(axis.bar("stop", d.since(), at, d.act()));
             interrupted = interrupted.plus(Duration.between(d.since(), at));
@@ -152,6 +188,10 @@ final class HostTimeline {
     /** Records a rollback step. Rolling back a disruptive operation interrupts the service again. */
     void undo(Event.UndoStepStarted e) {
         if (interrupting.containsKey(e.place())) {
+            if (unwatchedSince.isPresent() && !leftStopped) {
+                back(e.at());
+            }
+            unwatchedSince = Optional.empty();
             interrupt(e.at(), e.place(), interrupting.get(e.place()));
         }
     }
@@ -165,8 +205,14 @@ final class HostTimeline {
 
     /** Returns the host's timeline row. An ongoing interruption extends to the end of the time axis. */
     TimeAxis.Row row() {
+        if (unwatchedSince.isPresent()) {
+            back(axis.end());
+        }
         String note = down.map(d -> "interrupted since " + axis.clock(d.since()))
                 .orElse(interrupted.isZero() ? "" : "interrupted for " + OutputSanitizer.time(interrupted));
+        if (endedUnwatched) {
+            note += (note.isEmpty() ? "interrupted" : ", and") + " for an unknown time while no run was watching";
+        }
         if (!waiting.isZero()) {
             note += (note.isEmpty() ? "" : ", ") + "checks waiting for " + OutputSanitizer.time(waiting);
         }

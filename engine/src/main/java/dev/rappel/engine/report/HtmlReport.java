@@ -94,6 +94,8 @@ public final class HtmlReport {
                         earlier.stream()
                                 .map(part -> part.name() + ", started " + HtmlTemplate.timestamp(part.began(), zone))
                                 .toList(),
+                        "endState",
+                        EndStateText.sections(run.endState()),
                         "undoes",
                         run.isUndo()),
                 header(failure),
@@ -139,7 +141,11 @@ public final class HtmlReport {
                         .flatMap(row -> row.bars().stream())
                         .filter(bar -> bar.kind().equals("stop"))
                         .toList(),
-                new SeriesChart(timeline).of(run.events()),
+                Stream.concat(earlier.stream(), Stream.of(run))
+                        .flatMap(part -> new SeriesChart(timeline)
+                                .of(part.events()).stream()
+                                        .map(series -> earlier.isEmpty() ? series : series.inRun(part.name())))
+                        .toList(),
                 new ChangesTable(run.hosts().stream().map(HostSummary::host).toList(), allEvents()).rows(timeline),
                 nonEmpty(decisions()).map(Decisions::new).stream().toList(),
                 log());

@@ -1,5 +1,6 @@
 package dev.rappel.engine.report;
 
+import dev.rappel.engine.event.EndState;
 import dev.rappel.engine.event.Event;
 import dev.rappel.engine.event.Event.HostStatus;
 import dev.rappel.engine.event.Event.HostSummary;
@@ -39,6 +40,13 @@ public record RunSummaryText(OutputSanitizer style, boolean isUndo, LocalWriters
             lines.add("");
             lines.addAll(new FailureText(style).lines("", abridge.apply(failure)));
         });
+        // The output of a failed `exec` has said what its one command has done.
+        if (!ended.state().equals(EndState.NONE)
+                && (!ended.state().services().isEmpty()
+                        || ended.hosts().stream().noneMatch(adHocEnds::hasFailed))) {
+            lines.add("");
+            lines.addAll(EndStateText.lines(style, ended.state()));
+        }
         if (!ended.next().isEmpty()) {
             lines.add("");
             NextCommandText.lines(ended.next()).forEach(line -> lines.add("  " + style.text(line)));

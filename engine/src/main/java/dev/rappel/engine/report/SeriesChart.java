@@ -27,7 +27,11 @@ record SeriesChart(TimeAxis timeline) {
      * @param table the task's final summary, as a list of at most one element
      * @param key the legend; empty if there are no charts
      */
-    record Series(String name, List<String> summary, List<Table> table, List<Chart> charts, List<String> key) {}
+    record Series(String name, List<String> summary, List<Table> table, List<Chart> charts, List<String> key) {
+        Series inRun(String run) {
+            return new Series(name + ", run " + run, summary, table, charts, key);
+        }
+    }
 
     record Table(List<Cell> headings, List<Row> rows, String legend) {}
 

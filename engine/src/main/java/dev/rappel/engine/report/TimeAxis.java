@@ -1,5 +1,6 @@
 package dev.rappel.engine.report;
 
+import dev.rappel.engine.event.EndState;
 import dev.rappel.engine.event.Event;
 import dev.rappel.engine.ledger.Invocation;
 import java.time.Duration;
@@ -10,6 +11,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /** Maps the events of a run to positions on a time axis, expressed as percentages of the axis length. */
@@ -62,8 +64,21 @@ record TimeAxis(Instant start, Instant end, ZoneId zone) {
     /** Returns the tasks, interruptions and rollbacks of each host on which a task ran. */
     Map<String, Row> rows(List<Event> events) {
         Map<String, HostTimeline> all = new HashMap<>();
+        Instant previous = start;
         for (Event event : events) {
+            Instant before = previous;
+            previous = event.at();
             switch (event) {
+                case Event.RunStarted _ -> all.values().forEach(timeline -> timeline.unwatchedSince(before));
+                case Event.RunEnded e ->
+                    e.state().services().stream()
+                            .filter(service -> all.containsKey(service.host()))
+                            .collect(Collectors.toMap(
+                                    EndState.Service::host,
+                                    service -> service.condition().isUp(),
+                                    Boolean::logicalAnd))
+                            .forEach((host, up) -> of(all, host).observed(e.at(), up));
+                case Event.ServicesRestored e -> of(all, e.host()).back(e.at());
                 case Event.TaskStarted e
                 when isCheck(e) -> of(all, e.place().host()).checkStarted(e.place());
                 case Event.Progress e
@@ -74,6 +89,8 @@ record TimeAxis(Instant start, Instant end, ZoneId zone) {
                     of(all, e.place().host()).ended(e);
                 case Event.ActStarted e
                 when e.act().disrupts() -> of(all, e.place().host()).started(e);
+                case Event.ActStarted e
+                when e.act().startsService() -> of(all, e.place().host()).starting();
                 case Event.ActRefused e -> of(all, e.place().host()).refused();
                 case Event.ActEnded e -> of(all, e.place().host()).ended(e);
                 case Event.MemberReturned e -> all.values().forEach(timeline -> timeline.returned(e));

@@ -1,5 +1,6 @@
 package dev.rappel.engine.run;
 
+import dev.rappel.engine.event.EndState;
 import dev.rappel.engine.event.Event;
 import dev.rappel.engine.event.EventListener;
 import dev.rappel.engine.event.NextCommand;
@@ -7,6 +8,7 @@ import dev.rappel.engine.host.Hosts;
 import dev.rappel.engine.inventory.Inventory;
 import dev.rappel.engine.journal.EventLog;
 import dev.rappel.engine.journal.Journal;
+import dev.rappel.engine.journal.NextCommands;
 import dev.rappel.engine.journal.RecordedRun;
 import dev.rappel.engine.journal.WaysOn;
 import dev.rappel.engine.ledger.BatchFailure;
@@ -178,6 +180,7 @@ public final class PlanRunner {
         private final PlayRunner playRunner;
         private final HostLocks locks;
         private final BackupRetention retention;
+        private final FinalServiceCheck finalCheck;
         private Optional<Play> current = Optional.empty();
 
         Execution(Plan approved, List<Playbook> playbooks) {
@@ -233,6 +236,7 @@ public final class PlanRunner {
             playRunner = new PlayRunner(
                     log, control, playbook, hosts, new LiveOrder(log, control, playbook, hosts, guards), batches);
             locks = new HostLocks(log, control, connections, machines, hosts, reservations);
+            finalCheck = new FinalServiceCheck(log, control, plan, hosts, guards);
             retention = new BackupRetention(log, control, playbook, hosts);
         }
 
@@ -245,9 +249,17 @@ public final class PlanRunner {
             }
             List<NextCommand> next = failure.filter(_ -> !resolver.isConfined())
                     .map(this::nextCommands)
-                    .orElse(List.of());
+                    .orElseGet(() -> log.ledger().isUndo()
+                            ? WaysOn.ofRemainingActs(log.ledger().ledger(), new NextCommands(plan, log.secrets()))
+                            : List.of());
+            boolean leavesWork = (failure.isPresent() || log.ledger().isUndo())
+                    && log.ledger().hasBegunPlay()
+                    && !log.ledger().all().isEmpty();
+            EndState state = leavesWork
+                    ? events.state().endState(finalCheck.observe(events.state().lostHosts()))
+                    : EndState.NONE;
             Event.RunEnded ended = new Event.RunEnded(
-                    log.now(), settings.run(), events.state().hosts(), failure, next, watch.elapsed());
+                    log.now(), settings.run(), events.state().hosts(), failure, next, watch.elapsed(), state);
             log.emit(ended);
             return ended;
         }

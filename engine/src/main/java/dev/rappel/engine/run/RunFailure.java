@@ -30,16 +30,12 @@ record RunFailure(RunLog log, RunState state) {
 
     Failure stopped() {
         List<String> partly = state.hosts(Event.HostStatus.PARTLY);
-        String done = log.ledger().all().stream()
-                .filter(entry -> entry.isOpen() && entry.isInEffect())
-                .map(entry -> "\n  " + log.secrets().mask(entry.place().host() + "  " + entry.line()))
-                .collect(Collectors.joining());
+
         return Failure.of(Failure.Kind.INTERRUPTED, "stopped on request")
                 .why(
                         partly.isEmpty()
                                 ? "no host is partially changed"
-                                : "partially changed: " + String.join(", ", partly))
-                .help(done.isEmpty() ? "" : "applied and not rolled back:" + done);
+                                : "partially changed: " + String.join(", ", partly));
     }
 
     /**

@@ -11,6 +11,8 @@ import dev.rappel.engine.module.Disruption;
 import dev.rappel.engine.module.Script;
 import dev.rappel.engine.module.ServiceStart;
 import dev.rappel.engine.module.Step;
+import dev.rappel.engine.plan.Plan;
+import dev.rappel.engine.plan.PlanRequest;
 import dev.rappel.engine.text.Failure;
 import java.time.Duration;
 import java.time.Instant;
@@ -81,6 +83,38 @@ final class TimeAxisTest {
         assertThat(note(stop, stopped)).isEqualTo("interrupted since 10:02:12");
         assertThat(note(stop, stopped, new Event.MemberReturned(at(31), RESTART, member)))
                 .isEqualTo("interrupted for 30.0s");
+    }
+
+    @Test
+    void a_rollback_ends_the_interruption_even_if_a_command_stays() {
+        Failure stays = Failure.of(Failure.Kind.STUCK, "some changes cannot be rolled back");
+
+        assertThat(note(started(1), new Event.ServicesRestored(at(5), "h1"), undone(9, Optional.of(stays))))
+                .isEqualTo("interrupted for 4.0s");
+    }
+
+    @Test
+    void the_time_between_two_runs_counts_only_if_the_second_has_to_start_the_service() {
+        Event lastSeen = new Event.Progress(at(3), RESTART, "waiting");
+        Plan plan = new Plan(
+                "7K3",
+                at(40),
+                new PlanRequest(List.of(), List.of(), Optional.empty(), List.of(), List.of(), List.of(), false),
+                List.of(),
+                List.of());
+        Event resumed = new Event.RunStarted(at(40), "second", plan, "", "", 1);
+        Act start = Act.quiet(Act.Kind.CHANGE, "app", "start")
+                .withAddedEffects(List.of(new ServiceStart(new Disruption.Unit("app"))));
+
+        assertThat(note(started(1), lastSeen, resumed))
+                .isEqualTo("interrupted for 2.0s, and for an unknown time while no run was watching");
+        assertThat(note(
+                        started(1),
+                        lastSeen,
+                        resumed,
+                        new Event.ActStarted(at(41), RESTART, 0, start, false),
+                        new Event.ActEnded(at(42), RESTART, 0, start, false, Duration.ZERO)))
+                .isEqualTo("interrupted for 41.0s");
     }
 
     @Test

@@ -2,6 +2,7 @@ package dev.rappel.engine.run;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.rappel.engine.event.EndState;
 import dev.rappel.engine.event.Event;
 import dev.rappel.engine.event.NextCommand;
 import dev.rappel.engine.journal.JournalReader;
@@ -287,9 +288,7 @@ final class PlanRunnerTest {
                 - keep: {key: a, value: one}
                 - keep: {key: b, value: one}
             """);
-        assertThat(end.failure().orElseThrow().help())
-                .endsWith("\nto go on: run this playbook again")
-                .doesNotContain("run the playbook again");
+        assertThat(end.failure().orElseThrow().help()).isEqualTo("to go on: run this playbook again");
     }
 
     @Test
@@ -309,7 +308,7 @@ final class PlanRunnerTest {
         assertThat(end.next().getFirst().line()).isEqualTo("rappel resume " + end.run());
         assertThat(trial.all(Event.StopRequested.class)).hasSize(1);
         assertThat(end.failure().orElseThrow().why()).isEqualTo("partially changed: h1");
-        assertThat(end.failure().orElseThrow().help()).contains("h1  \"keep\": a  → one");
+        assertThat(end.state().remaining()).containsExactly(new EndState.Work("h1", "keep", "a  → one", true));
     }
 
     @Test

@@ -26,6 +26,7 @@ import dev.rappel.engine.module.Disruption;
 import dev.rappel.engine.module.Effect;
 import dev.rappel.engine.module.FileContent;
 import dev.rappel.engine.module.ResumePoint;
+import dev.rappel.engine.module.RevertedByPlaybook;
 import dev.rappel.engine.module.Script;
 import dev.rappel.engine.module.ServiceReplacement;
 import dev.rappel.engine.module.ServiceStart;
@@ -187,6 +188,7 @@ public final class ActJson {
             node.put("replaces_service", true);
         }
         act.effects(ControlMachineWrite.class).forEach(_ -> node.put("control_machine", true));
+        act.effects(RevertedByPlaybook.class).forEach(by -> node.put("reverted_by", by.playbook()));
         act.effects(HadProcesses.class).forEach(running -> append(node, "had_processes", running, to));
         act.effects(PackageChange.class).forEach(change -> append(node, "packages", change, to));
         act.effects(ResumePoint.class).forEach(point -> append(node, "resume_points", point, to));
@@ -240,6 +242,9 @@ public final class ActJson {
         }
         if (act.path("control_machine").booleanValue()) {
             effects.add(new ControlMachineWrite());
+        }
+        if (act.has("reverted_by")) {
+            effects.add(new RevertedByPlaybook(act.get("reverted_by").asText()));
         }
         effects.addAll(SCHEMA.codec(HadProcesses.class).list().read(act.path("had_processes")));
         effects.addAll(SCHEMA.codec(PackageChange.class).list().read(act.path("packages")));

@@ -11,6 +11,7 @@ import dev.rappel.engine.module.Act;
 import dev.rappel.engine.module.GuardSettings;
 import dev.rappel.engine.module.GuardVerdict;
 import dev.rappel.engine.module.Handover;
+import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.module.Parallel;
 import dev.rappel.engine.module.ServiceCluster;
 import dev.rappel.engine.module.ServiceMember;
@@ -250,6 +251,21 @@ public final class Guards {
 
     public HostSurvey survey(Attempt<?, ?> attempt) throws Failure, InterruptedException {
         return commandRules(attempt).survey(hosts.open(attempt));
+    }
+
+    /** Returns the members of one service on a host, with the user and variables of a change there if there is one. */
+    public HostSurvey survey(String service, int play, String host, Optional<Entry> change)
+            throws Failure, InterruptedException {
+        RunAs user = change.map(made -> made.invocation().user())
+                .orElseGet(() -> calls.elevatedPrivileges(playbook.play(play), playbook.host(host)));
+        HostAccess _ = hosts.connect(host, user); // fails without waiting for a reboot
+        return HostSurvey.take(
+                finder(play).guardsOn(host).stream()
+                        .filter(guard -> guard.service().equals(service))
+                        .toList(),
+                hosts.open(placeOf(play, host), host, user),
+                user,
+                change.map(this::settings).orElseGet(finder(play)::settings));
     }
 
     CommandRules.Decision decide(Attempt<?, ?> attempt, List<Act> acts, HostSurvey survey)

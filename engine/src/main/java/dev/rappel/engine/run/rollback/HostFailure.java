@@ -176,6 +176,7 @@ public record HostFailure(String host, Failure failure, Optional<Failure> stuck,
                         Failure.Kind.STUCK,
                         failed.host() + ": " + failed.failure().what()
                                 + switch (why.reason()) {
+                                    case HostRollback.Withheld.IRREVERSIBLE -> "; some changes stay";
                                     case HostRollback.Withheld _ -> ", and it was not rolled back";
                                     case Cleanup _ -> "";
                                     default -> ", and it could not be rolled back";

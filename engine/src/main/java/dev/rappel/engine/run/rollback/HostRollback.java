@@ -58,7 +58,9 @@ public final class HostRollback {
     /** Why a host was deliberately not rolled back. */
     enum Withheld implements Failure.Reason {
         ON_REQUEST,
-        POINT_OF_NO_RETURN
+        POINT_OF_NO_RETURN,
+        /** Everything else was reverted and verified. */
+        IRREVERSIBLE
     }
 
     /** Whether anything was reverted, and the host's failure if it has one. */
@@ -106,6 +108,8 @@ public final class HostRollback {
         }
         if (stuck.isEmpty()) {
             return failed.rolledBack(open);
+        } else if (stuck.get().is(Withheld.IRREVERSIBLE) && !scope.reverted().isEmpty()) {
+            return failed.rolledBack(open).stuck(stuck.get(), open);
         }
         return unreachable && stuck.get().kind() == Failure.Kind.UNREACHABLE
                 ? failed.withPendingChanges(open)
@@ -343,7 +347,8 @@ public final class HostRollback {
                 !scope.kept().isEmpty() || scope.irreversible().stream().anyMatch(Entry::isIrrevocablyDone),
                 scope.pointOfNoReturn().isPresent() && !scope.kept().isEmpty(),
                 outcome.kept(),
-                watch.elapsed()));
+                watch.elapsed(),
+                failed.isEmpty() && remaining.isPresent() && !scope.reverted().isEmpty()));
         return stuck;
     }
 
@@ -440,6 +445,7 @@ public final class HostRollback {
         return reasons.isEmpty()
                 ? Optional.empty()
                 : Optional.of(Failure.of(Failure.Kind.STUCK, "some changes cannot be rolled back")
+                        .reason(Withheld.IRREVERSIBLE)
                         .why(String.join("; ", reasons))
                         .help("check these changes manually; everything else was rolled back"));
     }

@@ -170,6 +170,10 @@ final class Rollback {
         List<Failure> failures = restart();
         if (failures.isEmpty() && !changes.isEmpty()) {
             failures.addAll(awaitMembers());
+            if (failures.isEmpty() && changes.stream().anyMatch(Entry::controlsService)) {
+                log.emit(new Event.ServicesRestored(
+                        log.now(), changes.getLast().place().host()));
+            }
         }
         failures.addAll(verification.finish(failures.isEmpty(), unrecorded));
         if (!failures.isEmpty()) {

@@ -7,6 +7,7 @@ import dev.rappel.engine.module.Module;
 import dev.rappel.engine.module.ModuleCall;
 import dev.rappel.engine.module.ModuleSpec;
 import dev.rappel.engine.module.ObservationMethod;
+import dev.rappel.engine.module.RevertedByPlaybook;
 import dev.rappel.engine.module.Undo;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.value.Value;
@@ -115,7 +116,9 @@ public final class DowngradeModule implements Module<DowngradeArguments, Cluster
                                         Act.Kind.CHECK,
                                         "storage",
                                         "wait until the storage version is " + target + " on every member")
-                                : Act.quiet(Act.Kind.CHANGE, "downgrade", "off → enabled, target " + target)),
+                                : Act.quiet(Act.Kind.CHANGE, "downgrade", "off → enabled, target " + target)
+                                        .withEffects(List.of(new RevertedByPlaybook(
+                                                target.next().rollbackPlaybook())))),
                 state,
                 Set.of("enabled", "target"));
     }

@@ -1,0 +1,43 @@
+package dev.rappel.engine.event;
+
+import java.util.List;
+
+/**
+ * What a run that has not succeeded, or an undo, leaves behind. It covers the runs that it continues.
+ *
+ * @param services those that the run has interrupted, started or planned to interrupt, as observed at its end
+ * @param remaining every act that was not reverted
+ */
+public record EndState(List<Service> services, List<Work> reverted, List<Work> remaining) {
+    public static final EndState NONE = new EndState(List.of(), List.of(), List.of());
+
+    public EndState {
+        services = List.copyOf(services);
+        reverted = List.copyOf(reverted);
+        remaining = List.copyOf(remaining);
+    }
+
+    /** @param name that of a guarded service, or of a unit */
+    public record Service(String host, String name, Condition condition) {}
+
+    /** What was observed of a service. */
+    public enum Condition {
+        SERVING,
+        /** It is active, but no guard could check whether it serves. */
+        RUNNING,
+        DOWN,
+        UNKNOWN;
+
+        public boolean isUp() {
+            return this == SERVING || this == RUNNING;
+        }
+    }
+
+    /**
+     * One act of a task.
+     *
+     * @param host the host that it was performed on
+     * @param certain false if the act, or its reversal, was not seen to succeed
+     */
+    public record Work(String host, String task, String act, boolean certain) {}
+}

@@ -1,0 +1,51 @@
+package dev.rappel.engine.journal;
+
+import dev.rappel.engine.event.EndState;
+import dev.rappel.engine.ledger.Entry;
+import dev.rappel.engine.ledger.Subject;
+import dev.rappel.engine.ledger.Subjects;
+import dev.rappel.engine.module.Act;
+import dev.rappel.engine.module.Undo;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.SequencedSet;
+
+/** Divides the acts in a ledger into those that were reverted and those that stay. */
+final class ChangeBalance {
+    private ChangeBalance() {}
+
+    /**
+     * @param entries as they are before the ledger is settled, which forgets the reverted ones
+     * @param kept the subjects that each host's rollback has left in place
+     */
+    static EndState of(List<EndState.Service> services, List<Entry> entries, Map<String, List<String>> kept) {
+        SequencedSet<EndState.Work> reverted = new LinkedHashSet<>();
+        SequencedSet<EndState.Work> remaining = new LinkedHashSet<>();
+        for (Entry entry : entries) {
+            if (entry.onlyRead() || entry.isFailedCheck()) {
+                continue;
+            }
+            List<String> subjects = kept.getOrDefault(entry.place().host(), List.of());
+            for (Act act : entry.acts()) {
+                if (isReverted(entry)
+                        && Subjects.of(act).stream().map(Subject::text).noneMatch(subjects::contains)) {
+                    reverted.add(work(entry, act, !entry.isInEffect()));
+                } else {
+                    remaining.add(work(entry, act, entry.hasSucceeded() && entry.state() != Entry.State.REVERTING));
+                }
+            }
+        }
+        return new EndState(services, List.copyOf(reverted), List.copyOf(remaining));
+    }
+
+    private static boolean isReverted(Entry entry) {
+        return entry.undo() instanceof Undo.Steps
+                && entry.state()
+                        .hasReached(entry.restartSteps().isEmpty() ? Entry.State.RESTORED : Entry.State.RESTARTED);
+    }
+
+    private static EndState.Work work(Entry entry, Act act, boolean certain) {
+        return new EndState.Work(entry.on(), entry.place().title(), act.line(), certain);
+    }
+}
