@@ -62,7 +62,7 @@ public final class HostScope {
                     CallResolver.title(task, _ -> new NameBindings.Unknown()),
                     host,
                     Confinement.Reason.OTHER_HOST,
-                    !calls.modules().module(task.module()).isReadOnly()));
+                    !calls.isReadOnly(task)));
         }
     }
 

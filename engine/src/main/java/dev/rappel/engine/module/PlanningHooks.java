@@ -1,6 +1,7 @@
 package dev.rappel.engine.module;
 
 import java.util.List;
+import java.util.Map;
 
 /** Optional methods of a {@link Module} that tell the planner what its calls depend on and what they change. */
 public interface PlanningHooks<A extends Record, S> {
@@ -45,6 +46,11 @@ public interface PlanningHooks<A extends Record, S> {
     /** Whether no call of this module modifies a host. */
     default boolean isReadOnly() {
         return false;
+    }
+
+    /** Whether a task with these arguments, given as source text, modifies no host, whatever its templates evaluate to. */
+    default boolean isReadOnly(Map<String, String> arguments) {
+        return isReadOnly();
     }
 
     /**

@@ -228,7 +228,6 @@ public record PlannedStep(
     }
 
     public boolean mayChangeHost(CallResolver calls) {
-        return call().map(CallResolution.Ready::mayChangeHost)
-                .orElseGet(() -> !calls.module(task()).isReadOnly());
+        return call().map(CallResolution.Ready::mayChangeHost).orElseGet(() -> !calls.isReadOnly(task()));
     }
 }

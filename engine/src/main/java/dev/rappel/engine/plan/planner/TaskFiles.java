@@ -111,7 +111,7 @@ public final class TaskFiles {
             task.scope().findNamedFiles(step.evaluation().names(), sink);
         }
         Module<?, ?> module = calls.module(task);
-        boolean isLocal = !module.isReadOnly()
+        boolean isLocal = !calls.isReadOnly(task)
                 && step.knownTarget().filter(calls::isLocal).isPresent();
         boolean isLocalCommand = isLocal && step.isCommand(calls);
         PlannedStep call = isLocalCommand

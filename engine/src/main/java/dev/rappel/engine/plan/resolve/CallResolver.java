@@ -154,10 +154,15 @@ public final class CallResolver {
         return settings != null && settings.local();
     }
 
+    /** Whether a task modifies no host, whatever its arguments evaluate to. */
+    public boolean isReadOnly(Task task) {
+        return module(task).isReadOnly(task.argumentSources());
+    }
+
     /** Whether a task may write files on the controller, as far as that is known without evaluating it. */
     public boolean mayWriteLocally(Play play, Task task) {
         Module<?, ?> module = module(task.module());
-        return !module.isReadOnly()
+        return !isReadOnly(task)
                 && (module instanceof LocalFileWriter<?, ?>
                         || task.delegateTo().isPresent()
                         || play.hosts().stream().anyMatch(this::isLocal));
@@ -492,11 +497,7 @@ public final class CallResolver {
         if (!mayRunOn(on)) {
             return confinement
                     .orElseThrow()
-                    .skip(
-                            title(task, names),
-                            on,
-                            Confinement.Reason.OTHER_HOST,
-                            !module(spec).isReadOnly());
+                    .skip(title(task, names), on, Confinement.Reason.OTHER_HOST, !isReadOnly(task));
         }
         if (confinement.isPresent() && spec.isThroughAnsible()) {
             return confinement.get().skip(title(task, names), on, Confinement.Reason.ANSIBLE, true);

@@ -32,10 +32,7 @@ public enum WriteScope {
         for (int play = 0; play < plays.size(); play++) {
             List<Task> tasks = plays.get(play).tasks();
             for (TaskPlan task : plan.plays().get(play).tasks()) {
-                scopes.add(
-                        cannotAct(task)
-                                ? NOTHING
-                                : of(modules.module(tasks.get(task.number()).module())));
+                scopes.add(cannotAct(task) ? NOTHING : of(tasks.get(task.number()), modules));
             }
         }
         plan.resumed().entries().forEach(entry -> scopes.add(of(entry, plays, modules)));
@@ -44,16 +41,16 @@ public enum WriteScope {
 
     /** Returns the scope that holds for any plan of these plays. */
     public static WriteScope of(List<Play> plays, Modules modules) {
-        return widest(
-                plays.stream().flatMap(play -> play.tasks().stream()).map(task -> of(modules.module(task.module()))));
+        return widest(plays.stream().flatMap(play -> play.tasks().stream()).map(task -> of(task, modules)));
     }
 
     public static WriteScope of(CallResolution.Ready<?, ?> call) {
         return call.mayChangeHost() ? ofWriter(call.module()) : NOTHING;
     }
 
-    private static WriteScope of(Module<?, ?> module) {
-        return module.isReadOnly() ? NOTHING : ofWriter(module);
+    private static WriteScope of(Task task, Modules modules) {
+        Module<?, ?> module = modules.module(task.module());
+        return module.isReadOnly(task.argumentSources()) ? NOTHING : ofWriter(module);
     }
 
     private static WriteScope ofWriter(Module<?, ?> module) {

@@ -79,7 +79,7 @@ public final class StateRecorder {
                 .flatMap(play -> playbook.play(play.number()).tasks().stream()
                         .filter(task ->
                                 Probe.class.isAssignableFrom(task.module().record())
-                                        && playbook.module(task).isReadOnly())
+                                        && playbook.module(task).isReadOnly(task.argumentSources()))
                         .flatMap(task -> playbook.ignoringConditions(play.number(), task, place.host())))
                 .filter(call -> call.call().secret().isEmpty())
                 .flatMap(call -> ((Probe) call.call().args())

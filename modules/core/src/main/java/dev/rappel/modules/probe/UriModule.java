@@ -3,6 +3,7 @@ package dev.rappel.modules.probe;
 import dev.rappel.engine.module.Act;
 import dev.rappel.engine.module.Change;
 import dev.rappel.engine.module.HostAccess;
+import dev.rappel.engine.module.Module;
 import dev.rappel.engine.module.ModuleCall;
 import dev.rappel.engine.module.ModuleSpec;
 import dev.rappel.engine.module.ObservationMethod;
@@ -11,7 +12,6 @@ import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.value.JsonValues;
 import dev.rappel.engine.value.Value;
 import dev.rappel.modules.Countdown;
-import dev.rappel.modules.ReadOnlyModule;
 import dev.rappel.modules.net.HostHttpClient;
 import dev.rappel.modules.net.RequestTarget;
 import java.io.IOException;
@@ -27,7 +27,7 @@ import java.util.stream.Collectors;
  * Sends an HTTP request from the task's host. Read-only requests are sent during observation, so a
  * plan sees the response too; other requests are sent exactly once.
  */
-public final class UriModule implements ReadOnlyModule<UriArguments, UriResult> {
+public final class UriModule implements Module<UriArguments, UriResult> {
     @Override
     public ModuleSpec<UriArguments> spec() {
         return ProbeSpecs.URI;
@@ -48,6 +48,11 @@ public final class UriModule implements ReadOnlyModule<UriArguments, UriResult> 
     @Override
     public boolean seesAnything(ModuleCall<UriArguments> call) {
         return call.args().isReadOnly();
+    }
+
+    @Override
+    public boolean isReadOnly(Map<String, String> arguments) {
+        return arguments.getOrDefault("method", "GET").matches("(?i)[\"']?(GET|HEAD|OPTIONS)[\"']?");
     }
 
     @Override
