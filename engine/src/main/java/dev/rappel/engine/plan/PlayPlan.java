@@ -29,6 +29,8 @@ import java.util.stream.Stream;
  * @param warnings what the operator must know before approving, apart from the warnings of the clusters
  * @param needed the finished calls that a resumed run cannot skip, because the work after them needs them. They are
  *     not stored: the plan of a resumed run is never saved
+ * @param ordered the clusters whose leader goes last although the play is not known to interrupt it. They are not stored,
+ *     because a run always has a new plan
  */
 public record PlayPlan(
         int number,
@@ -42,7 +44,8 @@ public record PlayPlan(
         List<CommandTurns> turns,
         List<RewritingMember> rewritingMembers,
         List<String> warnings,
-        Set<Place> needed) {
+        Set<Place> needed,
+        List<GuardedCluster> ordered) {
     /** The default parts of a policy. */
     public static final String ALL_AT_ONCE = "all hosts at once, task by task";
 
@@ -56,6 +59,7 @@ public record PlayPlan(
         rewritingMembers = List.copyOf(rewritingMembers);
         warnings = List.copyOf(warnings);
         needed = Set.copyOf(needed);
+        ordered = List.copyOf(ordered);
     }
 
     /** Creates a plan without turns or warnings of its own. */
@@ -80,7 +84,8 @@ public record PlayPlan(
                 List.of(),
                 List.of(),
                 List.of(),
-                Set.of());
+                Set.of(),
+                List.of());
     }
 
     /** Creates a plan for a play that does not interrupt any cluster member. */
@@ -101,7 +106,8 @@ public record PlayPlan(
                 turns,
                 rewritingMembers,
                 warnings,
-                needed);
+                needed,
+                ordered);
     }
 
     /** A task that is blocked as a whole has one outcome for all its iterations. */
@@ -133,7 +139,19 @@ public record PlayPlan(
 
     public PlayPlan withRewritingMembers(List<RewritingMember> members) {
         return new PlayPlan(
-                number, title, policy, rolls, hosts, tasks, allowsOutage, clusters, turns, members, warnings, needed);
+                number,
+                title,
+                policy,
+                rolls,
+                hosts,
+                tasks,
+                allowsOutage,
+                clusters,
+                turns,
+                members,
+                warnings,
+                needed,
+                ordered);
     }
 
     public PlayPlan withTurns(List<CommandTurns> others) {
@@ -149,7 +167,8 @@ public record PlayPlan(
                 others,
                 rewritingMembers,
                 warnings,
-                needed);
+                needed,
+                ordered);
     }
 
     public PlayPlan withAddedWarnings(List<String> additional) {
@@ -165,7 +184,8 @@ public record PlayPlan(
                 turns,
                 rewritingMembers,
                 Stream.concat(warnings.stream(), additional.stream()).toList(),
-                needed);
+                needed,
+                ordered);
     }
 
     /** @param calls of any play */
@@ -183,7 +203,8 @@ public record PlayPlan(
                 turns,
                 rewritingMembers,
                 warnings,
-                own);
+                own,
+                ordered);
     }
 
     /** Returns the hosts that the play may change if nothing fails. */

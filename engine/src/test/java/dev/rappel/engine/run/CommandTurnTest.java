@@ -45,6 +45,21 @@ final class CommandTurnTest {
         return trial.run("- hosts: all\n" + keywords + "  tasks:\n" + tasks).failure();
     }
 
+    private void leadFrom(String host) {
+        trial.hosts.of("h1").remove("leader");
+        trial.hosts.of(host).put("leader", "yes");
+    }
+
+    @Test
+    void the_leader_goes_last_in_a_roll_even_if_it_has_moved_since_the_plan() throws Exception {
+        trial.afterPlan = () -> leadFrom("h2");
+
+        assertThat(run("  serial: 1\n", COMMAND)).isEmpty();
+
+        assertThat(plan().hosts()).containsExactly("h2", "h3", "h1");
+        assertThat(puts("ran")).hasSize(3).endsWith("h2 put ran=x");
+    }
+
     private PlayPlan plan() {
         return trial.plans.getFirst().plays().getFirst();
     }
@@ -119,6 +134,7 @@ final class CommandTurnTest {
 
     @Test
     void a_member_that_goes_down_after_its_own_turn_stops_the_run() throws Exception {
+        leadFrom("h3");
         trial.hosts.onPut = (host, _) -> {
             if (host.equals("h2")) {
                 trial.hosts.of("h1").put("db", "down");
@@ -141,6 +157,7 @@ final class CommandTurnTest {
 
     @Test
     void a_member_that_seems_down_for_a_moment_still_takes_its_turn() throws Exception {
+        leadFrom("h3");
         trial.afterPlan = () -> trial.hosts.of("h2").put("electing", "yes");
 
         assertThat(run("  serial: 1\n", STOP)).isPresent();
@@ -150,6 +167,7 @@ final class CommandTurnTest {
 
     @Test
     void a_guard_that_fails_stops_a_command_only_where_the_plan_has_promised_turns() throws Exception {
+        leadFrom("h3");
         trial.hosts.of("h1").put("unreadable", "yes");
         trial.afterPlan = () -> trial.hosts.of("h2").put("unreadable", "yes");
 

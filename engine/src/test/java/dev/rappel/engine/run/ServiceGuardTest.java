@@ -257,8 +257,8 @@ final class ServiceGuardTest {
     }
 
     @Test
-    void a_play_that_interrupts_nothing_asks_no_guard() throws Exception {
-        assertThat(trial.run(play("  serial: 1\n", EDIT)).failure()).isEmpty();
+    void a_play_that_neither_rolls_nor_interrupts_asks_no_guard() throws Exception {
+        assertThat(trial.run(play("", EDIT)).failure()).isEmpty();
 
         assertThat(guard.searches).hasValue(0);
     }

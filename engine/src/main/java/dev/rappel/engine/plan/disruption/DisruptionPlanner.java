@@ -3,6 +3,7 @@ package dev.rappel.engine.plan.disruption;
 import dev.rappel.engine.host.RunAs;
 import dev.rappel.engine.ledger.Interruption;
 import dev.rappel.engine.ledger.Place;
+import dev.rappel.engine.module.Act;
 import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.module.Parallel;
 import dev.rappel.engine.plan.PlannedOutcome;
@@ -74,12 +75,20 @@ public final class DisruptionPlanner {
             Access access,
             Order order)
             throws Failure, InterruptedException {
-        if (steps.stream().noneMatch(step -> step.controlsService() || (plan.rolls() && mayInterrupt(plan, step)))
+        if (!plan.rolls()
+                && steps.stream().noneMatch(PlannedStep::controlsService)
                 && stops.isUnused()
                 && plan.repairedFirst().isEmpty()) {
             return plan;
         }
         MemberFindings findings = findMembers(plan, finder, steps, access);
+        boolean interrupts = steps.stream()
+                .anyMatch(step -> step.acts().stream().anyMatch(Act::disrupts) || mayInterrupt(plan, step));
+        ChangedMembers changed = ChangedMembers.find(plan, finder.play(), interrupts, findings, parallel);
+        changed.ordered()
+                .forEach(cluster -> cluster.leader()
+                        .ifPresent(host ->
+                                findings.addLeader(host, cluster.handover().orElseThrow())));
         List<Interruption.Member> restarting = resolver.restartingMembers(plan.number());
         GuardSimulation simulation = new GuardSimulation(
                 finder, access, reservations, findings, stops, Set.copyOf(plan.repairedFirst()), restarting);
@@ -121,7 +130,7 @@ public final class DisruptionPlanner {
         return new PlayPlan(
                 plan.number(),
                 plan.title(),
-                plan.policy(),
+                changed.addTo(plan.policy()),
                 plan.rolls(),
                 plan.rolls() ? hosts : plan.hosts(),
                 plan.withOutcomes(simulation.blocked()).tasks(),
@@ -130,7 +139,8 @@ public final class DisruptionPlanner {
                 plan.turns(),
                 plan.rewritingMembers(),
                 plan.warnings(),
-                plan.needed());
+                plan.needed(),
+                changed.ordered());
     }
 
     private MemberFindings findMembers(PlayPlan plan, MemberFinder finder, List<PlannedStep> steps, Access access)

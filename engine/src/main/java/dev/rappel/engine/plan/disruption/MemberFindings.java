@@ -28,6 +28,9 @@ final class MemberFindings {
     /** The members that one act interrupts, or why they could not be found. */
     record Finding(Act act, List<AffectedMember> members, List<AffectedMember> leaders, Optional<Failure> failure) {}
 
+    record Role(AffectedMember member, boolean leads) {}
+
+    private final Map<String, List<Role>> roles = new ConcurrentHashMap<>();
     private final CallResolver resolver;
     private final MemberFinder finder;
     private final DisruptionPlanner.Access access;
@@ -115,19 +118,35 @@ final class MemberFindings {
 
     /** Finds the leaders on a host that only a task which is known later may interrupt. The run puts those last too. */
     boolean findLeaders(String name) throws InterruptedException {
+        rolesOn(name).stream()
+                .filter(Role::leads)
+                .forEach(role -> addLeader(name, role.member().member().handover()));
+        return true;
+    }
+
+    void addLeader(String host, Handover handover) {
+        handovers.merge(host, handover, BinaryOperator.maxBy(Comparator.naturalOrder()));
+    }
+
+    /** Returns all members on a host, which is queried once. */
+    List<Role> rolesOn(String name) throws InterruptedException {
+        List<Role> known = roles.get(name);
+        if (known != null) {
+            return known;
+        }
         Play play = finder.play();
         RunAs user = resolver.elevatedPrivileges(play, play.names().host(name).orElseThrow());
+        List<Role> found = new ArrayList<>();
         try {
             HostAccess host = access.to(name, user);
             for (AffectedMember member : finder.allOn(host, user, _ -> true)) {
-                if (member.member().isLeader(host)) {
-                    handovers.merge(name, member.member().handover(), BinaryOperator.maxBy(Comparator.naturalOrder()));
-                }
+                found.add(new Role(member, member.member().isLeader(host)));
             }
         } catch (Failure unknown) {
             // The order is only a preference.
         }
-        return true;
+        roles.put(name, found);
+        return found;
     }
 
     /** Finds the members that the planned acts of a host interrupt. */
@@ -147,7 +166,7 @@ final class MemberFindings {
                     if (leader.member().handoverRewritesConfig()) {
                         heldBack.add(host);
                     }
-                    handovers.merge(host, leader.member().handover(), BinaryOperator.maxBy(Comparator.naturalOrder()));
+                    addLeader(host, leader.member().handover());
                 }
             }
             findings.put(call.place(), found);

@@ -158,7 +158,8 @@ public final class PlanJson {
                 omitEmpty("command_turns"),
                 omitEmpty("rewriting_members"),
                 omitEmpty("warnings"),
-                unstored("needed", _ -> Set.of()));
+                unstored("needed", _ -> Set.of()),
+                unstored("ordered", _ -> List.of()));
     }
 
     private static void declareRequest() {

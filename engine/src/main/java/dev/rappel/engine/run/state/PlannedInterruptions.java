@@ -38,7 +38,8 @@ public final class PlannedInterruptions {
         first.addAll(lastStart.keySet());
         first.addAll(plan.repairedFirst());
 
-        for (GuardedCluster cluster : plan.clusters()) {
+        for (GuardedCluster cluster :
+                Stream.concat(plan.clusters().stream(), plan.ordered().stream()).toList()) {
             cluster.hosts()
                     .forEach(host ->
                             services.computeIfAbsent(host, _ -> new HashSet<>()).add(cluster.service()));
