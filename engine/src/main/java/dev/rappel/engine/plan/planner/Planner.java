@@ -102,6 +102,7 @@ public final class Planner {
     private final TurnPlanner turns;
     private final PredictedValues predicted;
     private final LockstepReview lockstep;
+    private final PrematureChecks prematureChecks = new PrematureChecks();
     private final LocalWrites localWrites;
     private final TaskFiles files;
     private final SideEffectWork sideEffectWork;
@@ -248,7 +249,8 @@ public final class Planner {
                 plan, finder, partitions, commands.steps(), access, partition -> tiers(play, partition));
         plan = lockstep.review(plan, steps, finder, interrupted, partitions, access);
         plan = PredictedLedger.mark(starts.review(plan, finder, partitions, steps, access), steps);
-        return interruptions.addTo(plan, new MemberFinder(calls, play, values), access);
+        plan = interruptions.addTo(plan, new MemberFinder(calls, play, values), access);
+        return prematureChecks.review(plan, play.strategy(), partitions);
     }
 
     /** Finds the hosts that match the strategy's {@code last} condition, if that is known. */

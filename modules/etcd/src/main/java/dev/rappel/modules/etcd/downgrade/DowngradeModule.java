@@ -1,6 +1,7 @@
 package dev.rappel.modules.etcd.downgrade;
 
 import dev.rappel.engine.module.Act;
+import dev.rappel.engine.module.AwaitsHosts;
 import dev.rappel.engine.module.Change;
 import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.module.Module;
@@ -17,6 +18,7 @@ import dev.rappel.modules.etcd.cluster.ClusterHealthCheck;
 import dev.rappel.modules.etcd.cluster.ClusterProblem;
 import dev.rappel.modules.etcd.cluster.ClusterState;
 import dev.rappel.modules.etcd.cluster.MemberAccessByHost;
+import dev.rappel.modules.etcd.cluster.MemberReport;
 import dev.rappel.modules.etcd.version.MinorVersion;
 import java.util.List;
 import java.util.Optional;
@@ -124,21 +126,18 @@ public final class DowngradeModule implements Module<DowngradeArguments, Cluster
     }
 
     private static Change<ClusterState> finished(ClusterState state, MinorVersion target) {
-        return DowngradeProgress.untilFinished(state, target).isEmpty()
-                ? new Change.None<>()
-                : new Change.Some<>(
-                        List.of(
-                                DowngradeProgress.hasProtocol(target)
-                                        ? Act.quiet(
-                                                Act.Kind.CHANGE,
-                                                "downgrade",
-                                                "enabled → off, cluster and storage stay at " + target)
-                                        : Act.quiet(
-                                                Act.Kind.CHECK,
-                                                "downgrade",
-                                                "wait until the leader ends the downgrade")),
-                        state,
-                        Set.of("enabled", "target"));
+        if (DowngradeProgress.untilFinished(state, target).isEmpty()) {
+            return new Change.None<>();
+        }
+        Act act = DowngradeProgress.hasProtocol(target)
+                ? Act.quiet(Act.Kind.CHANGE, "downgrade", "enabled → off, cluster and storage stay at " + target)
+                : Act.quiet(Act.Kind.CHECK, "downgrade", "wait until the leader ends the downgrade");
+        List<String> outdated = state.answered().stream()
+                .filter(member -> !DowngradeProgress.is(member.status().version(), target))
+                .map(MemberReport.Answered::host)
+                .toList();
+        return new Change.Some<>(
+                List.of(act.withEffects(List.of(new AwaitsHosts(outdated)))), state, Set.of("enabled", "target"));
     }
 
     private static Change<ClusterState> cancelled(ClusterState state) {

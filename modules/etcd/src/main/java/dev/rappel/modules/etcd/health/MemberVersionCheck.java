@@ -8,7 +8,6 @@ import dev.rappel.modules.etcd.rpc.MemberStatus;
 import dev.rappel.modules.etcd.version.MinorVersion;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.stream.Collectors;
 
 /** Checks that the whole cluster is at the same version. Has no side effects. */
@@ -20,11 +19,7 @@ final class MemberVersionCheck {
         List<ClusterProblem> found = new ArrayList<>();
         for (MemberReport.Answered a : state.answered()) {
             MemberStatus status = a.status();
-            Optional<VersionNumber> runs = VersionNumber.parse(status.version());
-            boolean same = runs.filter(
-                            v -> wanted.parts().size() < 3 ? MinorVersion.of(v).equals(minor) : v.equals(wanted))
-                    .isPresent();
-            if (!same) {
+            if (!runs(status, wanted)) {
                 found.add(new ClusterProblem(
                         a.host(), "it runs " + status.version() + ", not " + wanted, "install etcd " + wanted));
             }
@@ -49,6 +44,21 @@ final class MemberVersionCheck {
             }
         }
         return found;
+    }
+
+    static List<String> hostsNotRunning(ClusterState state, VersionNumber wanted) {
+        return state.answered().stream()
+                .filter(member -> !runs(member.status(), wanted))
+                .map(MemberReport.Answered::host)
+                .toList();
+    }
+
+    private static boolean runs(MemberStatus status, VersionNumber wanted) {
+        return VersionNumber.parse(status.version())
+                .filter(v -> wanted.parts().size() < 3
+                        ? MinorVersion.of(v).equals(MinorVersion.of(wanted))
+                        : v.equals(wanted))
+                .isPresent();
     }
 
     /** Reports a problem if the set of member IDs has changed since it was recorded. */

@@ -1,6 +1,7 @@
 package dev.rappel.modules.etcd.health;
 
 import dev.rappel.engine.module.Act;
+import dev.rappel.engine.module.AwaitsHosts;
 import dev.rappel.engine.module.Change;
 import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.module.ModuleCall;
@@ -37,10 +38,15 @@ import java.util.stream.Collectors;
 public final class VerifyModule implements ReadOnlyModule<VerifyArguments, VerifyModule.State> {
     private static final String KEYS = "keys";
 
-    /** The remaining problems and the number of keys in the cluster. */
-    public record State(List<ClusterProblem> findings, long keys) {
+    /** The remaining problems, the number of keys in the cluster, and the hosts that run another version. */
+    public record State(List<ClusterProblem> findings, long keys, List<String> outdated) {
         public State {
             findings = List.copyOf(findings);
+            outdated = List.copyOf(outdated);
+        }
+
+        State(List<ClusterProblem> findings, long keys) {
+            this(findings, keys, List.of());
         }
     }
 
@@ -73,7 +79,7 @@ public final class VerifyModule implements ReadOnlyModule<VerifyArguments, Verif
             findings.addAll(PeerConnections.isolatedVoters(host, connections, cluster));
         }
         if (!findings.isEmpty()) {
-            return new State(findings, 0);
+            return new State(findings, 0, MemberVersionCheck.hostsNotRunning(cluster, args.version()));
         }
         // Hashing is expensive, so it runs only after all cheap checks pass.
         DataComparison data = new DataComparator(host, connections).hashes(args.hashTimeout());
@@ -116,9 +122,10 @@ public final class VerifyModule implements ReadOnlyModule<VerifyArguments, Verif
         }
         return new Change.Some<>(
                 List.of(Act.quiet(
-                        Act.Kind.CHECK,
-                        "cluster",
-                        "at " + call.args().version() + ", healthy, data identical on all members")),
+                                Act.Kind.CHECK,
+                                "cluster",
+                                "at " + call.args().version() + ", healthy, data identical on all members")
+                        .withEffects(List.of(new AwaitsHosts(state.outdated)))),
                 state,
                 Set.of(KEYS));
     }
