@@ -27,6 +27,7 @@ import dev.rappel.modules.etcd.host.member.HostProblem;
 import dev.rappel.modules.etcd.host.member.MemberDiscovery;
 import dev.rappel.modules.etcd.host.member.MemberScripts;
 import dev.rappel.modules.etcd.host.member.PreviousMinorConfig;
+import dev.rappel.modules.etcd.host.start.PlannedConfigFiles;
 import dev.rappel.modules.etcd.version.MinorVersion;
 import dev.rappel.modules.systemd.PlannedUnitState;
 import java.nio.charset.StandardCharsets;
@@ -80,7 +81,8 @@ public final class ConfigTranslationModule implements Module<ConfigTranslationAr
     @Override
     public DiscoveredMember predict(
             DiscoveredMember observed, ModuleCall<ConfigTranslationArguments> call, List<Act> earlier) {
-        return PlannedUnitState.runsAfter(earlier, observed.unit()).orElse(true) ? observed : observed.stopped();
+        DiscoveredMember edited = PlannedConfigFiles.afterAll(observed, earlier);
+        return PlannedUnitState.runsAfter(earlier, observed.unit()).orElse(true) ? edited : edited.stopped();
     }
 
     @Override

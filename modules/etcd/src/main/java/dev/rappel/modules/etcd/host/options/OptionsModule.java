@@ -27,6 +27,7 @@ import dev.rappel.modules.etcd.host.member.MemberDiscovery;
 import dev.rappel.modules.etcd.host.member.VersionChangeCheck;
 import dev.rappel.modules.etcd.host.peer.PeerUrlCheck;
 import dev.rappel.modules.etcd.host.start.BinaryTrial;
+import dev.rappel.modules.etcd.host.start.PlannedConfigFiles;
 import dev.rappel.modules.etcd.rpc.ListedMember;
 import dev.rappel.modules.etcd.version.MinorVersion;
 import java.util.ArrayList;
@@ -65,8 +66,8 @@ public final class OptionsModule implements ResultlessModule<OptionsArguments, O
         }
     }
 
-    /** The member's files as an earlier task will have left them. */
-    public record OptionsWritten(DiscoveredMember member, Optional<HostProblem> denial) implements Effect {}
+    /** @param denial why the guards would deny the restart that loads the options */
+    public record OptionsWritten(String unit, Optional<HostProblem> denial) implements Effect {}
 
     /** Asks, for a plan, whether the state of the peers allows a restart. */
     @FunctionalInterface
@@ -140,19 +141,12 @@ public final class OptionsModule implements ResultlessModule<OptionsArguments, O
 
     @Override
     public State predict(State observed, ModuleCall<OptionsArguments> call, List<Act> earlier) {
-        State state = new State(
-                observed.member,
+        return new State(
+                PlannedConfigFiles.afterAll(observed.member, earlier),
                 observed.listed,
                 observed.rejection,
                 observed.denial,
                 KeepsStartConditions.liftedAfter(earlier));
-        return earlier.stream()
-                .flatMap(act -> act.effects(OptionsWritten.class))
-                .filter(written ->
-                        written.member().unit().equals(observed.member().unit()))
-                .reduce((_, last) -> last)
-                .map(last -> state.with(last.member()))
-                .orElse(state);
     }
 
     @Override
@@ -219,7 +213,8 @@ public final class OptionsModule implements ResultlessModule<OptionsArguments, O
                 translation));
         for (FileChange file : translation.files()) {
             acts.add(ConfigFileInstaller.write(member, translation, file, List.of())
-                    .withEffects(List.of(new OptionsWritten(predicted, state.denial()), new KeepsStartConditions())));
+                    .withEffects(
+                            List.of(new OptionsWritten(member.unit(), state.denial()), new KeepsStartConditions())));
         }
         return new Change.Some<>(acts, state.with(predicted), Set.of());
     }

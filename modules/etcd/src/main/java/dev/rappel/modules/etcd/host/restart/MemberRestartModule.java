@@ -202,8 +202,8 @@ public final class MemberRestartModule implements DisruptingModule<MemberRestart
         Optional<RestartNeed.Denial> denial = observed.denial()
                 .or(() -> earlier.stream()
                         .flatMap(act -> act.effects(OptionsModule.OptionsWritten.class))
-                        .filter(written -> written.member().unit().equals(member.unit())
-                                && KeepsStartConditions.holdAfter(earlier))
+                        .filter(written ->
+                                written.unit().equals(member.unit()) && KeepsStartConditions.holdAfter(earlier))
                         .flatMap(written -> written.denial().stream())
                         .findFirst()
                         .map(RestartNeed.Denial::new));

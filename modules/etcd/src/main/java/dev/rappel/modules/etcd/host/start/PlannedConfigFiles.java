@@ -1,6 +1,8 @@
 package dev.rappel.modules.etcd.host.start;
 
 import dev.rappel.engine.module.Act;
+import dev.rappel.engine.module.Step;
+import dev.rappel.engine.module.Upload;
 import dev.rappel.engine.value.Value;
 import dev.rappel.modules.etcd.host.member.DiscoveredMember;
 import dev.rappel.modules.etcd.host.member.DiscoveredMember.FoundText;
@@ -9,10 +11,22 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** Applies planned writes and removals to the files that configure a member. Performs no I/O. */
-final class PlannedConfigFiles {
+public final class PlannedConfigFiles {
     private PlannedConfigFiles() {}
+
+    /** Returns the member with the edits of earlier tasks, as far as their results are known. */
+    public static DiscoveredMember afterAll(DiscoveredMember observed, List<Act> earlier) {
+        DiscoveredMember member = observed;
+        for (Act act : earlier) {
+            if (act.kind().changes() && !FileImpact.changesOnlyPermissions(act) && configures(member, act)) {
+                member = after(member, act).orElse(member);
+            }
+        }
+        return member;
+    }
 
     /** Whether an act is on a file from which the member takes its options, or on a new drop-in of its unit. */
     static boolean configures(DiscoveredMember member, Act act) {
@@ -51,9 +65,18 @@ final class PlannedConfigFiles {
                             && name(texts.get(position).path()).compareTo(name(act.subject())) > 0)) {
                 position++;
             }
-            texts.add(position, new FoundText(Role.UNIT, act.subject(), written.get(), "", "", member.clock()));
+            texts.add(position, newDropIn(act, written.get(), member.clock()));
         }
         return Optional.of(member.withTexts(texts));
+    }
+
+    /** Has the mode as discovery will report it, because a later edit keeps it. */
+    private static FoundText newDropIn(Act act, String text, double time) {
+        String mode = act.steps().stream()
+                .flatMap(step -> step instanceof Step.Put(Upload upload) ? Stream.of(upload.mode()) : Stream.empty())
+                .findFirst()
+                .orElse("644");
+        return new FoundText(Role.UNIT, act.subject(), text, mode.replaceFirst("^0+(?=.)", ""), "root:root", time);
     }
 
     /** Returns the member as a static pod whose manifest an act is about to create. */
