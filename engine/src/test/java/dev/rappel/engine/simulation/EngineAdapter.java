@@ -26,6 +26,7 @@ import dev.rappel.engine.playbook.model.Playbook;
 import dev.rappel.engine.playbook.read.PlaybookContext;
 import dev.rappel.engine.playbook.read.PlaybookReader;
 import dev.rappel.engine.registry.Modules;
+import dev.rappel.engine.run.PlanRunner;
 import dev.rappel.engine.run.control.Prompter;
 import dev.rappel.engine.run.control.RunSettings;
 import dev.rappel.engine.run.control.TimeSource;
@@ -45,6 +46,7 @@ import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -142,6 +144,13 @@ final class EngineAdapter {
     /** Returns the trace extended by the command's run; empty if there is nothing to undo. */
     Optional<Trace> execute(Command command, Trace past, List<Fault> faults)
             throws Failure, InterruptedException, IOException {
+        return execute(command, past, faults, (_, _) -> {});
+    }
+
+    /** @param beforeStep is called before each step of the run, once it is planned */
+    Optional<Trace> execute(
+            Command command, Trace past, List<Fault> faults, BiConsumer<PlanRunner, ClusterState> beforeStep)
+            throws Failure, InterruptedException, IOException {
         KnownSecrets secrets = new KnownSecrets();
         Ledger ledger = ledger(past, secrets);
         if (command == Command.UNDO) {
@@ -160,13 +169,26 @@ final class EngineAdapter {
                 new VirtualClock(),
                 ledger,
                 secrets,
-                "run-" + past.events(Event.RunStarted.class).count());
+                "run-" + past.events(Event.RunStarted.class).count(),
+                runner -> cluster.beforeEachStep(() -> beforeStep.accept(runner, cluster.state())));
         return Optional.of(past.followedBy(recorder.entries()));
     }
 
     /** Plans and runs the playbook once. */
     Event.RunEnded run(
             Hosts hosts, ServiceGuard guard, TimeSource time, Ledger ledger, KnownSecrets secrets, String name)
+            throws Failure, InterruptedException, IOException {
+        return run(hosts, guard, time, ledger, secrets, name, _ -> {});
+    }
+
+    private Event.RunEnded run(
+            Hosts hosts,
+            ServiceGuard guard,
+            TimeSource time,
+            Ledger ledger,
+            KnownSecrets secrets,
+            String name,
+            Consumer<PlanRunner> created)
             throws Failure, InterruptedException, IOException {
         Files.deleteIfExists(journalFile);
         Modules modules = MODULES.guardedBy(List.of(guard));
@@ -185,7 +207,9 @@ final class EngineAdapter {
                 Duration.ofSeconds(4),
                 scenario.rollsBack());
         try (Journal journal = Journal.create(journalFile, secrets)) {
-            return session.runner(journal, _ -> {}, settings).run(plan, playbooks);
+            PlanRunner runner = session.runner(journal, _ -> {}, settings);
+            created.accept(runner);
+            return runner.run(plan, playbooks);
         }
     }
 

@@ -54,6 +54,18 @@ enum Invariant {
     NO_NEEDLESS_ROLLBACK,
     /** A host that has entered a block runs its {@code always}, after the rollback if there is one, or in its {@code undo}. */
     ALWAYS_RUNS_LAST,
+    /** After a stop request, a change begins only to bring a member back after a hang-up. */
+    NOTHING_BEGINS_AFTER_STOP,
+
+    /** A hang-up leaves no member down that the playbook would have started. Nor does Ctrl-C, if a rollback can start it. */
+    STOP_LEAVES_NO_MEMBER_DOWN,
+
+    /** A stopped and resumed run succeeds with the same files if the run does so without the stop. */
+    STOPPED_RUN_RESUMES,
+
+    /** The result's lists of services, of reverted acts and of those that stay agree with the hosts. */
+    RESULT_IS_TRUE,
+
     /** An {@code undo} does not start on a host with a modified file or a missing backup. */
     UNDO_IS_BLOCKED_IN_TIME,
     /** After a successful {@code undo}, the hosts are as they were before the playbook, and serve. */

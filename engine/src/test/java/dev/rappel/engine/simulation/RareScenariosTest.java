@@ -13,6 +13,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Simulates every kill point of scenarios that few seeds generate. */
 @Tag("full")
@@ -209,6 +210,23 @@ final class RareScenariosTest {
                 call("t3", "unit", "state: started"));
 
         simulate("h3", false, List.of(play));
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void no_stop_request_between_a_stop_and_its_start_violates_an_invariant(boolean acrossPlays) throws Exception {
+        String onOne = "when: \"inventory_hostname == 'h1'\"";
+        Call stop = call("t1", "unit", "state: stopped").with(onOne);
+        Call edit = call("t2", "put", "path: a, content: one").with(onOne);
+        Call command = call("t3", "exec", "item: once");
+        Call start = call("t4", "unit", "state: started").with(onOne);
+        List<PlaySpec> plays = acrossPlays
+                ? List.of(play(0, stop), play(0, edit, start))
+                : List.of(play(0, stop, edit, command, start));
+        assertThat(new StopSimulation(scenario("h3", false, plays), directory)
+                        .runUntil(result -> !result.violations().isEmpty())
+                        .violations())
+                .isEmpty();
     }
 
     private static Call call(String name, String module, String arguments) {

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** Simplifies a scenario for as long as it still violates an invariant. */
-record Shrinker(Invariant invariant, Path directory) {
+record Shrinker(Invariant invariant, Simulation.Search search, Path directory) {
     /** How many resumed runs a simpler scenario gets to show the violation. */
     private static final int MAX_TRIALS = 60;
 
@@ -29,9 +29,11 @@ record Shrinker(Invariant invariant, Path directory) {
 
     private Optional<Invariant.Violation> violation(Scenario scenario) throws InterruptedException, IOException {
         try {
-            return new Simulation(scenario, directory)
-                    .runUntil(result -> result.trials() >= MAX_TRIALS
-                            || result.violationOf(invariant).isPresent())
+            return search.run(
+                            scenario,
+                            directory,
+                            result -> result.trials() >= MAX_TRIALS
+                                    || result.violationOf(invariant).isPresent())
                     .violationOf(invariant);
         } catch (EngineAdapter.InvalidPlaybookException e) {
             return Optional.empty();

@@ -86,6 +86,7 @@ final class SimulatedCluster implements Hosts {
     private final Set<String> reviewed = new HashSet<>();
 
     private ClusterState state;
+    private Runnable beforeStep = () -> {};
 
     /** How many commands and probes have run. */
     private int probes;
@@ -96,6 +97,11 @@ final class SimulatedCluster implements Hosts {
         this.state = state;
         this.faults = new ArrayList<>(faults);
         this.recorder = recorder;
+    }
+
+    /** Sets what happens whenever the engine connects to a host or sends it a script. */
+    void beforeEachStep(Runnable action) {
+        beforeStep = action;
     }
 
     synchronized ClusterState state() {
@@ -143,6 +149,7 @@ final class SimulatedCluster implements Hosts {
 
     /** Shares the member's status until the engine ends that answer, as a real connection shares etcd's discovery. */
     private ScriptResult runShared(String host, Script script) throws Failure, InterruptedException {
+        beforeStep.run();
         requireReachable(host);
         if (script.text().endsWith(SCRIPT) && Verb.STATUS.isOf(script)) {
             Answer answer = observations.about(host).share(Verb.STATUS, Duration.ofDays(1), () -> answer(host, script));
@@ -401,6 +408,7 @@ final class SimulatedCluster implements Hosts {
 
     @Override
     public HostAccess to(String host, RunAs runAs) throws Failure {
+        beforeStep.run();
         requireReachable(host);
         return new HostAccess() {
             @Override

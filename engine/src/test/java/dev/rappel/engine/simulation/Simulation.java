@@ -37,6 +37,15 @@ final class Simulation {
         }
     }
 
+    /** A way to search a scenario for violations. */
+    interface Search {
+        Search KILLS = (scenario, directory, isEnough) -> new Simulation(scenario, directory).runUntil(isEnough);
+        Search STOPS = (scenario, directory, isEnough) -> new StopSimulation(scenario, directory).runUntil(isEnough);
+
+        Result run(Scenario scenario, Path directory, Predicate<Result> isEnough)
+                throws EngineAdapter.InvalidPlaybookException, InterruptedException, IOException;
+    }
+
     /** A kill of the latest run of {@code reference}, which ran with the given faults. */
     private record Trial(Trace reference, List<Fault> faults, KillPoints.KillPoint point) {
         Trial at(KillPoints.KillPoint other) {
@@ -174,6 +183,7 @@ final class Simulation {
                 new UndoChecks(scenario, trace, reporterFor(trace)).check();
                 return;
             }
+            new ResultChecks(trace, reporterFor(trace)).check();
             new OrderChecks(trace.lastRun(), reporterFor(trace)).check();
             new CrashChecks(scenario, trace, reporterFor(trace)).check();
             new EditChecks(scenario, trace, reporterFor(trace)).check();

@@ -35,6 +35,8 @@ final class SimulationTest {
     /** Neighbouring kill points behave alike, so a sample finds more with a few of them in each of many scenarios. */
     private static final int SAMPLE_TRIALS = 6;
 
+    private static final int SAMPLE_STOPS = 2;
+
     @TempDir(factory = InMemory.class)
     Path directory;
 
@@ -52,10 +54,19 @@ final class SimulationTest {
 
     @Test
     void no_invariant_is_violated() throws Exception {
+        simulateSample(Simulation.Search.KILLS, SAMPLE_TRIALS);
+    }
+
+    @Test
+    void no_stop_request_violates_an_invariant() throws Exception {
+        simulateSample(Simulation.Search.STOPS, SAMPLE_STOPS);
+    }
+
+    private void simulateSample(Simulation.Search search, int sampleTrials) throws Exception {
         Optional<String> seeds = Optional.ofNullable(System.getProperty("simulation.seeds"));
 
-        int maxTrials = Integer.getInteger("simulation.trials", seeds.isPresent() ? Integer.MAX_VALUE : SAMPLE_TRIALS);
-        simulate(seedsIn(seeds.orElse(SAMPLE_SEEDS)), maxTrials);
+        int maxTrials = Integer.getInteger("simulation.trials", seeds.isPresent() ? Integer.MAX_VALUE : sampleTrials);
+        simulate(search, seedsIn(seeds.orElse(SAMPLE_SEEDS)), maxTrials);
     }
 
     /** Half of the seeds are above 1,000,000, where a change of leader rewrites a configuration file. */
@@ -63,23 +74,24 @@ final class SimulationTest {
     @Tag("slow")
     void no_new_seed_violates_an_invariant() throws Exception {
         long first = Seed.value() % 1_000_000;
-        simulate(
-                LongStream.range(first, first + 150)
-                        .flatMap(seed -> LongStream.of(seed, seed + 1_000_000))
-                        .toArray(),
-                Integer.getInteger("simulation.trials", 24));
+        long[] seeds = LongStream.range(first, first + 150)
+                .flatMap(seed -> LongStream.of(seed, seed + 1_000_000))
+                .toArray();
+        simulate(Simulation.Search.KILLS, seeds, Integer.getInteger("simulation.trials", 24));
+        simulate(Simulation.Search.STOPS, seeds, Integer.getInteger("simulation.trials", 8));
     }
 
-    private void simulate(long[] seeds, int maxTrials) throws Exception {
+    private void simulate(Simulation.Search search, long[] seeds, int maxTrials) throws Exception {
         long killPoints = 0;
         long trials = 0;
         Map<String, Integer> endings = new TreeMap<>();
         List<Finding> findings = new ArrayList<>();
         for (long seed : seeds) {
             Scenario scenario = ScenarioGenerator.generate(seed);
-            Simulation.Result result = new Simulation(scenario, directory)
-                    .runUntil(soFar ->
-                            soFar.trials() >= maxTrials || !soFar.violations().isEmpty());
+            Simulation.Result result = search.run(
+                    scenario,
+                    directory,
+                    soFar -> soFar.trials() >= maxTrials || !soFar.violations().isEmpty());
             killPoints += result.killPoints();
             trials += result.trials();
             endings.merge(result.failure().map(Enum::name).orElse("DONE"), 1, Integer::sum);
@@ -87,7 +99,7 @@ final class SimulationTest {
         }
         System.out.printf("%d kill points in %d resumed runs; without a kill: %s%n", killPoints, trials, endings);
         if (!findings.isEmpty()) {
-            fail(report(findings));
+            fail(report(search, findings));
         }
     }
 
@@ -104,14 +116,14 @@ final class SimulationTest {
     private record Finding(Scenario scenario, Invariant.Violation violation) {}
 
     /** Lists the seeds that violate each invariant, and shrinks the finding with the shortest trace. */
-    private String report(List<Finding> findings) throws InterruptedException, IOException {
+    private String report(Simulation.Search search, List<Finding> findings) throws InterruptedException, IOException {
         Map<Invariant, List<Long>> seeds = new EnumMap<>(Invariant.class);
         findings.forEach(finding -> seeds.computeIfAbsent(finding.violation().invariant(), _ -> new ArrayList<>())
                 .add(finding.scenario().seed()));
         Finding shortest = Collections.min(
                 findings,
                 Comparator.comparingInt(finding -> finding.violation().trace().size()));
-        Shrinker shrinker = new Shrinker(shortest.violation().invariant(), directory);
+        Shrinker shrinker = new Shrinker(shortest.violation().invariant(), search, directory);
         return "violating seeds: " + seeds + "\n" + shrinker.shrink(shortest.scenario(), shortest.violation());
     }
 
