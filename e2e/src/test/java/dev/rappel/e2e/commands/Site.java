@@ -12,14 +12,12 @@ import dev.rappel.lab.host.LabHosts;
 import dev.rappel.lab.process.CacheDirectory;
 import dev.rappel.lab.process.ProgressListener;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /** A folder to work in, as a user has one, and hosts of a lab to work on. */
@@ -146,56 +144,7 @@ public final class Site {
      * shell's place, because dash, unlike bash, does not outlive the Ctrl-C of what it waits for.
      */
     Person person(String... words) throws IOException {
-        Files.deleteIfExists(screen());
-        ProcessBuilder builder = new ProcessBuilder(
-                        // Whoever tests in the background ignores Ctrl-C, and hands that
-                        // on.
-                        "env",
-                        "--default-signal=INT",
-                        "script",
-                        "-qefc",
-                        "stty cols 100 rows 40; exec " + quoted(Launcher.commandLine(words)),
-                        screen().toString())
-                .directory(directory.toFile())
-                .redirectErrorStream(true)
-                .redirectOutput(ProcessBuilder.Redirect.DISCARD);
-        builder.environment().put("RAPPEL_STATE", directory.resolve("state").toString());
-        builder.environment().put("LC_ALL", "C.UTF-8");
-        builder.environment().put("TERM", "xterm");
-        return new Person(builder.start());
-    }
-
-    /** A person at a terminal, who reads the screen and types. */
-    final class Person {
-        private final Process process;
-
-        private Person(Process process) {
-            this.process = process;
-        }
-
-        String screen() throws IOException {
-            return Files.exists(Site.this.screen()) ? Screen.of(written()) : "";
-        }
-
-        Person sees(String text) throws Exception {
-            while (!screen().contains(text)) {
-                if (!process.isAlive()) {
-                    throw new AssertionError("never seen: " + text + "\n" + screen());
-                }
-                TimeUnit.MILLISECONDS.sleep(50);
-            }
-            return this;
-        }
-
-        void types(String keys) throws IOException {
-            process.getOutputStream().write(keys.getBytes(StandardCharsets.UTF_8));
-            process.getOutputStream().flush();
-        }
-
-        /** The exit code. */
-        int end() throws Exception {
-            return process.waitFor();
-        }
+        return Person.at(directory, "exec " + quoted(Launcher.commandLine(words)));
     }
 
     private static String quoted(List<String> words) {
@@ -212,10 +161,7 @@ public final class Site {
 
     /** The terminal output of the last command, without script's own words around it. */
     String written() throws IOException {
-        String all = Files.readString(screen());
-        int begin = all.startsWith("Script started") ? all.indexOf('\n') + 1 : 0;
-        int end = all.lastIndexOf("\nScript done");
-        return all.substring(begin, end < begin ? all.length() : end);
+        return Person.written(screen());
     }
 
     /** The same as a process that the test ends itself. */

@@ -66,7 +66,7 @@ final class TerminalIT {
         site.reset();
     }
 
-    private static Site.Person run(String playbook, String... more) throws Exception {
+    private static Person run(String playbook, String... more) throws Exception {
         String[] words = new String[4 + more.length];
         System.arraycopy(new String[] {"run", playbook, "-i", "hosts.yml"}, 0, words, 0, 4);
         System.arraycopy(more, 0, words, 4, more.length);
@@ -87,7 +87,7 @@ final class TerminalIT {
     @Test
     void a_plan_that_is_not_approved_touches_nothing() throws Exception {
         for (String answer : new String[] {"no\r", "\r", CTRL_D}) {
-            Site.Person person = run("short.yml");
+            Person person = run("short.yml");
             person.sees("Run it? [y/N]").types(answer);
             assertThat(person.end()).isEqualTo(4);
             assertThat(person.screen()).contains("not run: the plan was not approved");
@@ -105,7 +105,7 @@ final class TerminalIT {
                 - {command: echo later, register: made}
                 - template: {src: mark.mustache, dest: /srv/mark}
             """);
-        Site.Person person = run("later.yml").sees("Run it? [y/N]");
+        Person person = run("later.yml").sees("Run it? [y/N]");
 
         site.write("mark.mustache", "edited {{made.stdout}}");
         person.types("y\r");
@@ -117,7 +117,7 @@ final class TerminalIT {
 
     @Test
     void ctrl_c_cancels_a_prompt() throws Exception {
-        Site.Person person = run("short.yml");
+        Person person = run("short.yml");
         person.sees("Run it? [y/N]").types(CTRL_C);
         assertThat(person.end()).isEqualTo(130);
         assertThat(person.screen()).contains("rappel: stopped on request");
@@ -126,7 +126,7 @@ final class TerminalIT {
 
     @Test
     void a_password_is_not_shown_while_it_is_typed() throws Exception {
-        Site.Person person = run("short.yml", "-k", "-K");
+        Person person = run("short.yml", "-k", "-K");
         person.sees("SSH password:").types("geheim7x\r");
         person.sees("sudo password (default: the SSH password):").types("\r");
         person.sees("Run it? [y/N]").types("no\r");
@@ -136,7 +136,7 @@ final class TerminalIT {
 
     @Test
     void between_batches_no_ends_the_run_with_the_rest_untouched() throws Exception {
-        Site.Person person = run("short.yml");
+        Person person = run("short.yml");
         person.sees("Run it? [y/N]").types("yes\r");
         person.sees("Continue with host2? [y/N]").types("no\r");
         assertThat(person.end()).isEqualTo(130);
@@ -150,7 +150,7 @@ final class TerminalIT {
 
     @Test
     void ctrl_c_finishes_the_current_step_and_starts_no_other() throws Exception {
-        Site.Person person = run("long.yml", "--yes");
+        Person person = run("long.yml", "--yes");
         person.sees("▸ host1  Long work");
         underWay();
         person.types(CTRL_C);
@@ -167,7 +167,7 @@ final class TerminalIT {
     @Test
     void a_second_ctrl_c_aborts_and_lists_the_unfinished_changes() throws Exception {
         site.write("longer.yml", LONG.replace("sleep 5", "sleep 60"));
-        Site.Person person = run("longer.yml", "--yes");
+        Person person = run("longer.yml", "--yes");
         person.sees("▸ host1  Long work");
         underWay();
         person.types(CTRL_C);
