@@ -26,6 +26,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** Access to a connected host as a specific user. */
@@ -136,14 +137,18 @@ final class ConnectedHost implements HostAccess {
     @Override
     public void prefetch(List<Script> scripts, List<String> files) throws Failure, InterruptedException {
         Observations.Answers answers = answers();
-        List<Script> missing = Stream.concat(
+        List<Script> wanted = Stream.concat(
                         scripts.stream(), files.stream().map(file -> head(file, MAX_PREFETCH_BYTES)))
                 .distinct()
-                .filter(script ->
-                        isReadOnly(script) && prefetched(answers, script).isEmpty())
+                .filter(ConnectedHost::isReadOnly)
                 .toList();
-        if (!missing.isEmpty()) {
-            keep(answers, missing, execute(missing, new ArrayList<>()));
+        Predicate<Script> missing = script -> prefetched(answers, script).isEmpty();
+        if (wanted.stream().anyMatch(missing)) {
+            // An answer of an earlier prefetch could expire during this one, and would then cost its own round trip.
+            List<Script> batch = wanted.stream()
+                    .filter(missing.or(script -> script.impact() instanceof Script.Impact.None))
+                    .toList();
+            keep(answers, batch, execute(batch, new ArrayList<>()));
         }
     }
 
