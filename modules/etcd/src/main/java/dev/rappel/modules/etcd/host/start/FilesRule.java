@@ -156,6 +156,12 @@ final class FilesRule implements StartRule {
                                             : ", so etcd would fail to start"),
                             "check that it exists, its owner and mode, and those of its parent directories")));
         }
+        for (String path : TlsFiles.outsideMounts(start)) {
+            faults.add(Fault.advice(new HostProblem(
+                    path
+                            + " is in none of the member's mounts, so etcd would fail to start unless its image has the file",
+                    "put the file into a mounted directory, or add a mount")));
+        }
         for (TlsFiles.Unusable file : probe.tlsFiles().unusable()) {
             // Go reads some formats that Java does not.
             faults.add(Fault.harmIf(isNeeded(start, file.path()) && !TlsFiles.areLoaded(start, probe), file.problem()));

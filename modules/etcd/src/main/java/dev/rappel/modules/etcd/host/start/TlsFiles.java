@@ -71,6 +71,17 @@ public final class TlsFiles {
         return options(side).flatMap(name -> start.file(name).stream()).toList();
     }
 
+    /** Returns the files that a pod is to load from where the host provides none. */
+    static List<String> outsideMounts(MemberStart start) {
+        return !start.member().isPod() || start.isUnchanged()
+                ? List.of()
+                : Stream.concat(options(""), options(PEER))
+                        .filter(name -> start.file(name).isEmpty())
+                        .flatMap(name -> start.option(name).stream())
+                        .distinct()
+                        .toList();
+    }
+
     private static Stream<String> options(String side) {
         return Stream.of("cert-file", "key-file", "trusted-ca-file", AS_CLIENT + "cert-file", AS_CLIENT + "key-file")
                 .map(side::concat);
