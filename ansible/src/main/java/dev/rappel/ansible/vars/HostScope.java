@@ -15,6 +15,7 @@ import dev.rappel.engine.playbook.model.PlaybookErrorCode;
 import dev.rappel.engine.playbook.model.TaskScope;
 import dev.rappel.engine.secret.SecretSink;
 import dev.rappel.engine.text.Diagnostic;
+import dev.rappel.engine.text.LocalPaths;
 import dev.rappel.engine.value.DeferredLookups;
 import dev.rappel.engine.value.NameBindings;
 import dev.rappel.engine.value.NamedSecrets;
@@ -436,7 +437,7 @@ public final class HostScope implements NameBindings {
 
     private Optional<String> environment(String name) {
         shared.tracer.markImpure();
-        Optional<String> value = Optional.ofNullable(System.getenv(name));
+        Optional<String> value = LocalPaths.variable(name);
         value.ifPresent(text -> NamedSecrets.register(name, new Value.Text(text), shared.mask));
         return value;
     }

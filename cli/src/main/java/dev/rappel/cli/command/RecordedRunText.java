@@ -15,6 +15,7 @@ import dev.rappel.engine.report.OutputSanitizer;
 import dev.rappel.engine.report.RunSummaryText;
 import dev.rappel.engine.secret.KnownSecrets;
 import dev.rappel.engine.text.Failure;
+import dev.rappel.engine.text.LocalPaths;
 import dev.rappel.engine.text.TerminalCapabilities.TextStyle;
 import java.nio.file.Path;
 import java.time.ZoneId;
@@ -123,6 +124,10 @@ record RecordedRunText(OutputSanitizer style, ZoneId zone) {
                 + PlanDirectory.existing(run.plan())
                         .filter(directory -> !directory.equals(Path.of("").toAbsolutePath()))
                         .map(directory -> "   in " + directory)
+                        .or(() -> PlanDirectory.original(run.plan())
+                                .filter(_ -> PlanDirectory.existing(run.plan()).isEmpty())
+                                .map(gone -> "   (its files have left %s, so %s takes its place; see %s)"
+                                        .formatted(gone, LocalPaths.directory(), PlanDirectory.OPTION)))
                         .orElse(""));
     }
 

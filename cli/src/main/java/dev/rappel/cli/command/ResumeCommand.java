@@ -85,7 +85,7 @@ public final class ResumeCommand implements Callable<Integer> {
                         ? run.announceOthers(history, history.resumable())
                         : Optional.of(history.named(name)))
                 .orElseThrow(() -> Failure.of(Failure.Kind.REFUSED, "no run to resume")
-                        .why("the latest run with changes has finished")
+                        .why("the latest run with changes has finished, or there is none")
                         .help("to resume another run: rappel resume RUN (rappel status lists them)"));
         inputs.enterDirectoryOf(previous, history, connectionOptions.directory(), access);
         PlaybookOptions extraOptions = inputs.added(access);

@@ -351,7 +351,13 @@ public record SavedPlan(Path file, Plan plan) {
             }
             throw Failure.of(Failure.Kind.STALE, file + " is out of date")
                     .why("hosts or files have changed since it was created; nothing was touched")
-                    .evidence(shown);
+                    .evidence(shown)
+                    .help(PlanDirectory.existing(plan)
+                            .filter(directory -> !directory.equals(LocalPaths.directory()))
+                            .map(directory -> "it was planned in another directory; to run it there: "
+                                    + PlanDirectory.runCommand(
+                                            file.toAbsolutePath().toString(), directory))
+                            .orElse(""));
         }
         warnOfUncompared(SecretDigests.uncomparable(plan, secrets.key()), output);
     }

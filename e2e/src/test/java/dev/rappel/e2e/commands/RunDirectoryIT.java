@@ -107,7 +107,7 @@ final class RunDirectoryIT {
         assertThat(rappel("prod", 5, "resume --yes")).contains("the machine ID differs on web2");
         assertThat(conf("host1") + conf("host3")).isEmpty();
 
-        rappel("moved", 0, "resume --yes");
+        assertThat(rappel("moved", 0, "resume --yes")).contains(root.resolve("moved") + " takes its place");
         assertThat(conf("host2")).isEqualTo("staging");
     }
 
@@ -122,6 +122,32 @@ final class RunDirectoryIT {
         String plan =
                 rappel("prod", 0, Operator.remedy(refusal, "rappel (plan .*)").group(1));
         rappel("prod", 0, Operator.remedy(plan, "rappel (run .*)").group(1) + " --yes");
+        assertThat(List.of(conf("host2"), conf("host3"))).containsExactly("staging", "");
+    }
+
+    @Test
+    void the_variable_pwd_is_the_directory_of_the_run() throws Exception {
+        site.write("staging/pwd.yml", """
+    - hosts: web2
+      become: true
+      gather_facts: false
+      tasks:
+        - command: test -e /srv/ready
+        - copy: {src: "{{ lookup('env', 'PWD') }}/app.conf", dest: /srv/app.conf}
+    """);
+        rappel("staging", 3, "run --ansible pwd.yml -i hosts.ini --yes");
+        site.on("host2", "touch /srv/ready");
+
+        rappel("prod", 0, "resume --yes");
+        assertThat(conf("host2")).isEqualTo("staging");
+    }
+
+    @Test
+    void a_saved_plan_that_is_stale_elsewhere_prints_how_to_run_it_in_its_directory() throws Exception {
+        rappel("staging", 0, "plan plays/deploy.yml -i hosts.ini -e conf=app.conf --out plan.json");
+
+        String refusal = rappel("prod", 5, "run ../staging/plan.json --yes");
+        rappel("prod", 0, Operator.remedy(refusal, "there: rappel (.*)").group(1) + " --yes");
         assertThat(List.of(conf("host2"), conf("host3"))).containsExactly("staging", "");
     }
 }

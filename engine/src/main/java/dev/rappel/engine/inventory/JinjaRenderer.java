@@ -1,5 +1,6 @@
 package dev.rappel.engine.inventory;
 
+import dev.rappel.engine.text.LocalPaths;
 import dev.rappel.engine.value.NameBindings;
 import dev.rappel.engine.value.Value;
 import java.nio.file.Path;
@@ -52,7 +53,7 @@ public final class JinjaRenderer implements UnaryOperator<Value> {
      * @param vars the host's variables, including the play's
      */
     public JinjaRenderer(Inventory inventory, Host host, VariableLayers vars) {
-        this(inventory, host, vars, n -> Optional.ofNullable(System.getenv(n)));
+        this(inventory, host, vars, LocalPaths::variable);
     }
 
     /** Creates a renderer that reads environment variables from the given function. */

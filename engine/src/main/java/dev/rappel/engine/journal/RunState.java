@@ -279,6 +279,11 @@ public final class RunState {
                 .toList();
     }
 
+    /** See {@link Ledger#membersLeftDown}. */
+    public synchronized List<String> membersLeftDown() {
+        return ledger().membersLeftDown();
+    }
+
     /** Returns the tasks that a new run would skip if this one ended now. */
     public synchronized MissedFollowUps missedFollowUps() {
         List<String> lines = new ArrayList<>();

@@ -22,8 +22,11 @@ public final class PlanDirectory {
     /** Returns the command line that runs a saved plan in the working directory of this command. */
     public static String runCommand(String file) {
         Path entered = LocalPaths.of("");
-        return "rappel run "
-                + ShellWords.join(entered.isAbsolute() ? List.of(file, OPTION, entered.toString()) : List.of(file));
+        return entered.isAbsolute() ? runCommand(file, entered) : "rappel run " + ShellWords.quote(file);
+    }
+
+    public static String runCommand(String file, Path directory) {
+        return "rappel run " + ShellWords.join(List.of(file, OPTION, directory.toString()));
     }
 
     /** Returns the directory in which the plan was created, whether or not it still exists. */

@@ -159,7 +159,7 @@ public final class PlanRunner {
 
     /** Returns a line for each change that is neither finished nor rolled back, for callers that exit before the run ends. */
     public List<String> unfinishedChanges() {
-        return events.state().unfinished().stream()
+        return Stream.concat(events.state().unfinished().stream(), events.state().membersLeftDown().stream())
                 .map(settings.secrets()::mask)
                 .toList();
     }

@@ -58,6 +58,12 @@ record RunFailure(RunLog log, RunState state) {
         if (failure.kind() != Failure.Kind.STUCK && failure.kind() != Failure.Kind.PUT_BACK) {
             help.addAll(log.ledger().ledger().membersLeftDown());
         }
+        if (failure.kind() == Failure.Kind.INTERRUPTED) {
+            log.ledger().ledger().due().stream()
+                    .filter(blocks -> !blocks.titles().isEmpty())
+                    .forEach(blocks -> help.add("%s has not run its `always` tasks: %s"
+                            .formatted(blocks.host(), String.join(", ", blocks.titles()))));
+        }
         help.addAll(reserved);
         help.add(state.missedFollowUps().help(log.secrets()::mask));
         return failure.help(help.stream().filter(line -> !line.isEmpty()).collect(Collectors.joining("\n")));

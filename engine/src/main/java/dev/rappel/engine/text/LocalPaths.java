@@ -18,6 +18,7 @@ import java.util.regex.Pattern;
 public final class LocalPaths {
     private static final String ENTERED = "rappel.directory";
     private static final Pattern TILDE = Pattern.compile("~([^/]*)(.*)", Pattern.DOTALL);
+    private static final String PWD = "PWD";
     private static final int HOME_FIELD = 5;
 
     private LocalPaths() {}
@@ -63,7 +64,18 @@ public final class LocalPaths {
     /** Prepares a child process that resolves relative paths in the same way. */
     public static ProcessBuilder process(List<String> command) {
         Path entered = of("");
-        return new ProcessBuilder(command).directory(entered.isAbsolute() ? entered.toFile() : null);
+        ProcessBuilder builder = new ProcessBuilder(command);
+        if (entered.isAbsolute()) {
+            builder.directory(entered.toFile()).environment().put(PWD, entered.toString());
+        }
+        return builder;
+    }
+
+    /** Returns an environment variable of the control machine. As after {@code cd}, {@code PWD} is the entered directory. */
+    public static Optional<String> variable(String name) {
+        return name.equals(PWD) && of("").isAbsolute()
+                ? Optional.of(of("").toString())
+                : Optional.ofNullable(System.getenv(name));
     }
 
     /** Replaces a leading tilde. As in a shell, that of an unknown user is left as it is. */

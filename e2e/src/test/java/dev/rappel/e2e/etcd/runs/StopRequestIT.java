@@ -167,4 +167,37 @@ final class StopRequestIT {
             Operator.exec(roll, "etcd1", "mv -T /var/lib/moved /var/lib/etcd/member");
         }
     }
+
+    @Test
+    void a_stop_names_the_due_always_tasks_and_an_abort_the_stopped_member() throws Exception {
+        String play = """
+    - hosts: etcd1
+      become: true
+      serial: 1
+      tasks:
+        - block:
+            - systemd: {name: etcd, state: stopped}
+            - %s
+            - systemd: {name: etcd, state: started}
+          always:
+            - {name: Undrain, command: touch /run/next}
+    """.formatted(WORK);
+        Person patient = start(play, "--yes");
+        patient.awaits(() -> has("etcd1", "/run/working")).types(CTRL_C);
+        assertThat(finish().reverted()).hasSize(1);
+        assertThat(patient.end()).isEqualTo(130);
+        assertThat(patient.screen()).contains("etcd1 has not run its `always` tasks: Undrain");
+
+        reset();
+        Person hasty = start(play, "--yes");
+        hasty.awaits(() -> has("etcd1", "/run/working")).types(CTRL_C);
+        hasty.awaits(() -> latest().events().stream().anyMatch(Event.StopRequested.class::isInstance))
+                .types(CTRL_C);
+        assertThat(hasty.end()).isEqualTo(9);
+        assertThat(hasty.screen()).contains("etcd on etcd1 was interrupted");
+
+        Operator.exec(roll, "etcd1", "touch /run/go");
+        assertThat(roll.resume().out()).contains("point of no return");
+        assertThat(has("etcd1", "/run/next")).isTrue();
+    }
 }

@@ -18,9 +18,10 @@ import java.util.stream.Stream;
  * restart anything, and a mistake should meet a follower first.
  *
  * @param reorders false for an Ansible play without a visible interruption, which may rely on Ansible's order
+ * @param incomplete whether a leader may have been missed
  */
-record ChangedMembers(List<GuardedCluster> clusters, boolean reorders) {
-    private static final ChangedMembers NONE = new ChangedMembers(List.of(), false);
+record ChangedMembers(List<GuardedCluster> clusters, boolean reorders, boolean incomplete) {
+    private static final ChangedMembers NONE = new ChangedMembers(List.of(), false, false);
 
     /** @param interrupts whether any step interrupts something, or may do so */
     static ChangedMembers find(PlayPlan plan, Play play, boolean interrupts, MemberFindings findings, Parallel parallel)
@@ -45,7 +46,10 @@ record ChangedMembers(List<GuardedCluster> clusters, boolean reorders) {
                 .stream()
                 .map(cluster -> describe(cluster.getKey(), cluster.getValue(), findings.memberHosts(cluster.getKey())))
                 .toList();
-        return new ChangedMembers(clusters, interrupts || !play.tasks().stream().allMatch(Task::isAnsible));
+        return new ChangedMembers(
+                clusters,
+                interrupts || !play.tasks().stream().allMatch(Task::isAnsible),
+                findings.handovers().isEmpty() && hosts.stream().anyMatch(findings::areRolesUnknown));
     }
 
     private static GuardedCluster describe(
@@ -75,7 +79,7 @@ record ChangedMembers(List<GuardedCluster> clusters, boolean reorders) {
                 .flatMap(cluster -> cluster.leader().map(host -> host + " leads " + cluster.service()).stream())
                 .collect(Collectors.joining(", "));
         return leaders.isEmpty()
-                ? policy
+                ? policy + (incomplete ? "; no leader was found, which may need `become`" : "")
                 : policy + (reorders ? "; leader last: " : "; in Ansible's order: ") + leaders;
     }
 }

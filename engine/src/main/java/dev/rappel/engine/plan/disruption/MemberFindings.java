@@ -31,6 +31,7 @@ final class MemberFindings {
     record Role(AffectedMember member, boolean leads) {}
 
     private final Map<String, List<Role>> roles = new ConcurrentHashMap<>();
+    private final Set<String> unknownRoles = ConcurrentHashMap.newKeySet();
     private final CallResolver resolver;
     private final MemberFinder finder;
     private final DisruptionPlanner.Access access;
@@ -141,12 +142,21 @@ final class MemberFindings {
             HostAccess host = access.to(name, user);
             for (AffectedMember member : finder.allOn(host, user, _ -> true)) {
                 found.add(new Role(member, member.member().isLeader(host)));
+                if (user.equals(RunAs.LOGIN)) {
+                    unknownRoles.add(name);
+                }
             }
         } catch (Failure unknown) {
             // The order is only a preference.
+            unknownRoles.add(name);
         }
         roles.put(name, found);
         return found;
+    }
+
+    /** Whether {@link #rolesOn} may have missed a leader: a member that cannot be queried counts as a follower. */
+    boolean areRolesUnknown(String host) {
+        return unknownRoles.contains(host);
     }
 
     /** Finds the members that the planned acts of a host interrupt. */

@@ -248,7 +248,7 @@ public final class Planner {
         plan = disruptions.guard(
                 plan, finder, partitions, commands.steps(), access, partition -> tiers(play, partition));
         plan = lockstep.review(plan, steps, finder, interrupted, partitions, access);
-        plan = PredictedLedger.mark(starts.review(plan, finder, partitions, steps, access), steps);
+        plan = PredictedLedger.mark(starts.review(plan, finder, partitions, steps, access), steps, calls.ledger());
         plan = interruptions.addTo(plan, new MemberFinder(calls, play, values), access);
         return prematureChecks.review(plan, play.strategy(), partitions);
     }

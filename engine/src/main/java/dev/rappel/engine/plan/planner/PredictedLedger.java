@@ -3,6 +3,7 @@ package dev.rappel.engine.plan.planner;
 import dev.rappel.engine.host.RunAs;
 import dev.rappel.engine.ledger.Entry;
 import dev.rappel.engine.ledger.Invocation;
+import dev.rappel.engine.ledger.Ledger;
 import dev.rappel.engine.ledger.Place;
 import dev.rappel.engine.ledger.PointOfNoReturn;
 import dev.rappel.engine.module.Act;
@@ -18,6 +19,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Predicts the entries of a play in which nothing fails, to mark each host's first {@link PointOfNoReturn} in its plan. */
 final class PredictedLedger {
@@ -26,10 +28,16 @@ final class PredictedLedger {
 
     private PredictedLedger() {}
 
-    /** @param steps those of the play, in the order of its tasks */
-    static PlayPlan mark(PlayPlan plan, List<PlannedStep> steps) {
-        Set<String> guarded = plan.clusters().stream()
-                .flatMap(cluster -> cluster.hosts().stream())
+    /**
+     * @param steps those of the play, in the order of its tasks
+     * @param earlier a member that it has left down is verified when this play starts it
+     */
+    static PlayPlan mark(PlayPlan plan, List<PlannedStep> steps, Ledger earlier) {
+        Set<String> guarded = Stream.concat(
+                        plan.clusters().stream().flatMap(cluster -> cluster.hosts().stream()),
+                        earlier.entries().stream()
+                                .filter(Entry::leavesMemberDown)
+                                .map(entry -> entry.place().host()))
                 .collect(Collectors.toSet());
         Map<String, List<Entry>> ledger = new HashMap<>();
         Map<Place, PlannedOutcome> marked = new HashMap<>();
