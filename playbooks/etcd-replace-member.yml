@@ -61,7 +61,7 @@
   strategy:
     serial: 1
   if_stopped: |-
-    a joining member is still a learner, so the quorum does not depend on it
+    a joining member has no vote until its promotion; etcd-health.yml shows whether it has been promoted
     to cancel the join, run this playbook with -e etcd_remove=ITS_HOST
   tasks:
     - name: Add each new host as a member

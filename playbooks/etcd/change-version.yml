@@ -84,6 +84,12 @@
       run_once: true
       when: step.left > 0
 
+    - name: Protect the users' passwords on later members
+      etcd.raft_snapshot:
+        version: "3.4"
+      run_once: true
+      when: version(etcd_to).minor == 4
+
     # Skipped for 3.4, whose members would crash on it.
     - name: Enable the downgrade
       etcd.downgrade:

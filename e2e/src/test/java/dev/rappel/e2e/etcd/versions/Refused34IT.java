@@ -71,8 +71,8 @@ final class Refused34IT {
             assertThat(run.out() + run.err())
                     .contains("the target: 3.4.31 is too old a patch of 3.4")
                     .contains("use 3.4.32 or newer")
-                    .contains("authentication is enabled, and etcd 3.4 and 3.5 store passwords differently")
-                    .contains("etcdctl auth disable and delete the users")
+                    .contains("authentication is enabled, and a password that is set while")
+                    .contains("etcdctl auth disable")
                     .contains("etcd2: ETCD_PEER_CLIENT_CERT_FILE=/etc/etcd/pki/client.pem"
                             + " (/etc/systemd/system/etcd.service.d/zz-test.conf): etcd"
                             + " 3.4 cannot use separate certificates")

@@ -158,6 +158,12 @@ final class SafetyQueriesTest {
                         script("guard/version.sh", "7"),
                         "3.6.1",
                         false),
+                row(
+                        "logged password",
+                        MEMBER + "put data/member/wal/1.wal JDJhJDEw",
+                        script("auth/password-log.sh", "data", "data/member/wal"),
+                        "replayed",
+                        true),
                 row("WAL ahead", WALS, script("host/start/wal-continues.sh", "a", "b"), "ahead", true),
                 row("WAL behind", WALS, script("host/start/wal-continues.sh", "b", "a"), "", true),
                 row("new segment", WALS, script("host/start/wal-continues.sh", "a", "c"), "ahead", true),

@@ -131,6 +131,10 @@ public final class MemberConnector {
         return RunningMemberOptions.of(host, connections.of(host).unit()).dataDir();
     }
 
+    public static String walDir(HostAccess host, MemberAccessByHost connections) throws Failure, InterruptedException {
+        return RunningMemberOptions.of(host, connections.of(host).unit()).walDir();
+    }
+
     /** Reads the running member's options, unless all connection settings were given. */
     private static RunningMemberOptions running(HostAccess host, MemberAccess access)
             throws Failure, InterruptedException {

@@ -280,7 +280,17 @@ record RunningMemberOptions(
 
     /** Returns the data directory's path on the host. It defaults to {@code NAME.etcd}. */
     String dataDir() {
-        String path = configuredDataDir();
+        return onHost(configuredDataDir());
+    }
+
+    String walDir() {
+        return onHost(option("wal-dir")
+                .filter(path -> !path.isEmpty())
+                .map(this::absolute)
+                .orElseGet(() -> configuredDataDir() + "/member/wal"));
+    }
+
+    private String onHost(String path) {
         return container.flatMap(own -> own.hostPath(path)).orElseGet(() -> throughProcess(path));
     }
 

@@ -63,9 +63,7 @@ public record BackendSummary(
                             .flatMap(text -> MinorVersion.parse(new String(text, StandardCharsets.US_ASCII))),
                     members,
                     alarms,
-                    tree.value("auth", "authEnabled")
-                            .filter(flag -> Arrays.equals(flag, new byte[] {1}))
-                            .isPresent(),
+                    isAuthEnabled(tree),
                     downgrade(tree));
         } catch (IndexOutOfBoundsException | BufferUnderflowException e) {
             throw new IOException("a page is corrupt", e);
@@ -78,6 +76,12 @@ public record BackendSummary(
      */
     private static long revision(Optional<byte[]> stored) {
         return stored.map(bytes -> ByteBuffer.wrap(bytes).getLong()).orElse(1L);
+    }
+
+    public static boolean isAuthEnabled(BoltTree tree) throws IOException {
+        return tree.value("auth", "authEnabled")
+                .filter(flag -> Arrays.equals(flag, new byte[] {1}))
+                .isPresent();
     }
 
     private static Optional<String> downgrade(BoltTree tree) throws IOException {

@@ -7,13 +7,14 @@ import dev.rappel.engine.value.Doc;
 import dev.rappel.engine.value.ExampleValue;
 import dev.rappel.engine.value.FlattenedRecord;
 import dev.rappel.engine.value.VersionNumber;
+import dev.rappel.modules.etcd.auth.RaftSnapshotTimeout;
 import dev.rappel.modules.etcd.cluster.MemberAccess;
 import java.time.Duration;
 import java.util.Optional;
 
 /** Arguments of {@code etcd.raft_snapshot}. */
 public record RaftSnapshotArguments(
-        @Doc("The minor version that the members roll back to. The patch version is read from the binaries kept on"
+        @Doc("The minor version that the members change to. The patch version is read from the binaries kept on"
                 + " the hosts.")
         @ExampleValue("\"3.7\"")
         VersionNumber version,
@@ -26,6 +27,7 @@ public record RaftSnapshotArguments(
         @Doc("How long to wait for every member to write a snapshot.") @DefaultValue("60s") @ExampleValue("2m")
         Duration timeout,
 
+        @FlattenedRecord RaftSnapshotTimeout appending,
         @FlattenedRecord MemberAccess access) {
     public RaftSnapshotArguments {
         if (version.parts().size() < 2) {

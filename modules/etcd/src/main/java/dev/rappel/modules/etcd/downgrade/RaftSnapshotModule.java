@@ -12,6 +12,7 @@ import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.value.Value;
 import dev.rappel.engine.value.VersionNumber;
 import dev.rappel.modules.ResultlessModule;
+import dev.rappel.modules.etcd.auth.PasswordLog;
 import dev.rappel.modules.etcd.cluster.ClusterQuery;
 import dev.rappel.modules.etcd.cluster.ClusterState;
 import dev.rappel.modules.etcd.cluster.MemberAccessByHost;
@@ -53,7 +54,9 @@ public record RaftSnapshotModule(MemberDiscovery discovery)
                 version can start. etcd 3.7.0 to 3.7.3 crash on log entries written by 3.5; \
                 a newer snapshot skips them. If a member lacks one, a downgrade to 3.5 is \
                 enabled, which makes every member write a snapshot, and then cancelled. No \
-                member is restarted.\
+                member is restarted. For 3.4, a cluster with users needs a snapshot, or a \
+                later member would replay their passwords as empty ones; log entries that \
+                change nothing are appended until each member has written one.\
                 """, """
                 - name: Write raft snapshots that 3.7 can start from
                   etcd.raft_snapshot:
@@ -72,6 +75,10 @@ public record RaftSnapshotModule(MemberDiscovery discovery)
         MemberAccessByHost connections = MemberAccessByHost.of(call, RaftSnapshotArguments::access);
         MinorVersion to = MinorVersion.of(call.args().version());
         return new ObservationMethod.Direct<>(host -> {
+            if (isFor34(call)) {
+                ClusterState cluster = ClusterQuery.at(host, connections);
+                return new State(cluster, new PasswordLog(host, connections).unsafeHosts(cluster));
+            }
             List<HostAccess> all = host.partitionHosts();
             Optional<VersionNumber> release = ArchiveVersionReader.given(call);
             List<Boolean> without = Parallel.all(all, h -> needsSnapshot(h, connections, to, release));
@@ -97,6 +104,10 @@ public record RaftSnapshotModule(MemberDiscovery discovery)
         return !runs && UnreadableWalEntries.wouldCrash(host, member, next);
     }
 
+    private static boolean isFor34(ModuleCall<RaftSnapshotArguments> call) {
+        return MinorVersion.of(call.args().version()).equals(new MinorVersion(3, 4));
+    }
+
     /** Returns the oldest patch release of a minor version, which is assumed when the actual release is unknown. */
     private static VersionNumber oldest(MinorVersion minor) {
         return VersionNumber.parse(minor + ".0").orElseThrow();
@@ -106,6 +117,8 @@ public record RaftSnapshotModule(MemberDiscovery discovery)
     public Change<State> diff(State state, ModuleCall<RaftSnapshotArguments> call) {
         if (state.without.isEmpty()) {
             return new Change.None<>();
+        } else if (isFor34(call)) {
+            return new Change.Some<>(List.of(PasswordLog.act()), new State(state.cluster, List.of()), Set.of());
         }
         String hosts = String.join(", ", state.without);
         List<String> unresponsive =
@@ -145,6 +158,11 @@ public record RaftSnapshotModule(MemberDiscovery discovery)
     @Override
     public Value.MapValue act(HostAccess host, ModuleCall<RaftSnapshotArguments> call, Act act)
             throws Failure, InterruptedException {
+        if (isFor34(call)) {
+            new PasswordLog(host, MemberAccessByHost.of(call, RaftSnapshotArguments::access))
+                    .truncate(call.args().appending().raftSnapshotTimeout());
+            return ModuleCall.nothing();
+        }
         DowngradeSwitch switching = new DowngradeSwitch(
                 host,
                 MemberAccessByHost.of(call, RaftSnapshotArguments::access),

@@ -6,6 +6,7 @@ import dev.rappel.engine.value.DefaultValue;
 import dev.rappel.engine.value.Doc;
 import dev.rappel.engine.value.ExampleValue;
 import dev.rappel.engine.value.FlattenedRecord;
+import dev.rappel.modules.etcd.auth.RaftSnapshotTimeout;
 import dev.rappel.modules.etcd.cluster.MemberAccess;
 import dev.rappel.modules.etcd.consistency.HashTimeout;
 import dev.rappel.modules.etcd.host.restart.MemberRestartArguments;
@@ -48,6 +49,7 @@ public record JoinArguments(
         Optional<Duration> deadline,
 
         @FlattenedRecord HashTimeout hash,
+        @FlattenedRecord RaftSnapshotTimeout appending,
         @FlattenedRecord Waivers waivers,
         @FlattenedRecord MemberAccess access) {
     /** The write throughput of a slow disk. */

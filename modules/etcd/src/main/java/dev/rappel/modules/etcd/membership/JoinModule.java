@@ -16,6 +16,8 @@ import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.value.Value;
 import dev.rappel.modules.Failures;
 import dev.rappel.modules.ResultlessModule;
+import dev.rappel.modules.etcd.auth.EmptyPasswords;
+import dev.rappel.modules.etcd.auth.PasswordLog;
 import dev.rappel.modules.etcd.cluster.ClusterProblem;
 import dev.rappel.modules.etcd.cluster.ClusterQuery;
 import dev.rappel.modules.etcd.cluster.ClusterState;
@@ -144,8 +146,18 @@ public record JoinModule(MemberDiscovery discovery, MemberRestartModule start)
                 List<String> warnings = new ArrayList<>(first ? warnings(leaving) : List.of());
                 remaining.instructions().ifPresent(warnings::add);
                 boolean compare = call.done().isEmpty() && cluster.voters().size() > 1;
-                return new State(
-                        compare ? afterComparison(remaining) : remaining.acts(), Optional.empty(), List.of(), warnings);
+                List<Act> acts = new ArrayList<>(compare ? afterComparison(remaining) : remaining.acts());
+                boolean joins = own.isEmpty()
+                        && (!remaining.acts().isEmpty()
+                                || remaining.instructions().isPresent());
+                if (joins
+                        && PasswordLog.isAppliedBy34(cluster)
+                        && !new PasswordLog(host, connections(call))
+                                .unsafeHosts(cluster)
+                                .isEmpty()) {
+                    acts.addFirst(JoinStep.TruncateLog.act());
+                }
+                return new State(acts, Optional.empty(), List.of(), warnings);
             } catch (Failure refused) {
                 Failures.throwIfUnreachable(refused);
                 // No earlier task can lift this refusal: the planner already skips the causes that
@@ -228,6 +240,9 @@ public record JoinModule(MemberDiscovery discovery, MemberRestartModule start)
             MembershipChange change = new MembershipChange(host, connections(call));
             switch (step.get()) {
                 case JoinStep.CopyFile file -> copy(host, file);
+                case JoinStep.TruncateLog() ->
+                    new PasswordLog(host, connections(call))
+                            .truncate(call.args().appending().raftSnapshotTimeout());
                 case JoinStep.CancelDowngrade() ->
                     JoinVersions.cancelDowngrade(
                             host, connections(call), call.args().timeout());
@@ -247,8 +262,13 @@ public record JoinModule(MemberDiscovery discovery, MemberRestartModule start)
                 }
                 case JoinStep.Promote(List<String> urls) -> {
                     // A learner that can only dial out catches up too, but must not get a vote.
-                    PeerConnections.all(host, connections(call), ClusterQuery.at(host, connections(call)))
+                    ClusterState cluster = ClusterQuery.at(host, connections(call));
+                    PeerConnections.all(host, connections(call), cluster)
                             .verify(host, call.args().deadline().orElse(MEMBERSHIP_TIMEOUT));
+                    // A learner accepts no login, so one that somebody else has started is harmless until now.
+                    if (PasswordLog.isAppliedBy34(cluster)) {
+                        EmptyPasswords.requireLikePeers(host, cluster.voters(host.partitionHosts()), connections(call));
+                    }
                     change.until(
                             list -> learner(list, urls).isEmpty(),
                             call.args().timeout(),

@@ -3,6 +3,7 @@ package dev.rappel.modules.etcd.membership;
 import dev.rappel.engine.module.Act;
 import dev.rappel.engine.module.Effect;
 import dev.rappel.modules.ScriptFactory;
+import dev.rappel.modules.etcd.auth.PasswordLog;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -33,6 +34,13 @@ sealed interface JoinStep extends Effect {
                             "downgrade",
                             "enabled → off: the downgrade cannot finish with two voters, and no member can join while it is enabled")
                     .withEffects(List.of(new CancelDowngrade()));
+        }
+    }
+
+    /** Makes the members write raft snapshots, so that the new one receives a database; see {@link PasswordLog}. */
+    record TruncateLog() implements JoinStep {
+        static Act act() {
+            return PasswordLog.act().withEffects(List.of(new TruncateLog()));
         }
     }
 

@@ -33,9 +33,10 @@ final class PreflightChecks {
 
     static final ClusterProblem AUTHENTICATION_ACROSS_34 = new ClusterProblem(
             "the cluster",
-            "authentication is enabled, and etcd 3.4 and 3.5 store passwords differently, so users would lose their"
-                    + " passwords",
-            "run etcdctl auth disable and delete the users first; recreate them afterwards");
+            "authentication is enabled, and a password that is set while 3.4 and 3.5 are mixed"
+                    + " becomes an empty one on 3.4",
+            "close the client port to strangers, run etcdctl auth disable, and enable it again afterwards;"
+                    + " the users can stay");
 
     private final PreflightContext context;
     private final PreflightArguments args;

@@ -3,11 +3,13 @@ package dev.rappel.modules.etcd.rpc;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Empty;
 import dev.rappel.engine.text.Failure;
+import io.etcd.jetcd.api.AuthGrpc;
+import io.etcd.jetcd.api.AuthenticateRequest;
 import io.etcd.jetcd.api.KVGrpc;
 import io.etcd.jetcd.api.RangeRequest;
 
 /** Determines whether authentication is enabled, without credentials where possible. */
-record AuthProbe(GrpcConnection connection) {
+record AuthProbe(GrpcConnection connection, boolean tls) {
 
     AuthStatus answer() throws InterruptedException {
         try {
@@ -34,9 +36,23 @@ record AuthProbe(GrpcConnection connection) {
         try {
             var _ = connection.askAnonymously(
                     "answer a read", KVGrpc::newBlockingStub, EtcdClient.CALL_TIMEOUT, stub -> stub.range(request));
-            return AuthStatus.OFF;
+            return tls ? byLogin() : AuthStatus.OFF;
         } catch (Failure e) {
             return fromFailure(e);
+        }
+    }
+
+    /** A client certificate can stand for a user, so that no read is anonymous. Only a login shows the difference. */
+    private AuthStatus byLogin() throws InterruptedException {
+        try {
+            var _ = connection.askAnonymously(
+                    "answer a login",
+                    AuthGrpc::newBlockingStub,
+                    EtcdClient.CALL_TIMEOUT,
+                    stub -> stub.authenticate(AuthenticateRequest.getDefaultInstance()));
+            return AuthStatus.ON;
+        } catch (Failure e) {
+            return e.is(EtcdError.AUTH_NOT_ENABLED) ? AuthStatus.OFF : fromFailure(e);
         }
     }
 

@@ -25,6 +25,7 @@ import io.etcd.jetcd.api.ResponseHeader;
 import io.etcd.jetcd.api.SnapshotRequest;
 import io.etcd.jetcd.api.SnapshotResponse;
 import io.etcd.jetcd.api.StatusRequest;
+import io.grpc.Status;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
@@ -32,7 +33,10 @@ import java.time.Duration;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
  * A thread-safe client for one member. It reconnects on the next call after losing the connection.
@@ -308,6 +312,26 @@ public final class EtcdClient implements AutoCloseable {
                 .toList();
     }
 
+    /** Appends raft log entries that change nothing, by listing the alarms so many times at once. */
+    public void appendEmptyEntries(int count) throws Failure, InterruptedException {
+        AlarmRequest request = AlarmRequest.newBuilder()
+                .setAction(AlarmRequest.AlarmAction.GET)
+                .build();
+        List<? extends Future<?>> calls = connection.invoke(
+                "append log entries",
+                MaintenanceGrpc::newFutureStub,
+                FIRST_CALL_TIMEOUT,
+                stub -> Stream.generate(() -> stub.alarm(request)).limit(count).toList());
+        for (Future<?> call : calls) {
+            try {
+                call.get();
+            } catch (ExecutionException e) {
+                throw explainer.of(
+                        "append log entries", Status.fromThrowable(e).asRuntimeException(), Optional.empty());
+            }
+        }
+    }
+
     /** Disarms an alarm. */
     public void disarm(MemberAlarm alarm) throws Failure, InterruptedException {
         AlarmRequest request = AlarmRequest.newBuilder()
@@ -412,7 +436,7 @@ public final class EtcdClient implements AutoCloseable {
 
     /** Determines whether authentication is enabled, without credentials where possible. */
     public AuthStatus authStatus() throws InterruptedException {
-        return new AuthProbe(connection).answer();
+        return new AuthProbe(connection, endpoint.tls().isPresent()).answer();
     }
 
     /**

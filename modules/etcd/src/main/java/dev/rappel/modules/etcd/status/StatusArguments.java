@@ -24,6 +24,13 @@ public record StatusArguments(
         @ExampleValue("true")
         boolean hashes,
 
+        @Doc("Always check for users with an empty password. By default that is done only if a"
+                + " member runs 3.4, or rejects the login.")
+        @DefaultFromVariable("etcd_check_passwords")
+        @DefaultValue("false")
+        @ExampleValue("true")
+        boolean checkPasswords,
+
         @FlattenedRecord HashTimeout hash,
 
         @FlattenedRecord MemberAccess access)

@@ -3,6 +3,7 @@ package dev.rappel.modules.etcd.status;
 import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.module.Parallel;
 import dev.rappel.engine.text.Failure;
+import dev.rappel.modules.etcd.auth.EmptyPasswords;
 import dev.rappel.modules.etcd.cluster.CertificateExpiryCheck;
 import dev.rappel.modules.etcd.cluster.ClusterHealthCheck;
 import dev.rappel.modules.etcd.cluster.ClusterProblem;
@@ -75,6 +76,14 @@ record StatusCollector(HostAccess host, MemberAccessByHost connections, MemberDi
         List<ClusterProblem> problems = problems(cluster, listed, host.unreachableHosts());
         LeaderlessMembers leaderless = LeaderlessMembers.find(host, connections, cluster);
         problems.addAll(0, leaderless.causes());
+        EmptyPasswords passwords = args.checkPasswords() || EmptyPasswords.arePossible(cluster)
+                ? EmptyPasswords.find(running, connections)
+                : EmptyPasswords.NONE;
+        problems.addAll(0, passwords.problems());
+        passwords
+                .unchecked()
+                .forEach((name, failure) ->
+                        files.computeIfPresent(name, (_, known) -> withUnchecked(known, name, failure)));
         DataComparator data = new DataComparator(host, connections);
         // Hash only once: in the run, unless other problems end a health check at its plan.
         boolean hash = args.hashes() && (!host.isPlanning() || !problems.isEmpty());
@@ -159,6 +168,18 @@ record StatusCollector(HostAccess host, MemberAccessByHost connections, MemberDi
                             "its files could not be checked: " + failure.getMessage(),
                             failure.help())));
         }
+    }
+
+    private static MemberRow.HostFiles withUnchecked(MemberRow.HostFiles files, String host, Failure failure) {
+        StatusWarning warning = new StatusWarning(
+                StatusWarning.Kind.UNCHECKED,
+                List.of(host),
+                "its passwords could not be checked: " + failure.getMessage(),
+                failure.help());
+        return new MemberRow.HostFiles(
+                files.certificates(),
+                files.disks(),
+                Stream.concat(files.warnings().stream(), Stream.of(warning)).toList());
     }
 
     private List<StatusWarning> restartWarnings(HostAccess on) throws Failure, InterruptedException {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.rappel.engine.module.Change;
 import dev.rappel.engine.module.ModuleCall;
 import dev.rappel.engine.value.VersionNumber;
+import dev.rappel.modules.etcd.auth.RaftSnapshotTimeout;
 import dev.rappel.modules.etcd.cluster.ClusterState;
 import dev.rappel.modules.etcd.cluster.MemberAccess;
 import dev.rappel.modules.etcd.cluster.MemberReport;
@@ -22,6 +23,7 @@ final class RaftSnapshotTest {
                 VersionNumber.parse("3.7").orElseThrow(),
                 Optional.empty(),
                 Duration.ofSeconds(1),
+                new RaftSnapshotTimeout(Duration.ofMinutes(1)),
                 MemberAccess.DEFAULTS);
         List<MemberReport> seen =
                 List.of(CancelledTest.enabled(1, "3.6.14"), CancelledTest.enabled(2, "3.6.14"), third);

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.rappel.engine.text.Failure;
+import dev.rappel.modules.etcd.auth.RaftSnapshotTimeout;
 import dev.rappel.modules.etcd.cluster.ClusterState;
 import dev.rappel.modules.etcd.cluster.MemberAccess;
 import dev.rappel.modules.etcd.cluster.MemberReport;
@@ -63,6 +64,7 @@ final class JoinPlannerTest {
                         Duration.ofMinutes(30),
                         deadline,
                         new HashTimeout(Duration.ofMinutes(1)),
+                        new RaftSnapshotTimeout(Duration.ofMinutes(1)),
                         Waivers.NONE,
                         MemberAccess.DEFAULTS)
                 .start(data, own)

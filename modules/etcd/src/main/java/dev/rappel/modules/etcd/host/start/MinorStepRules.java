@@ -1,7 +1,10 @@
 package dev.rappel.modules.etcd.host.start;
 
+import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.value.VersionNumber;
+import dev.rappel.modules.etcd.auth.PasswordLog;
+import dev.rappel.modules.etcd.cluster.ClusterQuery;
 import dev.rappel.modules.etcd.host.member.HostProblem;
 import dev.rappel.modules.etcd.host.member.UnreadableWalEntries;
 import dev.rappel.modules.etcd.host.member.V2KeysCheck;
@@ -10,11 +13,15 @@ import dev.rappel.modules.etcd.version.MinorVersion;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** The conditions of single steps between minor versions. */
 final class MinorStepRules {
     private static final MinorVersion V3_4 = new MinorVersion(3, 4);
     private static final MinorVersion V3_5 = V3_4.next();
+
+    private static final String SNAPSHOT_HELP =
+            "first run the task `etcd.raft_snapshot: {version: \"3.4\"}` on the cluster";
 
     private MinorStepRules() {}
 
@@ -82,6 +89,10 @@ final class MinorStepRules {
 
     /** 3.4 does not know the field in which 3.5 logs a password, nor the keys of 3.5 that restrict certificates. */
     static List<Fault> accessControl(MemberStart start, StartProbe probe) throws Failure, InterruptedException {
+        if (start.minor().filter(V3_4::equals).isPresent()
+                && probe.nextData().filter(data -> !data.hasWal()).isPresent()) {
+            return replayedPasswords(probe);
+        }
         if (start.minor().filter(to -> to.compareTo(V3_5) <= 0).isEmpty()
                 || leftMinor(start, probe)
                         .filter(from -> from.compareTo(V3_5) <= 0)
@@ -95,9 +106,20 @@ final class MinorStepRules {
             HostProblem problem = new HostProblem(
                     "authentication is enabled, and a 3.4 member that applies a password from the log of 3.5 stores an empty one",
                     down
-                            ? "run etcdctl auth disable and delete the users first; recreate them afterwards"
+                            ? "run etcdctl auth disable first, and set no password until every member runs 3.4"
                             : "set no password while the versions are mixed");
             faults.add(down ? Fault.harm(problem).restingOn(StartInput.CLUSTER) : Fault.advice(problem));
+        }
+        Optional<MemberStart.Directories> own = start.directories();
+        // An earlier task may write the snapshot.
+        if (down
+                && own.isPresent()
+                && start.certaintyOf(Stream.of(StartInput.CLUSTER)) != StartInput.Certainty.UNKNOWN
+                && PasswordLog.isReplayed(
+                        probe.host(), own.get().data(), own.get().wal())) {
+            faults.add(Fault.advice(new HostProblem(
+                    "if the cluster has users, a member that joins later would give them empty passwords",
+                    SNAPSHOT_HELP)));
         }
         start.config().settings().stream()
                 .filter(key -> down
@@ -108,6 +130,24 @@ final class MinorStepRules {
                         "configure the member with flags or variables instead of a file"))
                 .forEach(problem -> faults.add(Fault.harm(problem).restingOn(StartInput.OPTIONS)));
         return faults;
+    }
+
+    /** Judges the first start of a 3.4 member by its peers in the play; see {@link PasswordLog}. */
+    private static List<Fault> replayedPasswords(StartProbe probe) throws Failure, InterruptedException {
+        List<HostAccess> others = probe.host().partitionHosts().stream()
+                .filter(other -> !other.name().equals(probe.host().name()))
+                .toList();
+        List<String> unsafe = probe.witness().isEmpty()
+                ? List.of()
+                : new PasswordLog(probe.host(), probe.connections())
+                        .unsafeHosts(ClusterQuery.ofBriefly(others, probe.connections()));
+        return unsafe.isEmpty()
+                ? List.of()
+                : List.of(Fault.harm(new HostProblem(
+                                "the new member would replay the log of 3.5 from " + String.join(" or ", unsafe)
+                                        + ", and accept empty passwords",
+                                SNAPSHOT_HELP))
+                        .restingOn(StartInput.CLUSTER));
     }
 
     /** Gives the advice of etcd's upgrade and downgrade guides. */

@@ -1,0 +1,36 @@
+package dev.rappel.modules.etcd.auth;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.rappel.modules.etcd.cluster.ClusterProblem;
+import java.util.Map;
+import java.util.TreeMap;
+import org.bouncycastle.crypto.generators.OpenBSDBCrypt;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+final class EmptyPasswordsTest {
+    private static StoredUsers root(boolean enabled, String password) {
+        return new StoredUsers(
+                enabled,
+                new TreeMap<>(Map.of(
+                        "root",
+                        OpenBSDBCrypt.generate("2a", password.toCharArray(), new byte[16], 4),
+                        "odd",
+                        "no hash")));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "true, word, word, ''",
+        "true, word, '', h2",
+        "false, word, '', h2",
+        "true, '', '', 'h1, h2'",
+        "false, '', '', ''"
+    })
+    void only_members_with_an_empty_password_are_named(boolean enabled, String first, String second, String named) {
+        assertThat(ClusterProblem.affected(EmptyPasswords.problems(
+                        new TreeMap<>(Map.of("h1", root(enabled, first), "h2", root(enabled, second))))))
+                .isEqualTo(named);
+    }
+}
