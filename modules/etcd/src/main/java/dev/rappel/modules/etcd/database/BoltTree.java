@@ -24,6 +24,7 @@ public record BoltTree(BackendSummary.Source file, long length, long size, long 
     private static final int ELEMENT = 16;
     private static final int LEAF = 2;
     private static final int BRANCH = 1;
+    private static final int BUCKET = 1;
 
     /** A depth limit that guards against cycles. No valid tree is this deep. */
     private static final int MAX_DEPTH = 32;
@@ -72,7 +73,7 @@ public record BoltTree(BackendSummary.Source file, long length, long size, long 
     }
 
     /** Returns the value of a key in a bucket, if it exists. */
-    Optional<byte[]> value(String bucket, String key) throws IOException {
+    public Optional<byte[]> value(String bucket, String key) throws IOException {
         Optional<Page> page = bucket(bucket);
         Optional<ByteBuffer> found = page.isEmpty() ? Optional.empty() : entry(key, page.get(), MAX_DEPTH);
         return found.map(value -> {
@@ -83,8 +84,29 @@ public record BoltTree(BackendSummary.Source file, long length, long size, long 
     }
 
     private Optional<Page> bucket(String name) throws IOException {
+        requireBuckets(page(root), MAX_DEPTH);
         Optional<ByteBuffer> found = entry(name, page(root), MAX_DEPTH);
         return found.isEmpty() ? Optional.empty() : Optional.of(first(found.get()));
+    }
+
+    /** A running member may have reused the page for keys, among which every bucket would seem to be missing. */
+    private void requireBuckets(Page page, int depth) throws IOException {
+        for (int entry = 0; entry < page.count(); entry++) {
+            if (!page.isLeaf()) {
+                requireBuckets(child(page, entry, depth), depth - 1);
+            } else if ((page.bytes.getInt(HEADER + entry * ELEMENT) & BUCKET) == 0) {
+                throw new IOException("its root page does not hold buckets");
+            }
+        }
+    }
+
+    /** @throws IOException if a bucket that etcd always creates is missing */
+    public void require(String... buckets) throws IOException {
+        for (String name : buckets) {
+            if (bucket(name).isEmpty()) {
+                throw new IOException("it has no bucket " + name);
+            }
+        }
     }
 
     private Optional<ByteBuffer> entry(String name, Page page, int depth) throws IOException {

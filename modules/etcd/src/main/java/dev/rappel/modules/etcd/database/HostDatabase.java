@@ -16,7 +16,7 @@ import java.util.Optional;
 /** Reads a few pages of a member's database on its host, whether or not etcd is running. */
 public final class HostDatabase {
     /** Reading is retried, because a running member may reuse a database page between two reads. */
-    private static final int MAX_ATTEMPTS = 3;
+    private static final int MAX_ATTEMPTS = 10;
 
     private static final int BLOCK = 512;
     private static final String SIZE = "[ ! -r \"$1\" ] || stat -L -c %s -- \"$1\"";
@@ -46,11 +46,12 @@ public final class HostDatabase {
             throws Failure, InterruptedException {
         for (int attempt = 0; attempt < MAX_ATTEMPTS; attempt++) {
             Map<List<Long>, byte[]> cache = new HashMap<>();
+            RootPages roots = attempt == 0 ? RootPages.NONE : RootPages.read(host, path);
             try {
                 return Optional.of(decoder.read(
                         (offset, count) -> {
                             List<Long> range = List.of(offset, (long) count);
-                            byte[] bytes = cache.get(range);
+                            byte[] bytes = roots.find(offset, count).orElse(cache.get(range));
                             if (bytes == null) {
                                 bytes = readRange(host, path, offset, count);
                                 cache.put(range, bytes);
