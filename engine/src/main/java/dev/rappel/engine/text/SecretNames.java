@@ -8,12 +8,12 @@ import java.util.regex.Pattern;
 /** Decides from the name of a variable or key whether its value is a secret. */
 public final class SecretNames {
     /** Rejects most names without splitting them. */
-    private static final List<String> HINTS = List.of("pass", "pwd", "secret", "token", "key", "auth");
+    private static final List<String> HINTS = List.of("pass", "pasw", "pwd", "secret", "token", "key", "auth");
 
     private static final Pattern WORD_BREAK = Pattern.compile("[^A-Za-z]+|(?<=[a-z])(?=[A-Z])");
 
-    /** Matches a name in snake case up to the end of its last word that names a secret. */
-    private static final Pattern SECRET_WORD = Pattern.compile(".*(?:(?:password|passwd|passphrase|secret|token)s?"
+    /** Matches a name in snake case up to the end of its last word that names a secret, with usual typos. */
+    private static final Pattern SECRET_WORD = Pattern.compile(".*(?:(?:pas{1,3}w[or]{0,2}d|passphrase|secret|token)s?"
             + "|(?<!by|com|sur)pass|_pwd|(?:api|private)_?key|client_key_data|masterauth|sst_auth)(?=_|$)");
 
     /** Words that make a name describe a secret instead of holding it, as in {@code password_file}. */

@@ -60,7 +60,7 @@ public final class NodeDecoder {
 
     private Optional<Value> byType(YamlNode node, ValueType type, Class<?> as, String path) {
         if (node instanceof YamlNode.Scalar scalar) {
-            return scalar(scalar, type, as);
+            return scalar(scalar, type, as, path);
         }
         return switch (type) {
             case ValueType.Items(ValueType of) -> items(node, DecodingTarget.of(of), path);
@@ -81,14 +81,15 @@ public final class NodeDecoder {
         };
     }
 
-    private Optional<Value> scalar(YamlNode.Scalar scalar, ValueType type, Class<?> as) {
+    private Optional<Value> scalar(YamlNode.Scalar scalar, ValueType type, Class<?> as, String path) {
         switch (ScalarConverter.of(scalar, type)) {
             case ScalarConverter.Wrong(var code, var title, var label, var help) -> {
                 Diagnostic wrong = Diagnostic.error(code, title, scalar.span()).label(label);
-                for (String line : help) {
+                boolean omitted = isInsideVariable(scalar, path) && YamlNodes.isNull(scalar);
+                for (String line : omitted ? List.of("give it a value, in quotes if it begins with `#`") : help) {
                     wrong = wrong.help(line);
                 }
-                problems.add(wrong);
+                problems.add(withPath(wrong, scalar, path));
                 return Optional.empty();
             }
             case ScalarConverter.Done(Value value) -> {
@@ -125,7 +126,7 @@ public final class NodeDecoder {
 
     /** Reports a node that is not the expected kind of collection. */
     private Optional<Value> mismatch(YamlNode node, ValueType type) {
-        return node instanceof YamlNode.Scalar scalar ? scalar(scalar, type, Value.class) : wrongKind(node, type);
+        return node instanceof YamlNode.Scalar scalar ? scalar(scalar, type, Value.class, "") : wrongKind(node, type);
     }
 
     private Optional<Value> items(YamlNode node, DecodingTarget of, String path) {
@@ -152,6 +153,15 @@ public final class NodeDecoder {
         return Optional.of(new Value.MapValue(fields));
     }
 
+    /** All parts of a variable's value have one position, so only the path tells them apart. */
+    private static Diagnostic withPath(Diagnostic diagnostic, YamlNode.Scalar scalar, String path) {
+        return isInsideVariable(scalar, path) ? diagnostic.note("at `" + path + "`") : diagnostic;
+    }
+
+    private static boolean isInsideVariable(YamlNode.Scalar scalar, String path) {
+        return scalar.verbatim() && path.contains(".");
+    }
+
     private static String at(String path, String key) {
         return path.isEmpty() ? key : path + "." + key;
     }
@@ -165,14 +175,14 @@ public final class NodeDecoder {
             String key = entry.key().text();
             ValueType expected = type.fields().get(key);
             if (expected == null && !type.open()) {
-                unknownKey(entry.key(), List.copyOf(type.fields().keySet()));
+                unknownKey(entry.key(), at(path, key), List.copyOf(type.fields().keySet()));
             } else {
                 DecodingTarget shape = DecodingTarget.of(expected == null ? ValueType.Simple.ANY : expected);
                 decode(entry.value(), shape, at(path, key)).ifPresent(v -> fields.put(key, v));
             }
         }
         type.fields().forEach((name, expected) -> {
-            if (mapping.entry(name).isEmpty()) {
+            if (mapping.entry(name).isEmpty() && !type.optional().contains(name)) {
                 missing(mapping, name, expected, "");
             }
         });
@@ -193,6 +203,7 @@ public final class NodeDecoder {
             if (schema.component(key).isEmpty()) {
                 unknownKey(
                         entry.key(),
+                        at(path, key),
                         schema.components().stream()
                                 .map(RecordSchema.Component::name)
                                 .toList());
@@ -213,12 +224,13 @@ public final class NodeDecoder {
         return Optional.of(new Value.MapValue(fields));
     }
 
-    private void unknownKey(YamlNode.Scalar key, List<String> known) {
+    private void unknownKey(YamlNode.Scalar key, String path, List<String> known) {
         Diagnostic unknown = Diagnostic.error(
                         YamlErrorCode.UNKNOWN_KEY,
                         "unknown key `" + UntypedDecoder.shorten(key.text()) + "`",
                         key.span())
                 .label("unknown key");
+        unknown = withPath(unknown, key, path);
         Optional<String> guess = DidYouMean.question(key.text(), known);
         if (guess.isPresent()) {
             unknown = unknown.help(guess.get());

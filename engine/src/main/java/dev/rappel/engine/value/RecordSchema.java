@@ -16,6 +16,7 @@ import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 
 /**
  * Describes a mapping by the Java record it decodes to. The record is the single source of argument
@@ -183,7 +184,13 @@ public final class RecordSchema<R extends Record> {
     public ValueType.Fields type() {
         SequencedMap<String, ValueType> fields = new LinkedHashMap<>();
         components.values().forEach(c -> fields.put(c.name, c.type));
-        return new ValueType.Fields(fields, false);
+        return new ValueType.Fields(
+                fields,
+                false,
+                components.values().stream()
+                        .filter(c -> !c.required)
+                        .map(Component::name)
+                        .collect(Collectors.toSet()));
     }
 
     List<MutuallyExclusive> exclusiveGroups() {

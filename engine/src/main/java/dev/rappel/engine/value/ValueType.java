@@ -4,6 +4,7 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.SequencedMap;
+import java.util.Set;
 
 /** The type of an argument or variable, used to decode values and check expressions. */
 public sealed interface ValueType {
@@ -34,10 +35,17 @@ public sealed interface ValueType {
     /**
      * A mapping with known fields. If {@code open} is true, the mapping may also have undeclared fields of unknown
      * type.
+     *
+     * @param optional the fields that may be omitted
      */
-    record Fields(SequencedMap<String, ValueType> fields, boolean open) implements ValueType {
+    record Fields(SequencedMap<String, ValueType> fields, boolean open, Set<String> optional) implements ValueType {
         public Fields {
             fields = Collections.unmodifiableSequencedMap(new LinkedHashMap<>(fields));
+            optional = Set.copyOf(optional);
+        }
+
+        public Fields(SequencedMap<String, ValueType> fields, boolean open) {
+            this(fields, open, Set.of());
         }
     }
 

@@ -118,7 +118,7 @@ public final class VariablesSetByTasks {
     }
 
     private static ValueType withItem(ValueType result) {
-        if (!(result instanceof ValueType.Fields(var fields, boolean open))) {
+        if (!(result instanceof ValueType.Fields(var fields, boolean open, var _))) {
             return result;
         }
         var all = new LinkedHashMap<String, ValueType>(fields);
