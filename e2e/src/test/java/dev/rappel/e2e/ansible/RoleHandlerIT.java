@@ -24,6 +24,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @LabTest
 @ExtendWith(SharedLab.class)
 @Tag("maintenance")
+@Tag("slow")
 final class RoleHandlerIT {
     private final TestRoll roll;
 
@@ -70,7 +71,6 @@ final class RoleHandlerIT {
     }
 
     @Test
-    @Tag("slow")
     void a_command_is_guarded_too_and_ignore_errors_does_not_override_the_guard() throws Exception {
         Path playbook = playbook("shell: systemctl daemon-reload && systemctl restart etcd");
         Operator.run(roll, 0, playbook, "--ansible");

@@ -30,6 +30,7 @@ import org.junit.jupiter.api.TestMethodOrder;
 @LabTest
 @Tag("versions")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+@Tag("slow")
 final class ControlPlaneIT {
     private static final int BLOCKED = 4;
     private static final int ROLLED_BACK = 8;
@@ -59,7 +60,6 @@ final class ControlPlaneIT {
     /** The plain rename, which is the baseline, pins etcd1's image by digest. etcd3 has no crictl. */
     @Test
     @Order(1)
-    @Tag("slow")
     void a_downgrade_and_its_rollback_keep_the_api_available() throws Exception {
         Duration plain;
         try (KubernetesClient client = site.client()) {
@@ -101,7 +101,6 @@ final class ControlPlaneIT {
 
     @Test
     @Order(2)
-    @Tag("slow")
     void a_rolling_restart_keeps_the_api_available() throws Exception {
         try (KubernetesClient client = site.client()) {
             run(roll, 0, RESTART, RESTART_ALL);
@@ -137,7 +136,6 @@ final class ControlPlaneIT {
 
     @Test
     @Order(4)
-    @Tag("slow")
     void the_roll_stops_if_an_api_server_does_not_return() throws Exception {
         Path playbook = roll.written("freeze.yml", """
             - hosts: etcd
@@ -165,7 +163,6 @@ final class ControlPlaneIT {
 
     @Test
     @Order(5)
-    @Tag("slow")
     void a_run_that_is_killed_during_the_swap_is_resumed() throws Exception {
         Path playbook = option("snapshot-count: 9000");
         try (KubernetesClient client = site.client()) {
@@ -193,7 +190,6 @@ final class ControlPlaneIT {
 
     @Test
     @Order(6)
-    @Tag("slow")
     void a_member_that_crashes_is_rolled_back_with_its_own_log() throws Exception {
         String before = exec(
                 roll,
@@ -207,7 +203,6 @@ final class ControlPlaneIT {
 
     @Test
     @Order(7)
-    @Tag("slow")
     void a_member_is_restarted_under_an_alarm_unless_its_probe_would_kill_it() throws Exception {
         Path restart =
                 roll.written("restart.yml", "- {hosts: etcd1, become: true, tasks: [etcd.start: {always: true}]}");
@@ -232,7 +227,6 @@ final class ControlPlaneIT {
 
     @Test
     @Order(8)
-    @Tag("slow")
     void plain_reboots_keep_the_api_available() throws Exception {
         Path playbook = roll.written("reboot.yml", "- {hosts: 'etcd1,etcd3', become: true, tasks: [reboot: {}]}");
         try (KubernetesClient client = site.client()) {
@@ -244,7 +238,6 @@ final class ControlPlaneIT {
     /** Last, because the lab's own tools do not know the new CA. */
     @Test
     @Order(9)
-    @Tag("slow")
     void a_change_of_ca_keeps_the_api_available() throws Exception {
         Path files = Files.createDirectories(roll.directory().resolve("certificates"));
         String directory = "-eetcd_certificates=" + files;
