@@ -3,8 +3,8 @@
 #   rappel plan etcd-downgrade-3.5-to-3.4.yml -i INVENTORY -e etcd_archive=/path/to/etcd-v3.4.45-linux-amd64.tar.gz
 #   rappel run plan-….json
 #
-# Authentication must be disabled, and nobody may set a password meanwhile: 3.4 would store an empty one.
-# The users can stay.
+# Disable authentication, or keep it on with -e etcd_keep_authentication=true. Nobody may set a password meanwhile: 3.4
+# would store an empty one.
 #
 # etcd 3.4 starts on 3.5 data only with the option next-cluster-version-compatible, which is added to the unit as a
 # drop-in. DO NOT REMOVE IT: without it a member cannot restart until it has written its own raft snapshot, which can

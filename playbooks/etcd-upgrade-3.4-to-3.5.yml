@@ -3,8 +3,8 @@
 #   rappel plan etcd-upgrade-3.4-to-3.5.yml -i INVENTORY -e etcd_archive=/path/to/etcd-v3.5.37-linux-amd64.tar.gz
 #   rappel run plan-….json
 #
-# Authentication must be disabled, and nobody may set a password meanwhile. There is no safe rollback to a
-# version older than 3.4.32; the plan warns about that.
+# Disable authentication, or keep it on with -e etcd_keep_authentication=true. Nobody may set a password meanwhile.
+# There is no safe rollback to a version older than 3.4.32; the plan warns about that.
 #
 # After an interruption, run the playbook again: it does only the remaining work. To roll back, during or after the
 # change, run etcd-downgrade-3.5-to-3.4.yml.

@@ -22,6 +22,12 @@
         fail_msg: this playbook installs {{etcd_to}}; omit etcd_target, or set it to a {{etcd_to}} patch release
       run_once: true
 
+    - name: Record the auth revision
+      etcd.password_watch:
+      run_once: true
+      register: auth
+      when: (version(etcd_from).minor == 4) != (version(etcd_to).minor == 4)
+
     - name: Check Patroni's etcd API
       patroni.supports_etcd:
         from: "{{etcd_from}}"
@@ -84,7 +90,7 @@
       run_once: true
       when: step.left > 0
 
-    - name: Protect the users' passwords on later members
+    - name: Protect later members' passwords
       etcd.raft_snapshot:
         version: "3.4"
       run_once: true
@@ -117,6 +123,11 @@
     a member whose binary has been replaced runs the previous version until it is restarted
     {{etcd_way_back}} rolls the change back
   tasks:
+    - name: Check the passwords
+      etcd.password_watch:
+        revision: "{{auth.revision}}"
+      when: "!auth.skipped && auth.users"
+
     - name: Translate the configuration
       etcd.config:
         from: "{{etcd_from}}"
@@ -158,6 +169,12 @@
     etcd_target: "{{etcd_to}}"
     etcd_step_version: "{{etcd_target}}"
   tasks:
+    - name: Check the passwords
+      etcd.password_watch:
+        revision: "{{auth.revision}}"
+      run_once: true
+      when: "!auth.skipped && auth.users"
+
     - name: Finish the downgrade
       etcd.downgrade:
         target: "{{etcd_to}}"

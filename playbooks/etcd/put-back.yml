@@ -9,6 +9,12 @@
     etcd_old_archive: ""
     etcd_any_patch: false # true: accept patch releases with known bugs in this step
   tasks:
+    - name: Record the auth revision
+      etcd.password_watch:
+      run_once: true
+      register: auth
+      when: version(etcd_from).minor == 4
+
     - name: Check the cluster health
       etcd.health:
         quorum: true
@@ -59,6 +65,11 @@
   defaults:
     etcd_old_archive: ""
   tasks:
+    - name: Check the passwords
+      etcd.password_watch:
+        revision: "{{auth.revision}}"
+      when: "!auth.skipped && auth.users"
+
     - name: Check for changes since the member started
       etcd.start:
         read_only: true
@@ -114,6 +125,12 @@
   hosts: etcd
   become: true
   tasks:
+    - name: Check the passwords
+      etcd.password_watch:
+        revision: "{{auth.revision}}"
+      run_once: true
+      when: "!auth.skipped && auth.users"
+
     - name: Verify the cluster
       etcd.verify:
         version: "{{etcd_to}}"

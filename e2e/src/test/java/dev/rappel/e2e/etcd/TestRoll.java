@@ -42,6 +42,7 @@ public final class TestRoll {
 
     private static final Set<String> NO_ARCHIVE = Set.of(
             CANCEL,
+            "etcd-auth.yml",
             "etcd-backup.yml",
             "etcd-change-address.yml",
             "etcd-change-version.yml",

@@ -1,7 +1,9 @@
 package dev.rappel.e2e.etcd.sweep;
 
 import static dev.rappel.e2e.etcd.Operator.run;
+import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.rappel.e2e.etcd.Operator;
 import dev.rappel.e2e.etcd.TestRoll;
 import dev.rappel.e2e.etcd.TestSite;
 import dev.rappel.e2e.etcd.setup.ClusterUrls;
@@ -12,6 +14,7 @@ import java.util.List;
 /** The scenarios that create a cluster, or change its URLs. */
 final class SetupScenarios {
     static final List<SweepScenario> ALL = List.of(
+            SweepScenario.of("etcd-auth", SetupScenarios::users),
             SweepScenario.of("etcd-create", SetupScenarios::create),
             SweepScenario.of("etcd-change-address", SetupScenarios::changeAddress),
             SweepScenario.of("etcd-enable-tls/offer", SetupScenarios::offerTls),
@@ -58,5 +61,21 @@ final class SetupScenarios {
     private static Stage issue(TestSite site) throws Exception {
         ClusterUrls urls = plain(site);
         return Stage.of(urls.roll(), () -> urls.assertIssuedFor(0));
+    }
+
+    /** Authentication stays off, because the sweep's own checks have no login. */
+    private static Stage users(TestSite site) throws Exception {
+        TestRoll roll = plain(site).roll();
+        Operator.exec(roll, "etcd1", "etcdctl user add old:old-word");
+        return Stage.of(
+                roll,
+                () -> assertThat(Operator.exec(roll, "etcd1", "etcdctl user list; etcdctl user get app --detail"))
+                        .contains("prefix /app/")
+                        .doesNotContain("old"),
+                "@" + roll.written("users.yml", """
+            etcd_auth_prune: true
+            etcd_roles: {app: [{prefix: /app/, access: readwrite}]}
+            etcd_users: {app: {roles: [app], password: app-word}}
+            """));
     }
 }

@@ -47,6 +47,9 @@ import dev.rappel.modules.etcd.tuning.PeerTrafficPriorityModule;
 import dev.rappel.modules.etcd.tuning.PriorityModule;
 import dev.rappel.modules.etcd.urls.AddressPlanModule;
 import dev.rappel.modules.etcd.urls.TlsPlanModule;
+import dev.rappel.modules.etcd.users.AuthExportModule;
+import dev.rappel.modules.etcd.users.AuthModule;
+import dev.rappel.modules.etcd.users.PasswordWatchModule;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -71,6 +74,9 @@ public final class EtcdModules implements ModuleSource {
                 new ModuleRegistration(HealthSpecs.MEMBER, MemberFactsModule::new),
                 new ModuleRegistration(HealthSpecs.HEALTH, HealthModule::new),
                 new ModuleRegistration(StatusModule.SPEC, () -> new StatusModule(host.discovery())),
+                new ModuleRegistration(AuthModule.SPEC, () -> new AuthModule(host.discovery())),
+                new ModuleRegistration(AuthExportModule.SPEC, AuthExportModule::new),
+                new ModuleRegistration(PasswordWatchModule.SPEC, () -> new PasswordWatchModule(host.discovery())),
                 new ModuleRegistration(CompareModule.SPEC, CompareModule::new),
                 new ModuleRegistration(HealthSpecs.VERIFY, VerifyModule::new),
                 new ModuleRegistration(HealthSpecs.CERTIFICATES, CertificateExpiryModule::new),

@@ -15,6 +15,7 @@ import dev.rappel.lab.cluster.ClusterSpec;
 import dev.rappel.lab.cluster.KeyFormat;
 import dev.rappel.lab.cluster.TlsMode;
 import dev.rappel.lab.release.EtcdVersion;
+import dev.rappel.modules.etcd.auth.KeptAuthentication;
 import dev.rappel.modules.etcd.availability.AvailabilityArguments;
 import dev.rappel.modules.etcd.availability.AvailabilityModule;
 import dev.rappel.modules.etcd.cluster.MemberAccess;
@@ -153,6 +154,7 @@ final class AvailabilityIT {
                 false,
                 false,
                 Optional.empty(),
+                KeptAuthentication.NO,
                 Waivers.NONE,
                 new MemberAccess(
                         unit,

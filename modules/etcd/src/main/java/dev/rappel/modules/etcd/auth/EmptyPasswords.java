@@ -6,25 +6,30 @@ import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.text.syntax.ShellWords;
 import dev.rappel.modules.etcd.cluster.ClusterProblem;
 import dev.rappel.modules.etcd.cluster.ClusterState;
+import dev.rappel.modules.etcd.cluster.MemberAccess;
 import dev.rappel.modules.etcd.cluster.MemberAccessByHost;
 import dev.rappel.modules.etcd.cluster.MemberReason;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.bouncycastle.crypto.generators.OpenBSDBCrypt;
 
 /**
  * The members that accept an empty password for a user. Neither the hash of the keys nor the auth revision shows that.
  *
+ * @param stored the users of each member that could be examined, by host
+ * @param accepted those among them with an empty password, by host
  * @param unchecked why a member could not be examined, by host
  */
-public record EmptyPasswords(List<ClusterProblem> problems, Map<String, Failure> unchecked) {
-    public static final EmptyPasswords NONE = new EmptyPasswords(List.of(), Map.of());
+public record EmptyPasswords(
+        SortedMap<String, StoredAuth> stored,
+        SortedMap<String, List<String>> accepted,
+        Map<String, Failure> unchecked) {
+    public static final EmptyPasswords NONE = of(new TreeMap<>(), Map.of());
 
     /** Whether there is a reason to look: a member runs 3.4, or rejects Rappel's own login. */
     public static boolean arePossible(ClusterState cluster) {
@@ -32,72 +37,99 @@ public record EmptyPasswords(List<ClusterProblem> problems, Map<String, Failure>
                 || cluster.unresponsive().stream().anyMatch(member -> member.reason() == MemberReason.LOGIN_NEEDED);
     }
 
-    /** @param hosts those with a running member */
     public static EmptyPasswords find(List<HostAccess> hosts, MemberAccessByHost connections)
             throws InterruptedException {
-        Map<String, StoredUsers> users = new ConcurrentSkipListMap<>();
+        SortedMap<String, StoredAuth> stored = new ConcurrentSkipListMap<>();
         Map<String, Failure> unchecked = new ConcurrentSkipListMap<>();
-        var _ = new Parallel(hosts.size()).each(hosts, host -> {
+        var _ = new Parallel(Math.max(1, hosts.size())).each(hosts, host -> {
             try {
-                users.put(host.name(), StoredUsers.on(host, connections));
+                stored.put(host.name(), StoredAuth.on(host, connections));
             } catch (Failure failure) {
                 unchecked.put(host.name(), failure);
             }
             return host;
         });
-        return new EmptyPasswords(problems(users), unchecked);
+        return of(stored, unchecked);
+    }
+
+    static EmptyPasswords of(SortedMap<String, StoredAuth> stored, Map<String, Failure> unchecked) {
+        Set<String> empty = stored.values().stream()
+                .flatMap(auth -> auth.hashes().values().stream())
+                .distinct()
+                .filter(hash -> StoredAuth.matches(hash, ""))
+                .collect(Collectors.toSet());
+        SortedMap<String, List<String>> accepted = new TreeMap<>();
+        stored.forEach((host, auth) -> accepted.put(
+                host,
+                auth.hashes().keySet().stream()
+                        .filter(user -> empty.contains(auth.hash(user)))
+                        .toList()));
+        return new EmptyPasswords(stored, accepted, unchecked);
+    }
+
+    public boolean isEnabled() {
+        return stored.values().stream().anyMatch(auth -> auth.rules().enabled());
+    }
+
+    /** Omits the users whose password is empty on every member, which may be on purpose. */
+    public EmptyPasswords disputed() {
+        SortedMap<String, List<String>> disputed = new TreeMap<>(accepted);
+        disputed.replaceAll((_, users) -> users.stream()
+                .filter(user -> !accepted.values().stream().allMatch(other -> other.contains(user)))
+                .toList());
+        return new EmptyPasswords(stored, disputed, unchecked);
     }
 
     /** With authentication off, an empty password counts only if the members disagree about it. */
-    static List<ClusterProblem> problems(Map<String, StoredUsers> byHost) {
-        Set<String> empty = byHost.values().stream()
-                .flatMap(users -> users.hashes().values().stream())
-                .distinct()
-                .filter(EmptyPasswords::isOfEmptyPassword)
-                .collect(Collectors.toSet());
-        List<ClusterProblem> problems = new ArrayList<>();
-        byHost.forEach((host, users) -> {
-            List<String> names = users.hashes().keySet().stream()
-                    .filter(name -> empty.contains(users.hashes().get(name)))
-                    .filter(name -> users.enabled()
-                            || !byHost.values().stream()
-                                    .allMatch(other ->
-                                            empty.contains(other.hashes().getOrDefault(name, ""))))
-                    .toList();
-            if (!names.isEmpty()) {
-                problems.add(new ClusterProblem(
-                        host, "it accepts an empty password for " + String.join(", ", names), repair(names)));
-            }
-        });
-        return problems;
+    public List<ClusterProblem> problems() {
+        return (isEnabled() ? this : disputed())
+                .accepted.entrySet().stream()
+                        .filter(host -> !host.getValue().isEmpty())
+                        .map(host -> new ClusterProblem(
+                                host.getKey(),
+                                "it accepts an empty password for " + String.join(", ", host.getValue()),
+                                repair(host.getValue())))
+                        .toList();
     }
 
-    private static boolean isOfEmptyPassword(String hash) {
-        // etcd accepts no password for a hash that it cannot parse.
-        return hash.matches("\\$2[aby]\\$\\d\\d\\$[./A-Za-z0-9]{53}") && OpenBSDBCrypt.checkPassword(hash, new byte[0]);
-    }
-
-    private static String repair(List<String> users) {
+    private String repair(List<String> users) {
+        // etcdctl cannot log in with an empty password.
+        String login = isEnabled() && users.contains(AccessRules.ROOT)
+                ? " (if root cannot log in to any such member, disable authentication meanwhile through another)"
+                : "";
         return users.stream()
                 .map(user -> "etcdctl user passwd " + ShellWords.quote(user))
                 .collect(Collectors.joining(
-                        "; ", "set each password again as root, through a member on 3.4 if there is one: ", ""));
+                        "; ", "set each password again as root, through a member on 3.4 if there is one: ", login));
     }
 
     /** @throws Failure unless a member is known to accept no empty password that its peers reject */
     public static void requireLikePeers(HostAccess member, List<HostAccess> peers, MemberAccessByHost connections)
             throws Failure, InterruptedException {
-        Map<String, StoredUsers> users = new TreeMap<>();
-        for (HostAccess host : Stream.concat(Stream.of(member), peers.stream()).toList()) {
-            users.put(
-                    host.name(),
-                    new StoredUsers(false, StoredUsers.on(host, connections).hashes()));
+        EmptyPasswords found =
+                find(Stream.concat(Stream.of(member), peers.stream()).toList(), connections);
+        if (!found.unchecked.isEmpty()) {
+            throw found.unchecked.values().iterator().next();
         }
-        List<ClusterProblem> own = problems(users).stream()
+        List<ClusterProblem> own = found.disputed().problems().stream()
                 .filter(problem -> problem.who().equals(member.name()))
                 .toList();
         if (!own.isEmpty()) {
             throw ClusterProblem.failure(Failure.Kind.FAILED, member.name() + " was not promoted", own);
+        }
+    }
+
+    /** @throws Failure if a member rejects Rappel's login because it has an empty password for that user */
+    public static void requireNoneForLogin(HostAccess member, MemberAccess access)
+            throws Failure, InterruptedException {
+        EmptyPasswords found = find(List.of(member), access);
+        if (access.user()
+                .filter(found.accepted.getOrDefault(member.name(), List.of())::contains)
+                .isPresent()) {
+            throw ClusterProblem.failure(
+                    Failure.Kind.FAILED,
+                    member.name() + " has lost a password, which no rollback restores",
+                    found.problems());
         }
     }
 }

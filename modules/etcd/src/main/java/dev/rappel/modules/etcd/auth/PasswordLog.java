@@ -69,7 +69,7 @@ public record PasswordLog(HostAccess host, MemberAccessByHost connections) {
                 .toList();
         // The log may hold only users that have been deleted, or a value that looks like a hash.
         return unsafe.isEmpty()
-                        || StoredUsers.on(unsafe.getFirst(), connections)
+                        || StoredAuth.on(unsafe.getFirst(), connections)
                                 .hashes()
                                 .isEmpty()
                 ? List.of()
@@ -79,10 +79,10 @@ public record PasswordLog(HostAccess host, MemberAccessByHost connections) {
     /** Returns the act that {@link #truncate} performs. */
     public static Act act() {
         return Act.quiet(
-                Act.Kind.CHANGE,
-                "raft snapshots",
-                "append empty log entries until every member has written one (snapshot-count, by default 100,000):"
-                        + " a new 3.4 member would replay the log of 3.5, and give its users empty passwords");
+                        Act.Kind.CHANGE,
+                        "raft snapshots",
+                        "one on each member, so that a new 3.4 member gets no empty passwords")
+                .withNote("appends up to snapshot-count empty log entries, by default 100,000; this can take minutes");
     }
 
     /** Makes every member write a raft snapshot. */
@@ -102,11 +102,11 @@ public record PasswordLog(HostAccess host, MemberAccessByHost connections) {
                     return unsafe.stream()
                             .map(name -> new ClusterProblem(
                                     name,
-                                    "none after "
+                                    "at log entry "
                                             + cluster.on(name)
                                                     .orElseThrow()
                                                     .status()
-                                                    .raftApplied() + " log entries",
+                                                    .raftApplied() + ", short of its snapshot-count",
                                     "run again, which continues; or raise etcd_raft_snapshot_timeout"))
                             .toList();
                 });

@@ -4,6 +4,7 @@ import dev.rappel.engine.platform.PemReader;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.modules.CommaSeparated;
 import dev.rappel.modules.etcd.cluster.ClusterProblem;
+import dev.rappel.modules.etcd.cluster.CommonName;
 import dev.rappel.modules.etcd.cluster.InitialCluster;
 import dev.rappel.modules.etcd.rpc.Endpoint;
 import dev.rappel.modules.tls.CertificateChainCheck;
@@ -12,14 +13,10 @@ import dev.rappel.modules.tls.KeyPairCheck;
 import java.security.cert.X509Certificate;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import javax.security.auth.x500.X500Principal;
-import org.bouncycastle.asn1.x500.X500Name;
-import org.bouncycastle.asn1.x500.style.BCStyle;
 
 /** Validates new certificates before any of them is installed. */
 final class NewCertificateCheck {
@@ -255,7 +252,7 @@ final class NewCertificateCheck {
             List<String> common = listed(other, "peer-cert-allowed-cn");
             List<String> hosts = listed(other, "peer-cert-allowed-hostname");
 
-            if ((!common.isEmpty() && !common.contains(commonName(leaf.getSubjectX500Principal())))
+            if ((!common.isEmpty() && !common.contains(CommonName.of(leaf.getSubjectX500Principal())))
                     || (!hosts.isEmpty() && hosts.stream().noneMatch(CertificateNames.of(leaf)::has))) {
                 add(
                         member,
@@ -277,17 +274,5 @@ final class NewCertificateCheck {
 
     private void add(RenewedMember member, String seen, String help) {
         found.add(new ClusterProblem(member.current().host(), seen, help));
-    }
-
-    /**
-     * Returns the common name as Go reads it, which is the last CN of the subject, or an empty string if there is
-     * none.
-     */
-    static String commonName(X500Principal subject) {
-        return Arrays.stream(X500Name.getInstance(subject.getEncoded()).getRDNs())
-                .flatMap(rdn -> Arrays.stream(rdn.getTypesAndValues()))
-                .filter(attribute -> attribute.getType().equals(BCStyle.CN))
-                .map(attribute -> attribute.getValue().toString())
-                .reduce("", (_, last) -> last);
     }
 }

@@ -14,6 +14,7 @@ import dev.rappel.engine.module.StartReview;
 import dev.rappel.engine.module.UpcomingStart;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.value.Value;
+import dev.rappel.modules.etcd.auth.KeptAuthentication;
 import dev.rappel.modules.etcd.cluster.MemberAccess;
 import dev.rappel.modules.etcd.host.member.BinaryVersionCache;
 import dev.rappel.modules.etcd.host.member.ContainerDataCheck;
@@ -35,7 +36,12 @@ public final class EtcdGuard implements ServiceGuard {
 
     @Override
     public List<Class<? extends Record>> settingsTypes() {
-        return List.of(MemberAccess.class, EtcdGuardSettings.class, EtcdGuardSettings.Mounts.class, Waivers.class);
+        return List.of(
+                MemberAccess.class,
+                EtcdGuardSettings.class,
+                EtcdGuardSettings.Mounts.class,
+                Waivers.class,
+                KeptAuthentication.class);
     }
 
     @Override

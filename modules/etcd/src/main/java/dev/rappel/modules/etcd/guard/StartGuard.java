@@ -12,6 +12,7 @@ import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.value.Value;
 import dev.rappel.modules.Failures;
 import dev.rappel.modules.SafetyQuery;
+import dev.rappel.modules.etcd.auth.KeptAuthentication;
 import dev.rappel.modules.etcd.cluster.MemberAccessByHost;
 import dev.rappel.modules.etcd.host.member.BinaryVersionCache;
 import dev.rappel.modules.etcd.host.member.DiscoveredMember;
@@ -240,6 +241,10 @@ record StartGuard(HostAccess host, UpcomingStart upcoming, GuardSettings setting
                 .with(
                         MemberStart.Trait.WAS_SERVING,
                         !hasProcess && interruptedUnits().contains(unit))
+                .with(
+                        MemberStart.Trait.KEEPS_AUTHENTICATION,
+                        settings.fromVariables(KeptAuthentication.class, host.name())
+                                .keepAuthentication())
                 .with(
                         MemberStart.Trait.ASSUME_MOUNTED,
                         upcoming.reboots() && EtcdGuardSettings.assumeMounted(settings, host.name()))

@@ -3,6 +3,7 @@ package dev.rappel.modules.etcd.preflight;
 import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.module.Parallel;
 import dev.rappel.engine.text.Failure;
+import dev.rappel.modules.etcd.auth.KeptAuthentication;
 import dev.rappel.modules.etcd.cluster.ClusterProblem;
 import dev.rappel.modules.etcd.cluster.ClusterQuery;
 import dev.rappel.modules.etcd.cluster.MemberAccessByHost;
@@ -47,13 +48,14 @@ final class LaterSteps {
             MemberDiscovery discovery,
             MinorVersion from,
             MinorVersion target,
+            KeptAuthentication kept,
             Waivers waivers)
             throws Failure, InterruptedException {
         List<ClusterProblem> problems = new ArrayList<>();
         if (from.towards(target).equals(target)) {
             return problems;
         }
-        if (reach34(from, target) && hasAuthentication(host, connections)) {
+        if (reach34(from, target) && !kept.keepAuthentication() && hasAuthentication(host, connections)) {
             problems.add(PreflightChecks.AUTHENTICATION_ACROSS_34);
         }
         Parallel.all(host.partitionHosts(), each -> ofHost(each, connections, discovery, target, waivers))

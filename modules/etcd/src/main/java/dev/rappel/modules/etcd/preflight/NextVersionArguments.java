@@ -6,6 +6,7 @@ import dev.rappel.engine.value.Doc;
 import dev.rappel.engine.value.ExampleValue;
 import dev.rappel.engine.value.FlattenedRecord;
 import dev.rappel.engine.value.VersionNumber;
+import dev.rappel.modules.etcd.auth.KeptAuthentication;
 import dev.rappel.modules.etcd.cluster.MemberAccess;
 import dev.rappel.modules.etcd.host.start.Waivers;
 import java.nio.file.Path;
@@ -26,6 +27,7 @@ public record NextVersionArguments(
         @ExampleValue("true")
         boolean anyPatch,
 
+        @FlattenedRecord KeptAuthentication authentication,
         @FlattenedRecord Waivers waivers,
         @FlattenedRecord MemberAccess access) {
     public NextVersionArguments {

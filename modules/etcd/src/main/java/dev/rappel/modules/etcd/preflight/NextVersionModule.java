@@ -133,6 +133,7 @@ public record NextVersionModule(MemberDiscovery discovery)
                             discovery,
                             from,
                             target,
+                            call.args().authentication(),
                             call.args().waivers()),
                     abandoned.isPresent(),
                     running);

@@ -8,6 +8,7 @@ import dev.rappel.engine.value.Doc;
 import dev.rappel.engine.value.ExampleValue;
 import dev.rappel.engine.value.FlattenedRecord;
 import dev.rappel.engine.value.VersionNumber;
+import dev.rappel.modules.etcd.auth.KeptAuthentication;
 import dev.rappel.modules.etcd.cluster.MemberAccess;
 import dev.rappel.modules.etcd.host.start.Waivers;
 import java.time.Duration;
@@ -72,6 +73,7 @@ public record PreflightArguments(
         @ExampleValue("15m")
         Optional<Duration> startDeadline,
 
+        @FlattenedRecord KeptAuthentication authentication,
         @FlattenedRecord Waivers waivers,
         @FlattenedRecord MemberAccess access) {
     public PreflightArguments {

@@ -1,6 +1,7 @@
 package dev.rappel.modules.etcd.preflight;
 
 import dev.rappel.engine.value.VersionNumber;
+import dev.rappel.modules.etcd.auth.KeptAuthentication;
 import dev.rappel.modules.etcd.cluster.ClusterHealthCheck;
 import dev.rappel.modules.etcd.cluster.ClusterProblem;
 import dev.rappel.modules.etcd.cluster.ClusterState;
@@ -25,6 +26,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** Finds all problems that block a version change. Has no side effects. */
 final class PreflightChecks {
@@ -35,8 +37,7 @@ final class PreflightChecks {
             "the cluster",
             "authentication is enabled, and a password that is set while 3.4 and 3.5 are mixed"
                     + " becomes an empty one on 3.4",
-            "close the client port to strangers, run etcdctl auth disable, and enable it again afterwards;"
-                    + " the users can stay");
+            KeptAuthentication.CHOICES);
 
     private final PreflightContext context;
     private final PreflightArguments args;
@@ -149,7 +150,7 @@ final class PreflightChecks {
                     .filter(PreflightChecks::wasRefused)
                     .map(MemberReport::host)
                     .forEach(reported::add);
-            if (!crossesOldest()) {
+            if (!crossesOldest() || args.authentication().keepAuthentication()) {
                 found.add(new ClusterProblem(
                         "the cluster",
                         "authentication is enabled, but no user was specified",
@@ -178,9 +179,30 @@ final class PreflightChecks {
         };
     }
 
+    /** Whether the members will run a mix of 3.4 and 3.5 with authentication on, because the operator has asked for it. */
+    static boolean keepsAuthentication(PreflightContext context, PreflightArguments args) {
+        return args.authentication().keepAuthentication()
+                && context.authStatus() != AuthStatus.OFF
+                && new PreflightChecks(context, args).crossesOldest();
+    }
+
+    private void comparedReleases() {
+        Stream.concat(
+                        Stream.of(context.target(args.to())),
+                        context.hosts().stream().flatMap(host -> context.runs(host).stream()))
+                // The start checks see the patch release of a kept binary.
+                .filter(release -> !ArchiveVersionReader.isMinor(release) && !KeptAuthentication.allows(release))
+                .forEach(release -> found.add(new ClusterProblem(
+                        "the cluster",
+                        "authentication cannot stay on with " + release + ", only with " + KeptAuthentication.RELEASES,
+                        "change to such a release with etcd-patch.yml first, or disable authentication")));
+    }
+
     private void authentication() {
         boolean crosses = crossesOldest();
-        if (crosses && context.authStatus() == AuthStatus.ON) {
+        if (keepsAuthentication(context, args)) {
+            comparedReleases();
+        } else if (crosses && context.authStatus() == AuthStatus.ON) {
             found.add(AUTHENTICATION_ACROSS_34);
         } else if (crosses
                 && context.authStatus() == AuthStatus.UNKNOWN

@@ -177,6 +177,13 @@ public record PreflightModule(MemberDiscovery discovery, LocalReleaseCache relea
                         report.start().notices(report.host(), call.args().waivers())));
         PreflightChecks.outage(state.situation, call.args())
                 .ifPresent(outage -> warnings.add(Act.quiet(Act.Kind.CHECK, "clients", outage)));
+        if (PreflightChecks.keepsAuthentication(state.situation, call.args())) {
+            warnings.add(Act.quiet(
+                    Act.Kind.CHECK,
+                    "authentication",
+                    "stays on, which etcd does not support between 3.4 and 3.5; nobody may add a user or set a"
+                            + " password until all members run one version"));
+        }
         List<String> oneWay = PreflightChecks.oneWay(state.situation, call.args());
         if (!oneWay.isEmpty()) {
             warnings.add(

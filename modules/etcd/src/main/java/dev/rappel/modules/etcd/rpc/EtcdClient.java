@@ -298,6 +298,10 @@ public final class EtcdClient implements AutoCloseable {
                 .getRevision();
     }
 
+    public AuthCalls auth() {
+        return new AuthCalls(connection);
+    }
+
     public LeaseCalls leases() {
         return new LeaseCalls(connection);
     }

@@ -66,4 +66,15 @@ public final class MissingJetcdCalls {
                         UnknownFieldSet.Field.newBuilder().addVarint(value).build())
                 .build();
     }
+
+    /** Returns {@code AuthUserAddRequest.options}, field 3, whose field 1 is {@code no_password}. */
+    static UnknownFieldSet userAddOptions(boolean noPassword) {
+        ByteString options = UnknownFieldSet.newBuilder()
+                .mergeVarintField(1, noPassword ? 1 : 0)
+                .build()
+                .toByteString();
+        return UnknownFieldSet.newBuilder()
+                .mergeLengthDelimitedField(3, options)
+                .build();
+    }
 }

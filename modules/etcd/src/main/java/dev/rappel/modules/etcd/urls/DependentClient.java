@@ -2,6 +2,7 @@ package dev.rappel.modules.etcd.urls;
 
 import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.text.Failure;
+import dev.rappel.engine.value.Value;
 import dev.rappel.modules.KeywordLines;
 import dev.rappel.modules.NameValueParser;
 import dev.rappel.modules.SafetyQuery;
@@ -29,10 +30,29 @@ import org.yaml.snakeyaml.error.YAMLException;
  *
  * @param certificate the path of its client certificate
  */
-record DependentClient(String name, String host, List<Endpoint.Url> endpoints, Optional<String> certificate) {
+public record DependentClient(
+        String name, String host, List<Endpoint.Url> endpoints, Optional<String> certificate, Usage usage) {
     private static final String SCRIPT = ProcessFinder.SCRIPT + ScriptFactory.text(DependentClient.class, "clients.sh");
 
-    static List<DependentClient> on(HostAccess host) throws Failure, InterruptedException {
+    /**
+     * What a client needs once authentication is on.
+     *
+     * @param grpc false for etcd's HTTP gateway, where a certificate names no user
+     * @param prefix that of its keys; empty if it also maintains the cluster, as an API server does by compacting it
+     */
+    public record Usage(boolean grpc, Optional<String> user, Optional<Value.Secret> password, Optional<String> prefix) {
+        private static Usage ofPatroni(Map<String, String> settings) {
+            String prefix = "/" + settings.getOrDefault("namespace", "service") + "/"
+                    + settings.getOrDefault("scope", "") + "/";
+            return new Usage(
+                    false,
+                    Optional.ofNullable(settings.get("username")),
+                    Optional.of(new Value.Secret(new Value.Text(settings.getOrDefault("password", "")))),
+                    Optional.of(prefix.replaceAll("/+", "/")));
+        }
+    }
+
+    public static List<DependentClient> on(HostAccess host) throws Failure, InterruptedException {
         return parse(
                 host.name(),
                 KeywordLines.parse(SafetyQuery.of("for clients of etcd", SCRIPT).output(host)));
@@ -46,7 +66,8 @@ record DependentClient(String name, String host, List<Endpoint.Url> endpoints, O
                     "the API server",
                     host,
                     urls(flags.get("etcd-servers"), "http"),
-                    Optional.ofNullable(flags.get("etcd-certfile"))));
+                    Optional.ofNullable(flags.get("etcd-certfile")),
+                    new Usage(true, Optional.empty(), Optional.empty(), Optional.empty())));
         }
         Map<String, Map<String, String>> settingsByPid = new TreeMap<>();
         for (String line : lines.all("patroni")) {
@@ -69,7 +90,8 @@ record DependentClient(String name, String host, List<Endpoint.Url> endpoints, O
                         "Patroni",
                         host,
                         urls(endpoints.get(), settings.getOrDefault("protocol", "http")),
-                        Optional.ofNullable(settings.get("cert"))));
+                        Optional.ofNullable(settings.get("cert")),
+                        Usage.ofPatroni(settings)));
             }
         }
         return clients;
@@ -80,6 +102,11 @@ record DependentClient(String name, String host, List<Endpoint.Url> endpoints, O
         try {
             Object tree = new Yaml(new SafeConstructor(new LoaderOptions()))
                     .load(new String(Base64.getDecoder().decode(base64), StandardCharsets.UTF_8));
+            for (String key : List.of("namespace", "scope")) {
+                if (tree instanceof Map<?, ?> top && top.get(key) != null) {
+                    settings.put(key, String.valueOf(top.get(key)));
+                }
+            }
             for (String section : List.of("etcd", "etcd3")) {
                 if (tree instanceof Map<?, ?> top && top.get(section) instanceof Map<?, ?> etcd) {
                     etcd.forEach((key, value) -> settings.put(

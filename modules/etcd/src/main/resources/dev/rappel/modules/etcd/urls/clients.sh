@@ -20,6 +20,7 @@ grep -ls 'patron[i]' /proc/[0-9]*/cmdline | while read -r cmdline; do
   for file in ${path:+"$path" "$path"/*.yml "$path"/*.yaml}; do
     if [ -f "$file" ]; then echo "patroni $pid $(base64 <"$file" | tr -d '\n')"; fi
   done
-  tr '\0' '\n' <"$process/environ" | sed -n "s/^PATRONI_ETCD3\{0,1\}_\(HOSTS\{0,1\}\|URL\|PROXY\|PROTOCOL\|CERT\)=/variable $pid \1=/p"
+  tr '\0' '\n' <"$process/environ" | sed -n "s/^PATRONI_ETCD3\{0,1\}_\(HOSTS\{0,1\}\|URL\|PROXY\|PROTOCOL\|CERT\|USERNAME\|PASSWORD\)=/variable $pid \1=/p
+    s/^PATRONI_\(NAMESPACE\|SCOPE\)=/variable $pid \1=/p"
 done 2>/dev/null
 exit 0

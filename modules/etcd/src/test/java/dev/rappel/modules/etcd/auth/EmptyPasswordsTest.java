@@ -10,9 +10,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 final class EmptyPasswordsTest {
-    private static StoredUsers root(boolean enabled, String password) {
-        return new StoredUsers(
-                enabled,
+    private static StoredAuth root(boolean enabled, String password) {
+        return new StoredAuth(
+                1,
+                new AccessRules(enabled, new TreeMap<>(), new TreeMap<>()),
                 new TreeMap<>(Map.of(
                         "root",
                         OpenBSDBCrypt.generate("2a", password.toCharArray(), new byte[16], 4),
@@ -29,8 +30,10 @@ final class EmptyPasswordsTest {
         "false, '', '', ''"
     })
     void only_members_with_an_empty_password_are_named(boolean enabled, String first, String second, String named) {
-        assertThat(ClusterProblem.affected(EmptyPasswords.problems(
-                        new TreeMap<>(Map.of("h1", root(enabled, first), "h2", root(enabled, second))))))
+        assertThat(ClusterProblem.affected(EmptyPasswords.of(
+                                new TreeMap<>(Map.of("h1", root(enabled, first), "h2", root(enabled, second))),
+                                Map.of())
+                        .problems()))
                 .isEqualTo(named);
     }
 }

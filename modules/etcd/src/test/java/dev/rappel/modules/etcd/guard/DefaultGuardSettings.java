@@ -1,6 +1,7 @@
 package dev.rappel.modules.etcd.guard;
 
 import dev.rappel.engine.module.GuardSettings;
+import dev.rappel.modules.etcd.auth.KeptAuthentication;
 import dev.rappel.modules.etcd.cluster.MemberAccess;
 import dev.rappel.modules.etcd.host.start.Waivers;
 import java.time.Duration;
@@ -20,6 +21,7 @@ public record DefaultGuardSettings(Waivers waivers) implements GuardSettings {
                         new EtcdGuardSettings.ConfiguredUnit("etcd"),
                         new EtcdGuardSettings.Mounts(false),
                         waivers,
+                        KeptAuthentication.NO,
                         MemberAccess.DEFAULTS)
                 .filter(type::isInstance)
                 .map(type::cast)

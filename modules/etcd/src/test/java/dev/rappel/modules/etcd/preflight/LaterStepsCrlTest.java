@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.module.Script;
 import dev.rappel.engine.module.ScriptResult;
+import dev.rappel.modules.etcd.auth.KeptAuthentication;
 import dev.rappel.modules.etcd.cluster.ClusterProblem;
 import dev.rappel.modules.etcd.cluster.MemberAccess;
 import dev.rappel.modules.etcd.host.TestMember;
@@ -95,6 +96,7 @@ final class LaterStepsCrlTest {
                 TestMember.discovery(),
                 new MinorVersion(3, from),
                 new MinorVersion(3, to),
+                KeptAuthentication.NO,
                 Waivers.NONE);
     }
 }

@@ -3,6 +3,7 @@ package dev.rappel.modules.etcd.preflight;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rappel.engine.value.VersionNumber;
+import dev.rappel.modules.etcd.auth.KeptAuthentication;
 import dev.rappel.modules.etcd.cluster.MemberAccess;
 import dev.rappel.modules.etcd.host.start.Waivers;
 import dev.rappel.modules.etcd.version.MinorVersion;
@@ -22,7 +23,12 @@ final class NextVersionModuleTest {
                         Stream.of(running).map(NextVersionModuleTest::version).collect(Collectors.toSet()),
                         MinorVersion.parse(enabled),
                         new NextVersionArguments(
-                                version(target), Path.of("releases"), false, Waivers.NONE, MemberAccess.DEFAULTS))
+                                version(target),
+                                Path.of("releases"),
+                                false,
+                                KeptAuthentication.NO,
+                                Waivers.NONE,
+                                MemberAccess.DEFAULTS))
                 .map(MinorVersion::toString);
     }
 

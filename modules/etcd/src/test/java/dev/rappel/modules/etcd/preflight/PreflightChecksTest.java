@@ -3,6 +3,7 @@ package dev.rappel.modules.etcd.preflight;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rappel.engine.value.VersionNumber;
+import dev.rappel.modules.etcd.auth.KeptAuthentication;
 import dev.rappel.modules.etcd.cluster.ClusterProblem;
 import dev.rappel.modules.etcd.cluster.ClusterState;
 import dev.rappel.modules.etcd.cluster.MemberAccess;
@@ -371,6 +372,7 @@ final class PreflightChecksTest {
                 anyPatch,
                 back,
                 Optional.empty(),
+                KeptAuthentication.NO,
                 Waivers.NONE,
                 MemberAccess.DEFAULTS);
     }

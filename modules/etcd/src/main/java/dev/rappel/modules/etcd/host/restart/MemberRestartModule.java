@@ -24,6 +24,7 @@ import dev.rappel.modules.Failures;
 import dev.rappel.modules.KeywordLines;
 import dev.rappel.modules.Outputs;
 import dev.rappel.modules.ResultBuilder;
+import dev.rappel.modules.etcd.auth.EmptyPasswords;
 import dev.rappel.modules.etcd.cluster.ClusterHealthCheck;
 import dev.rappel.modules.etcd.cluster.ClusterProblem;
 import dev.rappel.modules.etcd.cluster.ClusterQuery;
@@ -52,6 +53,7 @@ import dev.rappel.modules.etcd.host.start.StartFindings;
 import dev.rappel.modules.etcd.host.start.Waivers;
 import dev.rappel.modules.etcd.leadership.LeadershipTransfer;
 import dev.rappel.modules.etcd.rpc.EtcdClient;
+import dev.rappel.modules.etcd.rpc.EtcdError;
 import dev.rappel.modules.etcd.rpc.MemberAlarm;
 import dev.rappel.modules.etcd.rpc.MemberStatus;
 import dev.rappel.modules.etcd.rpc.RevisionAndTerm;
@@ -418,6 +420,9 @@ public final class MemberRestartModule implements DisruptingModule<MemberRestart
                 return status.version();
             } catch (Failure failure) {
                 Failures.throwIfUnreachable(failure);
+                if (failure.is(EtcdError.AUTH_FAILED)) {
+                    EmptyPasswords.requireNoneForLogin(host, args.access());
+                }
                 watch.check();
                 if (countdown.isOver()) {
                     throw failure.help(

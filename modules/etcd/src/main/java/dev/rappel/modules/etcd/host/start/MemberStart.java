@@ -49,6 +49,7 @@ public record MemberStart(
         /** The member was part of a quorum when the playbook interrupted it. */
         WAS_SERVING,
         ASSUME_MOUNTED,
+        KEEPS_AUTHENTICATION,
         /** The binary is not installed yet, so it cannot be run. */
         NEW_BINARY,
         /** The binary is the one that ran before a version change. */

@@ -3,6 +3,7 @@ package dev.rappel.modules.etcd.host.start;
 import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.value.VersionNumber;
+import dev.rappel.modules.etcd.auth.KeptAuthentication;
 import dev.rappel.modules.etcd.auth.PasswordLog;
 import dev.rappel.modules.etcd.cluster.ClusterQuery;
 import dev.rappel.modules.etcd.host.member.HostProblem;
@@ -103,12 +104,7 @@ final class MinorStepRules {
         List<Fault> faults = new ArrayList<>();
         // The database is read, because 3.4 before 3.4.31 crashes when a 3.5 peer is asked for this.
         if (probe.nextDatabase().filter(database -> database.summary().auth()).isPresent()) {
-            HostProblem problem = new HostProblem(
-                    "authentication is enabled, and a 3.4 member that applies a password from the log of 3.5 stores an empty one",
-                    down
-                            ? "run etcdctl auth disable first, and set no password until every member runs 3.4"
-                            : "set no password while the versions are mixed");
-            faults.add(down ? Fault.harm(problem).restingOn(StartInput.CLUSTER) : Fault.advice(problem));
+            faults.add(authentication(start, down));
         }
         Optional<MemberStart.Directories> own = start.directories();
         // An earlier task may write the snapshot.
@@ -130,6 +126,26 @@ final class MinorStepRules {
                         "configure the member with flags or variables instead of a file"))
                 .forEach(problem -> faults.add(Fault.harm(problem).restingOn(StartInput.OPTIONS)));
         return faults;
+    }
+
+    private static Fault authentication(MemberStart start, boolean down) {
+        String what =
+                "authentication is enabled, and a 3.4 member that applies a password from the log of 3.5 stores an empty one";
+        if (!start.has(MemberStart.Trait.KEEPS_AUTHENTICATION)) {
+            return down
+                    ? Fault.harm(new HostProblem(what, KeptAuthentication.CHOICES))
+                            .restingOn(StartInput.CLUSTER)
+                    : Fault.advice(new HostProblem(what, "set no password while the versions are mixed"));
+        }
+        boolean compared = Stream.concat(start.version().stream(), start.member().runningVersion().stream())
+                .filter(release -> release.parts().size() > 2)
+                .allMatch(KeptAuthentication::allows);
+        return compared
+                ? Fault.advice(new HostProblem(
+                        what, "set no password meanwhile; the bundled playbooks check that with etcd.password_watch"))
+                : Fault.harm(new HostProblem(
+                        "authentication can stay on only with " + KeptAuthentication.RELEASES,
+                        "use such releases, or run etcdctl auth disable first"));
     }
 
     /** Judges the first start of a 3.4 member by its peers in the play; see {@link PasswordLog}. */

@@ -1,4 +1,4 @@
-package dev.rappel.modules.etcd.certificates;
+package dev.rappel.modules.etcd.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -6,7 +6,7 @@ import javax.security.auth.x500.X500Principal;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-final class NewCertificateCheckTest {
+final class CommonNameTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
         CN=etcd-peer,O=ops   | etcd-peer
@@ -16,6 +16,6 @@ final class NewCertificateCheckTest {
         O=CN\\=etcd           | ''
         """)
     void the_common_name_is_compared_as_a_whole(String subject, String expected) {
-        assertThat(NewCertificateCheck.commonName(new X500Principal(subject))).isEqualTo(expected);
+        assertThat(CommonName.of(new X500Principal(subject))).isEqualTo(expected);
     }
 }
