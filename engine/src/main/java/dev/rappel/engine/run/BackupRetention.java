@@ -49,11 +49,15 @@ record BackupRetention(RunLog log, RunControl control, RunPlaybook playbook, Run
         }
     }
 
-    /** Hosts that need manual repair keep all their backups. */
-    void apply() throws InterruptedException {
+    /**
+     * Hosts that need manual repair keep all their backups.
+     *
+     * @param stopped whether a stop request has ended the run, whose resume goes on watching the services
+     */
+    void apply(boolean stopped) throws InterruptedException {
         Map<String, Map<RunAs, List<Entry>>> byMachine = playbook.hosts().stream()
                 .filter(host -> !log.ledger().needsRepair(host))
-                .flatMap(this::closed)
+                .flatMap(host -> stopped ? unwatched(host) : closed(host))
                 .collect(Collectors.groupingBy(
                         change -> log.machineOf(change.on()),
                         LinkedHashMap::new,
@@ -78,6 +82,15 @@ record BackupRetention(RunLog log, RunControl control, RunPlaybook playbook, Run
         return log.ledger().entries(host).stream()
                 .filter(entry -> !entry.isOpen() && !entry.isReverting())
                 .filter(entry -> entry.acts().stream().map(Act::subject).noneMatch(modifiedAgain::contains));
+    }
+
+    /** Omits the plays that have started a service on the host: if it crashes, the resume rolls them back. */
+    private Stream<Entry> unwatched(String host) {
+        Set<Integer> watched = log.ledger().entries(host).stream()
+                .filter(Entry::loadsService)
+                .map(entry -> entry.place().play())
+                .collect(Collectors.toSet());
+        return closed(host).filter(entry -> !watched.contains(entry.place().play()));
     }
 
     /** Prunes only after all users' steps, because the login user and the user to become may share an index. */

@@ -283,7 +283,8 @@ public final class PlanRunner {
             }
             try {
                 if (log.scope() == WriteScope.HOSTS) {
-                    retention.apply();
+                    retention.apply(failure.filter(found -> found.kind() == Failure.Kind.INTERRUPTED)
+                            .isPresent());
                 }
             } catch (InterruptedException stopped) {
                 // The user asked to stop: leave the backups rather than delay the exit.
