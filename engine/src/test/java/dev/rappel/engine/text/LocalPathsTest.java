@@ -19,6 +19,6 @@ final class LocalPathsTest {
                 .run()
                 .out();
 
-        assertThat(LocalPaths.of(written)).isEqualTo(Path.of(expanded));
+        assertThat(LocalPaths.of(written)).isEqualTo(Path.of(expanded.strip()));
     }
 }

@@ -11,6 +11,7 @@ import java.util.TreeMap;
 public record TestDatabase(String version, long index, long revision, int members, boolean auth) {
     private static final int PAGE = 4096;
     private static final int HEADER = 16;
+    private static final int BUCKET = 1;
 
     public byte[] bytes() {
         Map<String, byte[]> listed = new TreeMap<>();
@@ -30,21 +31,22 @@ public record TestDatabase(String version, long index, long revision, int member
             file.putLong(meta + 32, 3).putLong(meta + 56, 4);
             file.putLong(meta + 72, BoltTree.fnv1a(file.array(), meta + 16, meta + 72));
         }
-        return file.put(3 * PAGE, leaf(buckets)).array();
+        return file.put(3 * PAGE, leaf(buckets, BUCKET)).array();
     }
 
     /** A bucket whose root is page 0 has its page inline. */
     private static byte[] bucket(Map<String, byte[]> entries) {
-        byte[] page = leaf(entries);
+        byte[] page = leaf(entries, 0);
         return ByteBuffer.allocate(HEADER + page.length).put(HEADER, page).array();
     }
 
-    private static byte[] leaf(Map<String, byte[]> entries) {
+    private static byte[] leaf(Map<String, byte[]> entries, int flags) {
         ByteBuffer page = ByteBuffer.allocate(PAGE).order(ByteOrder.LITTLE_ENDIAN);
         page.putShort(8, (short) 2).putShort(10, (short) entries.size()).position(HEADER * (entries.size() + 1));
         int element = HEADER;
         for (Map.Entry<String, byte[]> entry : new TreeMap<>(entries).entrySet()) {
-            page.putInt(element + 4, page.position() - element)
+            page.putInt(element, flags)
+                    .putInt(element + 4, page.position() - element)
                     .putInt(element + 8, entry.getKey().length())
                     .putInt(element + 12, entry.getValue().length);
             page.put(ascii(entry.getKey())).put(entry.getValue());

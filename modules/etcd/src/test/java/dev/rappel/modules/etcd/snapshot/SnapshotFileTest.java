@@ -86,7 +86,7 @@ final class SnapshotFileTest {
     void the_revision_is_that_of_the_last_key() throws Exception {
         ByteBuffer bytes = ByteBuffer.wrap(database(8, 8)).order(ByteOrder.LITTLE_ENDIAN);
         // Page 3 lists the buckets, page 5 leads to the keys of one of them, on pages 6 and 7.
-        leaf(bytes, 3, new byte[] {'a'}, new byte[16], "key".getBytes(US_ASCII), root(5));
+        buckets(bytes, 3, new byte[] {'a'}, new byte[16], "key".getBytes(US_ASCII), root(5));
         bytes.putShort(5 * PAGE + 8, (short) 1).putShort(5 * PAGE + 10, (short) 2);
         bytes.putLong(5 * PAGE + 24, 6).putLong(5 * PAGE + 40, 7);
         leaf(bytes, 6, revision(2), new byte[9], revision(300), new byte[0]);
@@ -102,7 +102,7 @@ final class SnapshotFileTest {
         byte[] bucket = new byte[16 + 200];
         inner.get(0, bucket, 16, 200);
         ByteBuffer bytes = ByteBuffer.wrap(database(4, 4)).order(ByteOrder.LITTLE_ENDIAN);
-        leaf(bytes, 3, new byte[] {'a'}, new byte[16], "key".getBytes(US_ASCII), bucket);
+        buckets(bytes, 3, new byte[] {'a'}, new byte[16], "key".getBytes(US_ASCII), bucket);
         assertThat(SnapshotFile.verified(write(signed(bytes.array()))).backend().revision())
                 .isEqualTo(5);
     }
@@ -120,9 +120,17 @@ final class SnapshotFileTest {
         byte[] bucket = new byte[16 + 200];
         inner.get(0, bucket, 16, 200);
         ByteBuffer bytes = ByteBuffer.wrap(database(4, 4)).order(ByteOrder.LITTLE_ENDIAN);
-        leaf(bytes, 3, "meta".getBytes(US_ASCII), bucket, ascii("other"), root(3));
+        buckets(bytes, 3, "meta".getBytes(US_ASCII), bucket, ascii("other"), root(3));
         assertThat(SnapshotFile.verified(write(signed(bytes.array()))).backend().storage())
                 .contains(new MinorVersion(3, 6));
+    }
+
+    @Test
+    void a_root_page_that_holds_keys_is_not_taken_for_an_empty_database() throws Exception {
+        ByteBuffer bytes = ByteBuffer.wrap(database(4, 4)).order(ByteOrder.LITTLE_ENDIAN);
+        leaf(bytes, 3, revision(4), new byte[3], revision(5), new byte[3]);
+        SnapshotFile file = SnapshotFile.verified(write(signed(bytes.array())));
+        assertThatThrownBy(file::backend).hasMessageContaining("does not hold buckets");
     }
 
     @Test
@@ -137,8 +145,8 @@ final class SnapshotFileTest {
         ByteBuffer bytes = ByteBuffer.wrap(database(9, 9)).order(ByteOrder.LITTLE_ENDIAN);
         bytes.putShort(3 * PAGE + 8, (short) 1).putShort(3 * PAGE + 10, (short) 2);
         bytes.putLong(3 * PAGE + 24, 4).putLong(3 * PAGE + 40, 5);
-        leaf(bytes, 4, ascii("alarm"), root(6), ascii("members"), root(7));
-        leaf(bytes, 5, ascii("meta"), root(8), ascii("other"), root(8));
+        buckets(bytes, 4, ascii("alarm"), root(6), ascii("members"), root(7));
+        buckets(bytes, 5, ascii("meta"), root(8), ascii("other"), root(8));
         leaf(bytes, 6, new byte[] {8, 5, 16, 1}, new byte[0], new byte[] {8, 6, 16, 2}, new byte[0]);
         leaf(
                 bytes,
@@ -216,7 +224,7 @@ final class SnapshotFileTest {
 
     private static byte[] withKeys() {
         ByteBuffer bytes = ByteBuffer.wrap(database(6, 6)).order(ByteOrder.LITTLE_ENDIAN);
-        leaf(bytes, 3, ascii("a"), root(4), ascii("key"), root(5));
+        buckets(bytes, 3, ascii("a"), root(4), ascii("key"), root(5));
         leaf(bytes, 4, ascii("x"), new byte[1], ascii("y"), new byte[1]);
         leaf(bytes, 5, revision(4), new byte[3], revision(5), new byte[3]);
         return bytes.array();
@@ -282,5 +290,11 @@ final class SnapshotFileTest {
             bytes.putLong(at + 72, BoltTree.fnv1a(bytes.array(), at + 16, at + 72));
         }
         return bytes.array();
+    }
+
+    /** Writes a leaf whose two entries are marked as buckets. */
+    private static void buckets(ByteBuffer bytes, int page, byte[] name, byte[] root, byte[] other, byte[] otherRoot) {
+        leaf(bytes, page, name, root, other, otherRoot);
+        bytes.putInt(page * PAGE + 16, 1).putInt(page * PAGE + 32, 1);
     }
 }
