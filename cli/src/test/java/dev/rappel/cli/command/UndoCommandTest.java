@@ -503,7 +503,7 @@ final class UndoCommandTest {
         assertThat(read("moved")).isEqualTo("old\n");
         assertThat(rappel("status").text()).containsPattern("stays on one: .*/moved");
 
-        assertThat(rappel("undo", "-y").expect(0).text()).doesNotContain("stays");
+        assertThat(rappel("undo", "-y").expect(0).text()).containsPattern("stays:\\s+nothing");
         assertThat(read("one.conf")).isEqualTo("old\n");
         assertThat(directory.resolve("moved")).doesNotExist();
     }
