@@ -298,7 +298,7 @@ final class RollServiceIT {
                 .replaceAll("\\b\\d+(m\\d+)?\\.?\\d*s(?=[\\s).]|$)", "TOOK")
                 .replaceAll("\\b1?\\d+\\.\\d+\\.\\d+\\.\\d+\\b", "ADDRESS")
                 .replaceAll(
-                        "\"(took|seconds|elapsed|main_pid|MainPID|duration|inode|start|by|process)\":(\"[^\"]*\"|[0-9.E-]+|\\{[^}]*\\})",
+                        "\"(took|seconds|elapsed|main_pid|MainPID|duration|inode|start|by|process|machines)\":(\"[^\"]*\"|[0-9.E-]+|\\{[^}]*\\})",
                         "\"$1\":\"VARIES\"")
                 .replaceAll("\\b[0-9a-f]{32}\\b", "INVOCATION")
                 .replaceAll("(hosts.yml\",\"sha256\":\")[0-9a-f]+", "$1HASH")
