@@ -123,9 +123,7 @@
     a member whose binary has been replaced runs the previous version until it is restarted
     {{etcd_way_back}} rolls the change back
   tasks:
-    - name: Check the passwords
-      etcd.password_watch:
-        revision: "{{auth.revision}}"
+    - import_tasks: check-passwords.yml
       when: "!auth.skipped && auth.users"
 
     - name: Translate the configuration
@@ -158,9 +156,14 @@
         to_version: "{{etcd_step_version}}"
       when: member.fresh == false
 
-    - name: Restart the member
-      etcd.start:
-        alarms: "" # tolerate no alarms: there were none at the start
+    - block:
+        - name: Restart the member
+          etcd.start:
+            alarms: "" # tolerate no alarms: there were none at the start
+          register: restart
+      always:
+        - import_tasks: stop-exposed-members.yml
+          when: restart.failed && !auth.skipped && auth.users
 
 - name: After
   hosts: etcd
@@ -169,11 +172,10 @@
     etcd_target: "{{etcd_to}}"
     etcd_step_version: "{{etcd_target}}"
   tasks:
-    - name: Check the passwords
-      etcd.password_watch:
-        revision: "{{auth.revision}}"
-      run_once: true
+    - run_once: true
       when: "!auth.skipped && auth.users"
+      block:
+        - import_tasks: check-passwords.yml
 
     - name: Finish the downgrade
       etcd.downgrade:

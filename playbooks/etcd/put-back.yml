@@ -65,9 +65,7 @@
   defaults:
     etcd_old_archive: ""
   tasks:
-    - name: Check the passwords
-      etcd.password_watch:
-        revision: "{{auth.revision}}"
+    - import_tasks: check-passwords.yml
       when: "!auth.skipped && auth.users"
 
     - name: Check for changes since the member started
@@ -118,18 +116,22 @@
         to_version: "{{etcd_to}}"
       when: etcd.answers && member.fresh == false
 
-    - name: Restart the member
-      etcd.start:
+    - block:
+        - name: Restart the member
+          etcd.start:
+          register: restart
+      always:
+        - import_tasks: stop-exposed-members.yml
+          when: restart.failed && !auth.skipped && auth.users
 
 - name: After
   hosts: etcd
   become: true
   tasks:
-    - name: Check the passwords
-      etcd.password_watch:
-        revision: "{{auth.revision}}"
-      run_once: true
+    - run_once: true
       when: "!auth.skipped && auth.users"
+      block:
+        - import_tasks: check-passwords.yml
 
     - name: Verify the cluster
       etcd.verify:

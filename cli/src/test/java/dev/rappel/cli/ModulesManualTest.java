@@ -31,7 +31,7 @@ final class ModulesManualTest {
             # Modules
 
             These are the modules of [native playbooks](language.md); roles and Ansible playbooks have [their own](ansible-modules.md).
-            Every registered result also has `changed` and `skipped`. This page is generated from the modules' declarations, and
+            Every registered result also has `changed`, `skipped` and `failed`. This page is generated from the modules' declarations, and
             `rappel modules NAME` prints the same.
 
             """);

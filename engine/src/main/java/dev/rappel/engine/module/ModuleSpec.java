@@ -40,7 +40,9 @@ public record ModuleSpec<A extends Record>(
     /** The fields of every registered result. */
     public static final List<DeclaredOutput> EVERY_RESULT = List.of(
             new DeclaredOutput("changed", ValueType.Simple.BOOL, "Whether the task changed anything."),
-            new DeclaredOutput("skipped", ValueType.Simple.BOOL, "Whether the task was skipped by `when`."));
+            new DeclaredOutput("skipped", ValueType.Simple.BOOL, "Whether the task was skipped by `when`."),
+            new DeclaredOutput(
+                    "failed", ValueType.Simple.BOOL, "Whether the task has failed, for its `rescue` or `always`."));
 
     public ModuleSpec {
         result = List.copyOf(result);

@@ -148,7 +148,9 @@ final class KeptAuthenticationIT {
         setPasswordAtFirstStop(roll, "app");
 
         String output = Operator.run(roll, 3, Playbook34.SHIPPED, Playbook34.to(last, KEEP));
-        assertThat(output).contains("which etcd does not support", "etcd1: it accepts an empty password for app");
+        assertThat(output)
+                .contains("which etcd does not support", "etcd1: it accepts an empty password for app")
+                .containsPattern("stays: .*Stop a member that accepts an empty password");
         assertThat(Operator.exec(roll, "etcd1", "pgrep -x etcd || :")).isEmpty();
 
         Operator.exec(
@@ -212,7 +214,7 @@ final class KeptAuthenticationIT {
     }
 
     @Test
-    void the_loss_of_rappels_own_password_is_named_with_its_repair() throws Exception {
+    void the_loss_of_rappels_own_password_stops_the_member_and_the_printed_repair_works() throws Exception {
         TestRoll roll = cluster(3);
         setPasswordAtFirstStop(roll, "root");
 
@@ -220,6 +222,9 @@ final class KeptAuthenticationIT {
                 "run", Playbook34.SHIPPED, Playbook34.to(last, KEEP, "-y", "-e", "etcd_start_deadline=40s"));
         assertThat(run.status()).isNotZero();
         assertThat(run.out()).contains("etcd1: it accepts an empty password for root");
+        assertThat(Operator.exec(roll, "etcd1", "pgrep -x etcd || :"))
+                .as(run.out())
+                .isEmpty();
 
         Operator.exec(
                 roll,
@@ -227,6 +232,28 @@ final class KeptAuthenticationIT {
                 "echo root-word | "
                         + Operator.remedy(run.out(), "etcdctl user passwd \\w+").group() + " --interactive=false"
                         + AS_ROOT);
+        Operator.exec(
+                roll,
+                "etcd1",
+                Operator.remedy(run.out(), "systemctl\\s+start\\s+[\\w.]+")
+                        .group()
+                        .replaceAll("\\s+", " "));
         assertPasswordsOn(roll, "3.5");
+    }
+
+    @Test
+    void an_exposed_member_that_the_quorum_needs_keeps_running() throws Exception {
+        TestRoll roll = cluster(3);
+        setPasswordAtFirstStop(roll, "app");
+        String output = Operator.run(roll, 3, Playbook34.SHIPPED, Playbook34.to(last, KEEP));
+        Operator.exec(
+                roll,
+                "etcd1",
+                Operator.remedy(output, "systemctl start [\\w.]+").group());
+        Operator.exec(roll, "etcd2", "systemctl stop etcd");
+        Path stop = roll.written("stop.yml", "[{hosts: etcd, become: true, tasks: [etcd.stop_exposed: ]}]");
+
+        assertThat(Operator.run(roll, 4, stop, KEEP)).contains("quorum");
+        assertThat(Operator.exec(roll, "etcd1", "pgrep -x etcd")).isNotEmpty();
     }
 }

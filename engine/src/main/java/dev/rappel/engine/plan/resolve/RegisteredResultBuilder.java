@@ -68,6 +68,14 @@ public final class RegisteredResultBuilder {
         return with(with(of(known, false), "failed", new Value.Bool(true)), "msg", new Value.Text(message));
     }
 
+    /** Adds the field {@code failed}, which every native result has. Journals store it only where it is true. */
+    static Value.MapValue withFailed(Value.MapValue result, List<Value.MapValue> iterations) {
+        return with(
+                result,
+                ResultJudge.FAILED,
+                new Value.Bool(iterations.stream().anyMatch(one -> isTrue(one, ResultJudge.FAILED))));
+    }
+
     /** Returns a copy with one field added or replaced. */
     public static Value.MapValue with(Value.MapValue result, String name, Value value) {
         SequencedMap<String, Value> fields = new LinkedHashMap<>(result.fields());

@@ -143,9 +143,17 @@ public record TaskEvaluation(Play play, Task task, Host host, NameBindings learn
         ResultFormat format = task.results().format();
         List<Value.MapValue> converted =
                 results.stream().map(format::ofIteration).toList();
-        return task.loop().isPresent()
-                ? Optional.of(format.ofLoop(RegisteredResultBuilder.ofLoop(converted, items().orElse(List.of()))))
-                : converted.stream().reduce((_, last) -> last);
+        if (!task.isAnsible()) {
+            converted = converted.stream()
+                    .map(result -> RegisteredResultBuilder.withFailed(result, List.of(result)))
+                    .toList();
+        }
+        if (task.loop().isEmpty()) {
+            return converted.stream().reduce((_, last) -> last);
+        }
+        Value.MapValue loop = RegisteredResultBuilder.ofLoop(converted, items().orElse(List.of()));
+        return Optional.of(
+                task.isAnsible() ? format.ofLoop(loop) : RegisteredResultBuilder.withFailed(loop, converted));
     }
 
     /**
@@ -167,7 +175,7 @@ public record TaskEvaluation(Play play, Task task, Host host, NameBindings learn
                                 : module));
         SequencedMap<String, Value> result =
                 new LinkedHashMap<>(registered(results).orElseThrow().fields());
-        // The result of a native loop has neither field.
+        // The result of a loop may have neither field.
         result.putIfAbsent(ResultJudge.FAILED, new Value.Bool(true));
         result.putIfAbsent("msg", results.getLast().fields().getOrDefault("msg", new Value.Text("")));
         return Map.of(

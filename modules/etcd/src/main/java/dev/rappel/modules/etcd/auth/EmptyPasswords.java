@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -29,7 +30,16 @@ public record EmptyPasswords(
         SortedMap<String, StoredAuth> stored,
         SortedMap<String, List<String>> accepted,
         Map<String, Failure> unchecked) {
-    public static final EmptyPasswords NONE = of(new TreeMap<>(), Map.of());
+    public static final EmptyPasswords NONE = of(new TreeMap<>(), Map.of(), new Verdicts());
+
+    /** Remembers which hashes are those of the empty password, because bcrypt takes a tenth of a second for each. */
+    static final class Verdicts {
+        private final Map<String, Boolean> byHash = new ConcurrentHashMap<>();
+
+        boolean isEmptyPassword(String hash) {
+            return byHash.computeIfAbsent(hash, _ -> StoredAuth.matches(hash, ""));
+        }
+    }
 
     /** Whether there is a reason to look: a member runs 3.4, or rejects Rappel's own login. */
     public static boolean arePossible(ClusterState cluster) {
@@ -49,14 +59,16 @@ public record EmptyPasswords(
             }
             return host;
         });
-        return of(stored, unchecked);
+        return hosts.isEmpty()
+                ? NONE
+                : of(stored, unchecked, hosts.getFirst().runScoped(Verdicts.class, Verdicts.class, Verdicts::new));
     }
 
-    static EmptyPasswords of(SortedMap<String, StoredAuth> stored, Map<String, Failure> unchecked) {
+    static EmptyPasswords of(SortedMap<String, StoredAuth> stored, Map<String, Failure> unchecked, Verdicts verdicts) {
         Set<String> empty = stored.values().stream()
                 .flatMap(auth -> auth.hashes().values().stream())
                 .distinct()
-                .filter(hash -> StoredAuth.matches(hash, ""))
+                .filter(verdicts::isEmptyPassword)
                 .collect(Collectors.toSet());
         SortedMap<String, List<String>> accepted = new TreeMap<>();
         stored.forEach((host, auth) -> accepted.put(
@@ -69,6 +81,18 @@ public record EmptyPasswords(
 
     public boolean isEnabled() {
         return stored.values().stream().anyMatch(auth -> auth.rules().enabled());
+    }
+
+    /** Returns all hosts, whether or not their members could be examined. */
+    public List<String> hosts() {
+        return Stream.concat(stored.keySet().stream(), unchecked.keySet().stream())
+                .sorted()
+                .toList();
+    }
+
+    /** Whether a host's member lets anybody log in as a user whom its peers protect. */
+    public boolean exposes(String host) {
+        return isEnabled() && !disputed().accepted.getOrDefault(host, List.of()).isEmpty();
     }
 
     /** Omits the users whose password is empty on every member, which may be on purpose. */

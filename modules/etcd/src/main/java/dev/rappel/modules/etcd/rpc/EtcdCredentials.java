@@ -12,4 +12,9 @@ public record EtcdCredentials(String user, Value.Secret password, Optional<Value
     public EtcdCredentials(String user, Value.Secret password) {
         this(user, password, Optional.empty());
     }
+
+    /** Returns a password as it is sent to etcd. */
+    public static String reveal(Value.Secret password) {
+        return password.reveal() instanceof Value.Scalar scalar ? scalar.written() : "";
+    }
 }

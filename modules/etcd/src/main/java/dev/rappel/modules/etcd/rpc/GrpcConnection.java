@@ -163,7 +163,7 @@ final class GrpcConnection implements AutoCloseable {
 
     /** Authenticates the user; returns empty if authentication is disabled. */
     private Optional<Value.Secret> token(EtcdCredentials user) throws Failure, InterruptedException {
-        String password = user.password().reveal() instanceof Value.Scalar scalar ? scalar.written() : "";
+        String password = EtcdCredentials.reveal(user.password());
         AuthenticateRequest request = AuthenticateRequest.newBuilder()
                 .setName(user.user())
                 .setPassword(password)

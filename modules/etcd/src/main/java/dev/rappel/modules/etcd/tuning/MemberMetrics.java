@@ -72,6 +72,11 @@ public record MemberMetrics(Map<String, Double> samples, double seconds) {
         return new MemberMetrics(difference, seconds - earlier.seconds);
     }
 
+    /** Returns the auth revision that the member has applied. */
+    public long authRevision() {
+        return samples.getOrDefault("etcd_debugging_auth_revision", 0.0).longValue();
+    }
+
     /** Whether there are enough round-trip samples to rely on. */
     boolean knowsRoundTrips() {
         return samples.entrySet().stream()

@@ -6,6 +6,7 @@ import dev.rappel.engine.value.Doc;
 import dev.rappel.engine.value.ExampleValue;
 import dev.rappel.engine.value.FlattenedRecord;
 import dev.rappel.modules.etcd.cluster.MemberAccess;
+import dev.rappel.modules.etcd.rpc.EtcdCredentials;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -74,6 +75,6 @@ public record AuthArguments(
     Optional<String> passwordOf(String user) {
         return Optional.ofNullable(declaredUsers().get(user))
                 .flatMap(DeclaredUser::password)
-                .map(DeclaredUser::reveal);
+                .map(EtcdCredentials::reveal);
     }
 }

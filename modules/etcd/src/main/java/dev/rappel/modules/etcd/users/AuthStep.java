@@ -17,7 +17,7 @@ import java.util.function.UnaryOperator;
  * @param role the one that a user gets or loses
  */
 record AuthStep(Operation operation, String name, String role, Optional<Grant> grant) {
-    /** In the order in which they are made, so that whoever has access before and after never lacks it in between. */
+    /** In the order in which they are made: access is granted before any is taken away. */
     enum Operation {
         DISABLE,
         ADD_ROLE,

@@ -3,6 +3,7 @@ package dev.rappel.modules.etcd.users;
 import dev.rappel.engine.value.DefaultValue;
 import dev.rappel.engine.value.Doc;
 import dev.rappel.engine.value.Value;
+import dev.rappel.modules.etcd.rpc.EtcdCredentials;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
@@ -21,15 +22,11 @@ public record DeclaredUser(
         if (password.isPresent() && noPassword) {
             throw new IllegalArgumentException("give either `password` or `no_password`");
         }
-        if (password.map(secret -> reveal(secret).getBytes(StandardCharsets.UTF_8).length)
+        if (password.map(secret -> EtcdCredentials.reveal(secret).getBytes(StandardCharsets.UTF_8).length)
                 .filter(length -> length == 0 || length > MAX_PASSWORD_BYTES)
                 .isPresent()) {
             throw new IllegalArgumentException(
                     "a password must have 1 to 72 bytes; for a user with a certificate, set `no_password: true`");
         }
-    }
-
-    static String reveal(Value.Secret secret) {
-        return secret.reveal() instanceof Value.Scalar scalar ? scalar.written() : "";
     }
 }

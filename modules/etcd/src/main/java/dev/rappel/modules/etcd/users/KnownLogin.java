@@ -96,7 +96,7 @@ record KnownLogin(
         String name = user.get();
         if (!after.users().containsKey(name)) {
             return Optional.of("its user " + name + " would not exist");
-        } else if (password.filter(secret -> !change.willAccept(name, DeclaredUser.reveal(secret)))
+        } else if (password.filter(secret -> !change.willAccept(name, EtcdCredentials.reveal(secret)))
                 .isPresent()) {
             return Optional.of("its user " + name + " would have another password");
         } else if (needs.isEmpty() && !after.isRoot(name)) {
@@ -114,7 +114,7 @@ record KnownLogin(
         return !before.enabled()
                 || user.filter(name -> (before.isRoot(name) && !after.isRoot(name))
                                 || !before.grantsOf(name).stream().allMatch(grant -> after.allows(name, grant))
-                                || password.map(DeclaredUser::reveal)
+                                || password.map(EtcdCredentials::reveal)
                                         .filter(text -> change.accepts(name, text) && !change.willAccept(name, text))
                                         .isPresent())
                         .isPresent();

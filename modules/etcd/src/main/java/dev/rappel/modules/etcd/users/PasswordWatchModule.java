@@ -17,25 +17,21 @@ import dev.rappel.modules.etcd.auth.StoredAuth;
 import dev.rappel.modules.etcd.cluster.ClusterProblem;
 import dev.rappel.modules.etcd.cluster.MemberAccessByHost;
 import dev.rappel.modules.etcd.cluster.MemberReason;
-import dev.rappel.modules.etcd.host.member.MemberDiscovery;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
-import java.util.stream.Stream;
 
 /** Ends a roll between 3.4 and 3.5 in which somebody has changed a user. It needs no login, whose password may be that change. */
-public record PasswordWatchModule(MemberDiscovery discovery) implements Module<PasswordWatchArguments, EmptyPasswords> {
+public record PasswordWatchModule() implements Module<PasswordWatchArguments, EmptyPasswords> {
     private static final String REVISION = "revision";
 
     public static final ModuleSpec<PasswordWatchArguments> SPEC = ModuleSpec.of(
                     "etcd.password_watch", PasswordWatchArguments.class, """
             Watches the users during a roll between 3.4 and 3.5. Without `revision`, it checks that no member \
             accepts an empty password that another rejects, and returns the auth revision. With it, it also fails \
-            if a user or a role has changed. If authentication is on, it then stops the members that accept such \
-            a password, as far as the quorum allows. Make it the first task of each host's turn, and repeat it \
-            after the roll: as the last task, its failure would roll the host back and start the member again.\
+            if a user or a role has changed. Make it the first task of each host's turn, and repeat it after the \
+            roll. If it fails, follow it with `etcd.stop_exposed`.\
             """, """
             - name: Record the auth revision
               etcd.password_watch:
@@ -45,7 +41,8 @@ public record PasswordWatchModule(MemberDiscovery discovery) implements Module<P
             """)
             .results(
                     Outputs.integer(REVISION, "The auth revision, which rises with each change to a user or a role."),
-                    Outputs.bool("users", "Whether the cluster has users."));
+                    Outputs.bool("users", "Whether the cluster has users."),
+                    Outputs.texts("hosts", "Without `revision`: the hosts of the cluster."));
 
     @Override
     public ModuleSpec<PasswordWatchArguments> spec() {
@@ -71,7 +68,7 @@ public record PasswordWatchModule(MemberDiscovery discovery) implements Module<P
                 throw failure;
             }
         }
-        return new EmptyPasswords(found.stored(), found.accepted(), Map.of());
+        return found;
     }
 
     @Override
@@ -111,16 +108,8 @@ public record PasswordWatchModule(MemberDiscovery discovery) implements Module<P
         boolean changed = revisions(found).anyMatch(revision -> revision > recorded);
         List<ClusterProblem> problems = (changed ? found : found.disputed()).problems();
         if (!problems.isEmpty()) {
-            List<ClusterProblem> stops = found.isEnabled()
-                    ? new ExposedMembers(host, connections(call), discovery)
-                            .stop(found.disputed().problems().stream()
-                                    .map(ClusterProblem::who)
-                                    .toList())
-                    : List.of();
             throw ClusterProblem.failure(
-                    Failure.Kind.FAILED,
-                    "a password was set while 3.4 and 3.5 were mixed",
-                    Stream.concat(stops.stream(), problems.stream()).toList());
+                    Failure.Kind.FAILED, "a password was set while 3.4 and 3.5 were mixed", problems);
         } else if (changed) {
             throw Failure.of(Failure.Kind.FAILED, "a user or a role was changed during the roll")
                     .why("the auth revision is no longer " + recorded + "; no running member accepts an empty password")
@@ -151,6 +140,7 @@ public record PasswordWatchModule(MemberDiscovery discovery) implements Module<P
                                 .revision()
                                 .orElseGet(() -> revisions(state).max().orElse(0)))
                 .put("users", call.args().revision().isPresent() || hasUsers(state))
+                .put("hosts", state.hosts())
                 .fields();
     }
 

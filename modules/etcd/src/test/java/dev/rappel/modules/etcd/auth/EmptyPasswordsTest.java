@@ -32,8 +32,21 @@ final class EmptyPasswordsTest {
     void only_members_with_an_empty_password_are_named(boolean enabled, String first, String second, String named) {
         assertThat(ClusterProblem.affected(EmptyPasswords.of(
                                 new TreeMap<>(Map.of("h1", root(enabled, first), "h2", root(enabled, second))),
-                                Map.of())
+                                Map.of(),
+                                new EmptyPasswords.Verdicts())
                         .problems()))
                 .isEqualTo(named);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true, word, '', true", "true, '', word, false", "false, word, '', false", "true, '', '', false"})
+    void a_member_is_exposed_only_if_authentication_is_on_and_a_peer_rejects_the_password(
+            boolean enabled, String peer, String own, boolean exposed) {
+        EmptyPasswords found = EmptyPasswords.of(
+                new TreeMap<>(Map.of("h1", root(enabled, peer), "h2", root(enabled, own))),
+                Map.of(),
+                new EmptyPasswords.Verdicts());
+
+        assertThat(found.exposes("h2")).isEqualTo(exposed);
     }
 }

@@ -91,7 +91,6 @@ public final class MemberStopModule implements DisruptingModule<MemberStopArgume
         if (!member.isUnit()) {
             return VersionChangeCheck.noUnit(member).blocked();
         }
-        Step stop = member.supervisor().stop(member, timeouts(member, call));
         if (!state.running()) {
             return new Change.None<>();
         }
@@ -103,15 +102,20 @@ public final class MemberStopModule implements DisruptingModule<MemberStopArgume
             OtherEtcdInstances other = member.otherInstances();
             return new Change.Blocked<>(other.why(member.unit(), true), other.help());
         }
-        Act act = Act.quiet(
+        return new Change.Some<>(
+                List.of(stop(member, call.args().deadline())), new State(member.stopped(), false), Set.of());
+    }
+
+    /** Returns the act that stops a running member until something starts it. */
+    public static Act stop(DiscoveredMember member, Optional<Duration> deadline) {
+        Step stop = member.supervisor().stop(member, MemberTimeouts.of(member, deadline));
+        return Act.quiet(
                         Act.Kind.INTERRUPT, member.displayName(), "stop" + MemberRestartModule.dependents(member), stop)
-                // The script's parameters describe the process, which may not run yet in
-                // the plan.
+                // The script's parameters describe the process, which may not run yet in the plan.
                 .withDetails(Map.of("action", "stop"))
                 .withAddedEffects(List.of(
                         new Disruption(member.supervisor().target(member), Disruption.Extent.LASTING),
                         new PlannedUnitState(member.unit(), false)));
-        return new Change.Some<>(List.of(act), new State(member.stopped(), false), Set.of());
     }
 
     private static MemberTimeouts timeouts(DiscoveredMember member, ModuleCall<MemberStopArguments> call) {
