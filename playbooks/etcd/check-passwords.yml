@@ -6,5 +6,5 @@
         revision: "{{auth.revision}}"
       register: passwords
   always:
-    - import_tasks: stop-exposed-members.yml
+    - include_tasks: stop-exposed-members.yml
       when: passwords.failed

@@ -122,7 +122,7 @@
           register: restart
       always:
         - import_tasks: stop-exposed-members.yml
-          when: restart.failed && !auth.skipped && auth.users
+          when: [restart.failed, "!auth.skipped && auth.users"]
 
 - name: After
   hosts: etcd

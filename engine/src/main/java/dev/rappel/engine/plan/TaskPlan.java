@@ -18,7 +18,7 @@ import java.util.stream.Stream;
  * @param module the module's name
  * @param where {@code file:line:column}
  * @param readOnly whether the task cannot modify any host, whatever state it finds
- * @param onFailure whether the task runs only to rescue a failure
+ * @param onFailure whether the task runs only after a failure
  * @param follows the earlier tasks whose {@code changed} result this task tests
  * @param changedEarlier the hosts that it changed in the run being resumed
  * @param hostPlans the outcomes on each host that runs it, in the play's order

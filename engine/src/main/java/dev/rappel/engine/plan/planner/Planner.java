@@ -357,7 +357,7 @@ public final class Planner {
                 task.module().name(),
                 task.span().at(),
                 hostIterations.stream().noneMatch(host -> host.mayChangeHost),
-                task.isRescue(),
+                task.runsOnlyOnFailure(),
                 follows,
                 executors.stream()
                         .filter(host -> calls.isChangedEarlier(task, host))
@@ -581,7 +581,7 @@ public final class Planner {
     }
 
     private static String deferredBy(Task task) {
-        return task.isRescue() ? "only on failure" : PlannedCallResult.EARLIER;
+        return task.runsOnlyOnFailure() ? "only on failure" : PlannedCallResult.EARLIER;
     }
 
     /** Whether the call only judges values, as {@code assert} and {@code fail} do. Native playbooks list every blocker. */

@@ -36,8 +36,9 @@ final class TaskPrefetch implements AutoCloseable {
     TaskPrefetch(List<PrefetchedHost> hosts, Play play, List<Task> tasks, CallResolver calls, Hosts access, int forks) {
         // Skip run_once tasks, which would otherwise be observed on every host, and rescue tasks, which are not
         // observed.
-        List<Task> perHost =
-                tasks.stream().filter(t -> !t.runOnce() && !t.isRescue()).toList();
+        List<Task> perHost = tasks.stream()
+                .filter(t -> !t.runOnce() && !t.runsOnlyOnFailure())
+                .toList();
         if (perHost.size() > 1) {
             hosts.forEach(host -> this.hosts.put(host.name(), host));
         }

@@ -12,6 +12,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.SequencedMap;
 import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -56,6 +57,8 @@ public record Task(
         OptionalInt throttle,
         Set<String> tags,
         SourceSpan span) {
+
+    private static final Pattern FAILED_RESULT = Pattern.compile("\\w+\\.failed");
 
     public Task {
         arguments = Collections.unmodifiableSequencedMap(new LinkedHashMap<>(arguments));
@@ -147,6 +150,16 @@ public record Task(
     /** Whether the task runs only after another one has failed. */
     public boolean isRescue() {
         return sections.stream().anyMatch(section -> section.part() == BlockSection.Part.RESCUE);
+    }
+
+    /** Whether the task is a rescue, or has the condition {@code RESULT.failed}. Native tasks cannot ignore a failure. */
+    public boolean runsOnlyOnFailure() {
+        return isRescue()
+                || (!isAnsible()
+                        && conditions().stream()
+                                .anyMatch(condition -> FAILED_RESULT
+                                        .matcher(condition.text().strip())
+                                        .matches()));
     }
 
     /** Whether the task is written in Ansible's language. */
