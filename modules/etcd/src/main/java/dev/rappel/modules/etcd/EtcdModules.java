@@ -50,7 +50,6 @@ import dev.rappel.modules.etcd.urls.TlsPlanModule;
 import dev.rappel.modules.etcd.users.AuthExportModule;
 import dev.rappel.modules.etcd.users.AuthModule;
 import dev.rappel.modules.etcd.users.PasswordWatchModule;
-import dev.rappel.modules.etcd.users.StopExposedModule;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -78,7 +77,6 @@ public final class EtcdModules implements ModuleSource {
                 new ModuleRegistration(AuthModule.SPEC, () -> new AuthModule(host.discovery())),
                 new ModuleRegistration(AuthExportModule.SPEC, AuthExportModule::new),
                 new ModuleRegistration(PasswordWatchModule.SPEC, PasswordWatchModule::new),
-                new ModuleRegistration(StopExposedModule.SPEC, () -> new StopExposedModule(host.discovery())),
                 new ModuleRegistration(CompareModule.SPEC, CompareModule::new),
                 new ModuleRegistration(HealthSpecs.VERIFY, VerifyModule::new),
                 new ModuleRegistration(HealthSpecs.CERTIFICATES, CertificateExpiryModule::new),

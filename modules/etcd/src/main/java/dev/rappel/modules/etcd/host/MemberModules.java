@@ -10,6 +10,7 @@ import dev.rappel.modules.etcd.host.options.OptionsModule;
 import dev.rappel.modules.etcd.host.restart.MemberRebootModule;
 import dev.rappel.modules.etcd.host.restart.MemberRestartModule;
 import dev.rappel.modules.etcd.host.restart.MemberStopModule;
+import dev.rappel.modules.etcd.host.restart.StopExposedModule;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -40,6 +41,7 @@ public final class MemberModules {
                 new ModuleRegistration(
                         ConfigTranslationModule.SPEC, () -> new ConfigTranslationModule(caches().digests())),
                 new ModuleRegistration(MemberRestartModule.SPEC, () -> new MemberRestartModule(caches().digests())),
+                new ModuleRegistration(StopExposedModule.SPEC, () -> new StopExposedModule(discovery())),
                 new ModuleRegistration(MemberStopModule.SPEC, () -> new MemberStopModule(caches().digests())),
                 new ModuleRegistration(
                         OptionsModule.SPEC,

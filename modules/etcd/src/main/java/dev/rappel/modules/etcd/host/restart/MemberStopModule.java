@@ -107,7 +107,7 @@ public final class MemberStopModule implements DisruptingModule<MemberStopArgume
     }
 
     /** Returns the act that stops a running member until something starts it. */
-    public static Act stop(DiscoveredMember member, Optional<Duration> deadline) {
+    static Act stop(DiscoveredMember member, Optional<Duration> deadline) {
         Step stop = member.supervisor().stop(member, MemberTimeouts.of(member, deadline));
         return Act.quiet(
                         Act.Kind.INTERRUPT, member.displayName(), "stop" + MemberRestartModule.dependents(member), stop)

@@ -1,4 +1,4 @@
-package dev.rappel.modules.etcd.users;
+package dev.rappel.modules.etcd.host.restart;
 
 import dev.rappel.engine.module.Act;
 import dev.rappel.engine.module.Change;
@@ -18,8 +18,6 @@ import dev.rappel.modules.etcd.cluster.MemberAccessByHost;
 import dev.rappel.modules.etcd.host.member.DiscoveredMember;
 import dev.rappel.modules.etcd.host.member.MemberDiscovery;
 import dev.rappel.modules.etcd.host.member.MemberScripts;
-import dev.rappel.modules.etcd.host.restart.MemberStopArguments;
-import dev.rappel.modules.etcd.host.restart.MemberStopModule;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
