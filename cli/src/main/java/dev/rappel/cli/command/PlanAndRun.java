@@ -19,6 +19,7 @@ import dev.rappel.cli.terminal.CommandOutput;
 import dev.rappel.cli.terminal.ExitCode;
 import dev.rappel.cli.terminal.OutputCapabilities;
 import dev.rappel.cli.terminal.SignalHandling;
+import dev.rappel.cli.terminal.TerminalQuestions;
 import dev.rappel.engine.event.Event;
 import dev.rappel.engine.event.NextCommand;
 import dev.rappel.engine.journal.EventJson;
@@ -36,6 +37,8 @@ import dev.rappel.engine.report.PlanText;
 import dev.rappel.engine.report.ResultText;
 import dev.rappel.engine.report.RunSummaryText;
 import dev.rappel.engine.report.UnknownHostsText;
+import dev.rappel.engine.run.PaceRules;
+import dev.rappel.engine.run.control.Pace;
 import dev.rappel.engine.secret.KnownSecrets;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.value.Value;
@@ -70,6 +73,8 @@ final class PlanAndRun {
 
     /** When the run has begun, if it locks its hosts before it is planned. */
     private Optional<Instant> lockedAt = Optional.empty();
+
+    private Pace requestedPace = Pace.NONE;
 
     /** The saved plan that the command runs. */
     private Optional<Plan> savedPlan = Optional.empty();
@@ -111,6 +116,10 @@ final class PlanAndRun {
     /** Sets the commands to suggest if the plan turns out to be blocked or stale. */
     void suggest(List<NextCommand> commands) {
         next = List.copyOf(commands);
+    }
+
+    void setPace(Pace pace) {
+        requestedPace = pace;
     }
 
     void suggestIfUnreachable(Function<List<String>, List<NextCommand>> commands) {
@@ -271,6 +280,7 @@ final class PlanAndRun {
             throw made.classify(refusal(made, resultsOnly, style));
         }
         UnfinishedRunWarning.print(plan, output);
+        Pace pace = pace(made, resumed);
         // Only a run records that hosts were left out.
         if (noOp && !printsResults && !output.json() && plan.resumed().leftOut().isEmpty()) {
             return ExitCode.DONE; // a run would only repeat the same checks
@@ -281,8 +291,8 @@ final class PlanAndRun {
             runOptions.requireApproval(output);
             reviewed.requireUnchanged();
         }
-        RunExecution execution =
-                new RunExecution(output, work.verbose(), interruption(), reconnect, runOptions.rollsBack(), metrics);
+        RunExecution execution = new RunExecution(
+                output, work.verbose(), interruption(), reconnect, runOptions.rollsBack(), metrics, pace);
         Event.RunEnded ended;
         try (RunFiles files =
                 RunFiles.create(StateDirectory.ofThisUser(), lockedAt.orElseGet(Instant::now), made, resumed)) {
@@ -296,6 +306,19 @@ final class PlanAndRun {
             output.text(List.of(text.end(plan, Optional.empty())));
         }
         return ended.failure().map(f -> ExitCode.of(f.kind())).orElse(ExitCode.DONE);
+    }
+
+    /** Returns the pace that was asked for, or else the one that the resumed run has not completed. */
+    private Pace pace(PlanCreation.Result.Created made, Optional<RunHistory.Entry> resumed) throws Failure {
+        Plan plan = made.plan();
+        Pace pace = requestedPace.orContinuing(resumed.map(RunHistory.Entry::run), plan);
+        suggest(List.of());
+        new PaceRules(plan, made.session().loaded().plays()).check(pace, !output.json() && TerminalQuestions.canAsk());
+        if (pace.slowsDown() && !output.json()) {
+            output.text(List.of("Pace: " + String.join(" ", pace.options())
+                    + (pace.inherited() ? " (left from the resumed run; any pace option replaces it)" : "")));
+        }
+        return pace;
     }
 
     /** Prints what a blocked read-only playbook has found, which is often the answer, and returns the refusal. */

@@ -6,6 +6,7 @@ import dev.rappel.cli.session.AccessOptions;
 import dev.rappel.cli.session.ConnectingCommandOptions;
 import dev.rappel.cli.session.History;
 import dev.rappel.cli.session.LoadedPlaybooks;
+import dev.rappel.cli.session.PaceOptions;
 import dev.rappel.cli.session.PlanCreation;
 import dev.rappel.cli.session.PlaybookOptions;
 import dev.rappel.cli.session.PlaybookRunOptions;
@@ -72,6 +73,9 @@ public final class ResumeCommand implements Callable<Integer> {
     private PlaybookRunOptions runOptions = new PlaybookRunOptions();
 
     @Mixin
+    private PaceOptions paceOptions = new PaceOptions();
+
+    @Mixin
     private RolloutOptions rolloutOptions = new RolloutOptions();
 
     @Override
@@ -98,6 +102,7 @@ public final class ResumeCommand implements Callable<Integer> {
                             .help(
                                     "resume the run of one cluster, which `rappel status` names; or delete a lost host from the inventory");
                 }
+                paceOptions.requireAbsentInFleet();
                 yield run.fleet(rolloutOptions).resume(fleet, extraOptions);
             }
         };
@@ -106,6 +111,7 @@ public final class ResumeCommand implements Callable<Integer> {
     private ExitCode resume(PlanAndRun run, History history, RunHistory.Entry named, PlaybookOptions extraOptions)
             throws Failure, InterruptedException {
         rolloutOptions.requireAbsent();
+        run.setPace(paceOptions.pace());
         // A run that has been resumed before is continued from where its latest successor stopped.
         List<RunHistory.Entry> chain = history.chainOf(named);
         RunHistory.Entry previous = chain.getLast();
@@ -117,6 +123,7 @@ public final class ResumeCommand implements Callable<Integer> {
         plan.requireGuards();
         run.suggest(history.next(previous));
         if (previous.run().isUndo() && !previous.run().isDone()) {
+            paceOptions.requireAbsent("an undo", "undo one host at a time with -l");
             return new RunReversal(run, history, previous).resume(extraOptions, remaining, conflicts.choices());
         }
         conflicts.requireAbsent();

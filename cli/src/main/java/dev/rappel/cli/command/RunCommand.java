@@ -7,6 +7,7 @@ import dev.rappel.cli.help.Examples;
 import dev.rappel.cli.help.OptionGroup;
 import dev.rappel.cli.help.OptionGroup.Heading;
 import dev.rappel.cli.session.ConnectingCommandOptions;
+import dev.rappel.cli.session.PaceOptions;
 import dev.rappel.cli.session.PlaybookOptions;
 import dev.rappel.cli.session.PlaybookRunOptions;
 import dev.rappel.cli.session.SavedPlan;
@@ -42,6 +43,7 @@ import picocli.CommandLine.Spec;
             "7:a host is unreachable, refused the login or was lost during the run",
             "8:failed and rolled back, along with partly changed hosts of the same batch",
             "9:failed or aborted; manual action is needed",
+            "11:paused by --stop-after, or by declining --confirm",
             "64:usage error",
             "65:invalid input file",
             "130, 143:stopped on request, at a safe point"
@@ -76,6 +78,9 @@ public final class RunCommand implements Callable<Integer> {
 
     @Mixin
     private FleetOptions fleetOptions = new FleetOptions();
+
+    @Mixin
+    private PaceOptions paceOptions = new PaceOptions();
 
     @Mixin
     private RolloutOptions rolloutOptions = new RolloutOptions();
@@ -121,6 +126,7 @@ public final class RunCommand implements Callable<Integer> {
             return runFleet(run, new FleetInput(files, options, each.get(), false), Optional.empty());
         }
         rolloutOptions.requireAbsent();
+        run.setPace(paceOptions.pace());
         if (name != null) {
             throw FleetOptions.onlyForFleets("--name");
         }
@@ -144,6 +150,7 @@ public final class RunCommand implements Callable<Integer> {
 
     private ExitCode runFleet(PlanAndRun run, FleetInput input, Optional<ClusterPlans.Saved> saved)
             throws Failure, InterruptedException {
+        paceOptions.requireAbsentInFleet();
         return run.fleet(rolloutOptions).run(input, fleetOptions.shard(), Optional.ofNullable(name), saved);
     }
 }

@@ -95,7 +95,8 @@ public final class RunStatusCommand implements Callable<Integer> {
         return switch (run.state()) {
             case RecordedRun.State.Running _ -> "running";
             case RecordedRun.State.Killed _ -> "interrupted";
-            case RecordedRun.State.Ended ended -> ended.failure().isEmpty() ? "done" : "failed";
+            case RecordedRun.State.Ended ended ->
+                ended.failure().isEmpty() ? "done" : run.isPaused() ? "paused" : "failed";
         };
     }
 

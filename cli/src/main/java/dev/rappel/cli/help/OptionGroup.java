@@ -16,6 +16,7 @@ public @interface OptionGroup {
         GENERAL("Options"),
         INVENTORY("Inventory options"),
         PLAYBOOK("Playbook options"),
+        PACE("Pace options"),
         CONNECTION("Connection options"),
         VAULT("Vault options"),
         FLEET("Fleet options"),

@@ -98,7 +98,7 @@ final class MissingChanges {
                         List<Act> acts = host.iterations().get(i).changingActs().stream()
                                 .filter(act -> !act.followsRole())
                                 .toList();
-                        if (!acts.isEmpty() && !task.onFailure()) {
+                        if (!acts.isEmpty() && !task.onFailure() && task.hook().isEmpty()) {
                             changes.put(
                                     new Iteration(play.number(), task.number(), i, host.host()),
                                     new Change(play.number(), task.where(), task.title(), host.host(), acts));

@@ -18,6 +18,7 @@ import dev.rappel.engine.report.PlainRunView;
 import dev.rappel.engine.report.ResultText;
 import dev.rappel.engine.report.RunText;
 import dev.rappel.engine.run.PlanRunner;
+import dev.rappel.engine.run.control.Pace;
 import dev.rappel.engine.run.control.Prompter;
 import dev.rappel.engine.run.control.RunSettings;
 import dev.rappel.engine.run.control.TimeSource;
@@ -40,11 +41,12 @@ public record RunExecution(
         SignalHandling signals,
         Duration reconnect,
         boolean rollsBack,
-        CommandMetrics metrics) {
+        CommandMetrics metrics,
+        Pace pace) {
 
     public RunExecution(
             CommandOutput output, boolean verbose, SignalHandling signals, Duration reconnect, boolean rollsBack) {
-        this(output, verbose, signals, reconnect, rollsBack, new CommandMetrics());
+        this(output, verbose, signals, reconnect, rollsBack, new CommandMetrics(), Pace.NONE);
     }
 
     /**
@@ -112,7 +114,8 @@ public record RunExecution(
                         metrics.recording(
                                 made.plan(),
                                 printsResults ? new AdHocResultView(view, output.secrets(), inFull) : view),
-                        settings(session, files.name(), prompter, reconnect, rollsBack));
+                        settings(session, files.name(), prompter, reconnect, rollsBack)
+                                .with(pace));
     }
 
     /** Returns the settings of a run of this name. */

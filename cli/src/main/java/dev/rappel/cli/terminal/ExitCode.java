@@ -17,6 +17,8 @@ public enum ExitCode {
     NEEDS_A_PERSON(9),
     /** With {@code rehearse}: nothing failed, but not every change could be rehearsed. */
     INCOMPLETE(10),
+    /** A roll has paused between two members, as it was asked to. */
+    PAUSED(11),
     USAGE(64),
     INVALID(65),
     INTERRUPTED(130);
@@ -42,6 +44,7 @@ public enum ExitCode {
             case FAILED -> FAILED;
             case PUT_BACK -> PUT_BACK;
             case INTERRUPTED -> INTERRUPTED;
+            case PAUSED -> PAUSED;
             case STUCK -> NEEDS_A_PERSON;
         };
     }

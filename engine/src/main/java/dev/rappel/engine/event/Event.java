@@ -5,6 +5,7 @@ import dev.rappel.engine.ledger.Entry;
 import dev.rappel.engine.ledger.HostRecord;
 import dev.rappel.engine.ledger.Interruption;
 import dev.rappel.engine.ledger.Invocation;
+import dev.rappel.engine.ledger.OpenHooks;
 import dev.rappel.engine.ledger.Place;
 import dev.rappel.engine.module.Act;
 import dev.rappel.engine.module.GuardVerdict;
@@ -20,6 +21,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.OptionalLong;
 
 /** An event in a run. */
@@ -250,6 +252,16 @@ public sealed interface Event {
 
     /** The blocks whose {@code always} a host has yet to finish have changed. */
     record BlocksDue(Instant at, String host, int play, List<BatchFailure.OpenBlock> blocks) implements Bookkeeping {}
+
+    /**
+     * The operator has set the pace of the run.
+     *
+     * @param leave how many of the planned turns are to remain at the pause
+     */
+    record PaceSet(Instant at, boolean confirm, Optional<Duration> soak, OptionalInt leave) implements Bookkeeping {}
+
+    /** A host has reached a stage of its hooks. */
+    record HooksProgressed(Instant at, String host, int play, OpenHooks.Stage stage) implements Bookkeeping {}
 
     /** A lookup that may have effects has returned. The result is opaque, and sealed in the journal. */
     record LookupRan(Instant at, Place place, String result) implements Bookkeeping {}

@@ -23,7 +23,7 @@ final class ChangeBalance {
         SequencedSet<EndState.Work> reverted = new LinkedHashSet<>();
         SequencedSet<EndState.Work> remaining = new LinkedHashSet<>();
         for (Entry entry : entries) {
-            if (entry.onlyRead() || entry.isFailedCheck()) {
+            if (entry.onlyRead() || entry.isFailedCheck() || entry.has(Entry.Mark.HOOKS_CLOSED)) {
                 continue;
             }
             List<String> subjects = kept.getOrDefault(entry.place().host(), List.of());

@@ -75,6 +75,8 @@ public final class EventJson {
                 Event.BatchFailed.class,
                 inline("failure"),
                 field("rolls_back").after("at"));
+        event("pace_set", Event.PaceSet.class, "confirm", "soak", "leave");
+        event("hooks_progressed", Event.HooksProgressed.class, "host", "play", "stage");
         event("host_done", Event.HostDone.class, "play", "host");
         event("host_lost", Event.HostLost.class, "host", "failure");
         event("soaking", Event.SoakStarted.class, "play", "time");

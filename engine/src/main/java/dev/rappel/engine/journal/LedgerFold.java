@@ -11,6 +11,7 @@ import dev.rappel.engine.ledger.Interruption;
 import dev.rappel.engine.ledger.Invocation;
 import dev.rappel.engine.ledger.Invocation.Trait;
 import dev.rappel.engine.ledger.Ledger;
+import dev.rappel.engine.ledger.OpenHooks;
 import dev.rappel.engine.ledger.Place;
 import dev.rappel.engine.ledger.PointOfNoReturn;
 import dev.rappel.engine.ledger.ServiceWatch;
@@ -70,6 +71,7 @@ public final class LedgerFold {
     }
 
     private final EntryTable entries = new EntryTable();
+    private final HookTable hooks = new HookTable();
     private final Map<Key, TaskOutcome> outcomes = new LinkedHashMap<>();
     private final Map<Place, Running> running = new HashMap<>();
     private final List<Ledger.Phase> phases = new ArrayList<>();
@@ -159,6 +161,7 @@ public final class LedgerFold {
             case Event.BatchFailed failed -> fail(failed.failure());
             case Event.StatesRecorded taken -> add(taken.observed().at(entries.nextId()));
             case Event.BlocksDue blocks -> setDue(blocks.host(), blocks.play(), blocks.blocks());
+            case Event.HooksProgressed progressed -> progress(progressed);
             case Event.UndoStepStarted step ->
                 step.entry()
                         .ifPresent(id ->
@@ -198,6 +201,7 @@ public final class LedgerFold {
         firstOwnId = entries.nextId();
         // The IDs of reverted entries are used again.
         carried.records().forEach(taken -> add(taken.at(Math.min(taken.nextEntry(), firstOwnId))));
+        carried.openHooks().forEach(hooks::put);
         carried.due().forEach(blocks -> due.put(blocks.host(), blocks));
         carriedOpen =
                 carried.entries().stream().filter(Entry::isOpen).map(Entry::id).collect(Collectors.toSet());
@@ -213,6 +217,21 @@ public final class LedgerFold {
                 .map(TaskPlan::title)
                 .toList();
         due.compute(host, (_, _) -> blocks.isEmpty() ? null : new Ledger.DueBlocks(host, play, blocks, titles));
+    }
+
+    private void progress(Event.HooksProgressed event) {
+        hooks.apply(event, plays.get(event.play()));
+        if (event.stage() == OpenHooks.Stage.CLOSED) {
+            entries.updateHost(
+                    event.host(),
+                    entry -> entry.isInHook() && entry.place().play() == event.play()
+                            ? entry.with(Mark.HOOKS_CLOSED)
+                            : entry);
+            outcomes.values()
+                    .removeIf(outcome -> outcome.isInHook()
+                            && outcome.place().play() == event.play()
+                            && outcome.place().host().equals(event.host()));
+        }
     }
 
     private Running running(Place place) {
@@ -241,11 +260,13 @@ public final class LedgerFold {
             boolean onOwnHost = started.on().equals(place.host());
             entries.updateHost(
                     place.host(),
-                    entry ->
-                            (onOwnHost && (entry.interrupts() || entry.loadsService()) && place.isBefore(entry.place()))
-                                            || follows(entry.place(), place)
-                                    ? entry.with(Mark.OUTDATED)
-                                    : entry);
+                    entry -> (onOwnHost
+                                            && !entry.isInHook()
+                                            && (entry.interrupts() || entry.loadsService())
+                                            && place.isBefore(entry.place()))
+                                    || follows(entry.place(), place)
+                            ? entry.with(Mark.OUTDATED)
+                            : entry);
         }
     }
 
@@ -260,9 +281,10 @@ public final class LedgerFold {
     }
 
     private void start(Event.ActStarted started) {
-        recipe.ifPresent(current -> changedUnder
-                .computeIfAbsent(current, _ -> new LinkedHashSet<>())
-                .add(started.place().host()));
+        recipe.filter(_ -> !isInHook(started.place()))
+                .ifPresent(current -> changedUnder
+                        .computeIfAbsent(current, _ -> new LinkedHashSet<>())
+                        .add(started.place().host()));
         Running task = running(started.place());
         if (task.change.isEmpty()) {
             return;
@@ -290,7 +312,7 @@ public final class LedgerFold {
                 new Entry.Intent(change.acts(), change.undo(), change.sideEffects(), change.checkpoint()),
                 Entry.Progress.NONE);
         entry = PointOfNoReturn.started(entry, entries.ofHost(place.host()));
-        if (isHandlingFailure(place.host())) {
+        if (entry.isInHook() || isHandlingFailure(place.host())) {
             entry = entry.with(Mark.PERMANENT);
         }
         entries.add(entry);
@@ -353,7 +375,9 @@ public final class LedgerFold {
     }
 
     private void end(Event.TaskEnded ended) {
-        lastEnded.put(ended.place().host(), ended.place());
+        if (!isInHook(ended.place())) {
+            lastEnded.put(ended.place().host(), ended.place());
+        }
         Running task = running.remove(ended.place());
         if (task == null || task.result.isEmpty() || ended.end() == Event.TaskEnd.FAILED) {
             return;
@@ -389,9 +413,19 @@ public final class LedgerFold {
         });
     }
 
+    /** Whether a task of this run belongs to a hook. */
+    synchronized boolean isInHook(Place place) {
+        return place.play() < plays.size()
+                && place.task() >= 0
+                && place.task() < plays.get(place.play()).tasks().size()
+                && plays.get(place.play()).tasks().get(place.task()).hook().isPresent();
+    }
+
     private List<Entry> attempts(Place place, Running task) {
         return entries.ofHost(place.host()).stream()
-                .filter(entry -> entry.place().isInTask(place.play(), place.task()) && entry.isInEffect())
+                .filter(entry -> entry.place().isInTask(place.play(), place.task())
+                        && entry.isInEffect()
+                        && !entry.has(Mark.HOOKS_CLOSED))
                 .filter(entry -> task.invocation
                         .flatMap(Invocation::item)
                         .flatMap(item -> entry.invocation().item().map(item::equals))
@@ -459,9 +493,19 @@ public final class LedgerFold {
     }
 
     private void end(Event.RunEnded ended) {
-        boolean stopped = ended.failure()
-                .filter(failure -> failure.kind() == Failure.Kind.INTERRUPTED)
-                .isPresent();
+        Optional<Failure.Kind> kind = ended.failure().map(Failure::kind);
+        boolean stopped = kind.filter(Failure.Kind::isStop).isPresent();
+        if (kind.equals(Optional.of(Failure.Kind.PAUSED))) {
+            // The finished batches have had their soak and their checks. What becomes of their services during the
+            // pause
+            // is for the operator to judge, and no reason for a rollback.
+            batches.replaceAll(batch ->
+                    new Ledger.Batch(batch.play(), batch.hosts(), batch.pinned() && !batch.ended(), batch.ended()));
+            entries.all().forEach(entry -> entries.replace(entry.withWatch(Optional.empty())));
+        }
+        // A resumed run tries a hook again, even after a stop request.
+        outcomes.values()
+                .removeIf(outcome -> outcome.isInHook() && outcome.failed().isPresent());
         if (begun && (!stopped || BatchFailure.areStops(failures))) {
             settle(ended.failure().isPresent());
         }
@@ -487,6 +531,7 @@ public final class LedgerFold {
         List<TaskOutcome> needed = outcomes.values().stream()
                 .filter(outcome -> outcome.failed().isPresent()
                         || !failures.isEmpty()
+                        || outcome.isInHook()
                         || isPinned(outcome)
                         || entries.hasAny(outcome.place().host()))
                 .toList();
@@ -507,8 +552,8 @@ public final class LedgerFold {
                 // Oldest first: a resumed run knows only the version that it found, not the one to return to.
                 carried.playbookRollback()
                         .or(() -> Optional.ofNullable(changedUnder.lastEntry())
-                                .map(last ->
-                                        new Ledger.PlaybookRollback(last.getKey(), List.copyOf(last.getValue())))));
+                                .map(last -> new Ledger.PlaybookRollback(last.getKey(), List.copyOf(last.getValue())))),
+                hooks.all());
     }
 
     /** Returns how to roll back the current play, if that takes a playbook. */
@@ -532,6 +577,14 @@ public final class LedgerFold {
 
     public synchronized Optional<Ledger.DueBlocks> due(String host) {
         return Optional.ofNullable(due.get(host));
+    }
+
+    public synchronized List<OpenHooks> openHooks() {
+        return hooks.all();
+    }
+
+    public synchronized Optional<OpenHooks> openHooks(int play, String host) {
+        return hooks.find(play, host);
     }
 
     /** Returns the name of the first run of those that this run continues. */
@@ -579,8 +632,9 @@ public final class LedgerFold {
     /** Whether this run has made or finished a change for a host in a play. */
     public synchronized boolean hasChanged(String host, int play) {
         return entries.ofHost(host).stream()
-                .anyMatch(entry ->
-                        entry.place().play() == play && (isSincePlan(entry) || carriedOpen.contains(entry.id())));
+                .anyMatch(entry -> entry.place().play() == play
+                        && !entry.isInHook()
+                        && (isSincePlan(entry) || carriedOpen.contains(entry.id())));
     }
 
     /** Whether a killed run has made a change. */
@@ -600,7 +654,7 @@ public final class LedgerFold {
     /** Whether another host is known to fail at a later task of this play, as it has before a kill. */
     public synchronized boolean hasFailureAhead(Place place) {
         return carried.outcomes().stream()
-                .filter(outcome -> outcome.failed().isPresent())
+                .filter(outcome -> outcome.failed().isPresent() && !outcome.isInHook())
                 .map(TaskOutcome::place)
                 .anyMatch(failed -> failed.play() == place.play()
                         && failed.task() > place.task()
@@ -684,8 +738,9 @@ public final class LedgerFold {
     public synchronized List<Entry> awaited(String host) {
         boolean afterFailure = isHandlingFailure(host);
         return entries.ofHost(host).stream()
-                .filter(entry ->
-                        entry.leavesMemberDown() && (afterFailure ? entry.has(Mark.PERMANENT) : entry.isOpen()))
+                .filter(entry -> entry.leavesMemberDown()
+                        && !entry.has(Mark.HOOKS_CLOSED)
+                        && (afterFailure ? entry.has(Mark.PERMANENT) : entry.isOpen() || entry.isInHook()))
                 .filter(entry -> entry.isPinnedIn(batches) || hasBeenStartedAgain(entry))
                 .toList();
     }

@@ -20,6 +20,7 @@ import dev.rappel.engine.ledger.HostRecord;
 import dev.rappel.engine.ledger.Interruption;
 import dev.rappel.engine.ledger.Invocation;
 import dev.rappel.engine.ledger.Ledger;
+import dev.rappel.engine.ledger.OpenHooks;
 import dev.rappel.engine.ledger.Outline;
 import dev.rappel.engine.ledger.Place;
 import dev.rappel.engine.ledger.ServiceWatch;
@@ -145,6 +146,7 @@ final class LedgerJson {
         SCHEMA.record(HostRecord.State.class, "subject", unmasked("attributes"));
         SCHEMA.record(HostRecord.class, "host", "on", "moment", "next_entry", "states", omitEmpty("checks"), "soak");
         SCHEMA.record(Ledger.DueBlocks.class, "host", "play", "blocks", "titles");
+        SCHEMA.record(OpenHooks.class, "host", "play", "stage", "titles");
         SCHEMA.record(UndoOptions.LaterChange.class, "on", "subject", "run");
         SCHEMA.record(
                 UndoOptions.class,
@@ -170,7 +172,8 @@ final class LedgerJson {
                 omitEmpty("due"),
                 inline("undo_options"),
                 omitEmpty("left_out"),
-                "playbook_rollback");
+                "playbook_rollback",
+                omitEmpty("open_hooks"));
         SCHEMA.define(Plan.class, new Codec<>(LedgerJson::writePlan, LedgerJson::readPlan));
     }
 

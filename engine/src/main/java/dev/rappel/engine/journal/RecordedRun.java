@@ -437,6 +437,20 @@ public final class RecordedRun {
         }
     }
 
+    public boolean isPaused() {
+        return state() instanceof State.Ended(Optional<Failure> failure)
+                && failure.filter(end -> end.kind() == Failure.Kind.PAUSED).isPresent();
+    }
+
+    /** Returns the pace that the run was given, unless it has reached its pause. */
+    public Optional<Event.PaceSet> unfinishedPace() {
+        return events.stream()
+                .filter(Event.PaceSet.class::isInstance)
+                .map(Event.PaceSet.class::cast)
+                .findFirst()
+                .filter(_ -> !isPaused());
+    }
+
     /** Whether the run completed its plan. */
     public boolean isDone() {
         return state() instanceof State.Ended(Optional<Failure> failure) && failure.isEmpty();
@@ -489,6 +503,7 @@ public final class RecordedRun {
             unfinished.forEach(line -> help.add("  " + line));
         }
         help.addAll(state.ledger().membersLeftDown());
+        help.addAll(state.ledger().dueHooks());
         state.missedFollowUps().help(UnaryOperator.identity()).lines().forEach(help::add);
         return Failure.of(Failure.Kind.INTERRUPTED, "the run was interrupted")
                 .why((events.stream().anyMatch(Event.StopRequested.class::isInstance)

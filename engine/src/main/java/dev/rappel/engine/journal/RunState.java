@@ -114,13 +114,14 @@ public final class RunState {
                         .filter(host -> of(host).status == HostStatus.DONE)
                         .forEach(host -> markChanged(host, of(host).changed));
             }
-            case Event.ChangeStarted started ->
+            case Event.ChangeStarted started
+            when !ledger.isInHook(started.place()) ->
                 changingHosts.add(started.place().host());
             case Event.ActStarted started
             when started.act().kind().changes() && !started.remedy() -> {
                 HostStatus status = of(started.place().host()).status;
-                // An `always` task does not alter the result of the rollback before it.
-                if (!status.isRolledBack() && status != HostStatus.STUCK) {
+                // Neither a hook nor an `always` task alters the result of the turn or the rollback before it.
+                if (!status.isRolledBack() && status != HostStatus.STUCK && !ledger.isInHook(started.place())) {
                     markChanged(started.place().host(), true);
                 }
                 of(started.place().host()).unfinished.add(started.place());
@@ -272,6 +273,7 @@ public final class RunState {
         return hosts.keySet().stream()
                 .flatMap(host -> ledger.entries(host).stream())
                 .filter(entry -> ledger.isSincePlan(entry)
+                        && !entry.has(Entry.Mark.HOOKS_CLOSED)
                         && of(entry.place().host()).unfinished.contains(entry.place()))
                 .map(entry ->
                         entry.place().host() + "  " + Entry.line(entry.place().title(), entry.acts()))

@@ -46,8 +46,7 @@ public final class WaysOn {
         this.end = end;
         this.commands = new NextCommands(plan, secrets);
         // The run asks before its last event has settled the ledger.
-        this.ledger = end == Failure.Kind.INTERRUPTED
-                        && !BatchFailure.areStops(state.ledger().failures())
+        this.ledger = end.isStop() && !BatchFailure.areStops(state.ledger().failures())
                 ? state.ledger()
                 : LedgerFold.settledAfterFailure(state.ledger());
     }

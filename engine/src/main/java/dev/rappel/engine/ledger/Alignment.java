@@ -147,7 +147,14 @@ public final class Alignment {
                 ledger.due().stream().map(this::translate).toList(),
                 ledger.undoOptions(),
                 ledger.leftOut(),
-                ledger.playbookRollback());
+                ledger.playbookRollback(),
+                ledger.openHooks().stream()
+                        .map(open -> new OpenHooks(
+                                open.host(),
+                                plays.partnerOf(open.play()).orElse(Place.REMOVED),
+                                open.stage(),
+                                open.titles()))
+                        .toList());
     }
 
     private Ledger.DueBlocks translate(Ledger.DueBlocks due) {

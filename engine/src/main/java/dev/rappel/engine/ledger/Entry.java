@@ -107,14 +107,20 @@ public record Entry(long id, Place place, Invocation invocation, int batch, Inte
         AFTER_SERVING,
         /** Its host has finished the play, or another host that has finished relies on it. */
         COMMITTED,
-        /** It belongs to an {@code always} that followed a failure, and is never reverted. */
+        /** It belongs to a hook, or to an {@code always} that followed a failure, and is never reverted. */
         PERMANENT,
+        /** It belongs to a hook, and its host has finished both. */
+        HOOKS_CLOSED,
         /** It rests on work that has since been reverted or redone, so a resumed run repeats it. */
         OUTDATED
     }
 
     public String on() {
         return invocation.on();
+    }
+
+    public boolean isInHook() {
+        return invocation.has(Invocation.Trait.HOOK);
     }
 
     public Undo undo() {

@@ -29,6 +29,8 @@ public record Invocation(
         CHOOSES_PHASE,
         /** The variables that it sets decide the hosts of later plays. */
         SELECTS_HOSTS,
+        /** Its task belongs to a hook. */
+        HOOK,
         /** The journal does not say what its acts interrupt or start. */
         UNKNOWN_EFFECTS,
         /**

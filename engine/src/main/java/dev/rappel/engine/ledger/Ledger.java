@@ -44,7 +44,8 @@ public record Ledger(
         List<DueBlocks> due,
         UndoOptions undoOptions,
         List<String> leftOut,
-        Optional<PlaybookRollback> playbookRollback) {
+        Optional<PlaybookRollback> playbookRollback,
+        List<OpenHooks> openHooks) {
     /** The ledger before the first run. */
     public static final Ledger EMPTY =
             new Ledger("", Outline.NONE, List.of(), List.of(), List.of(), List.of(), List.of());
@@ -60,6 +61,7 @@ public record Ledger(
         records = List.copyOf(records);
         due = List.copyOf(due);
         leftOut = List.copyOf(leftOut);
+        openHooks = List.copyOf(openHooks);
     }
 
     /** Creates a ledger with what format 2 records. */
@@ -85,7 +87,8 @@ public record Ledger(
                 List.of(),
                 UndoOptions.NONE,
                 List.of(),
-                Optional.empty());
+                Optional.empty(),
+                List.of());
     }
 
     /** @param hosts those that were changed under the recipe */
@@ -130,6 +133,18 @@ public record Ledger(
 
     /** The result that a task had on a host. */
     public record Phase(String host, int play, int task, String module, Value.MapValue result) {}
+
+    public Optional<OpenHooks> openHooks(int play, String host) {
+        return openHooks.stream().filter(open -> open.isFor(play, host)).findFirst();
+    }
+
+    /** Returns a line for each host whose {@code after} hook is due. */
+    public List<String> dueHooks() {
+        return openHooks.stream()
+                .filter(open -> !open.titles().isEmpty())
+                .map(OpenHooks::line)
+                .toList();
+    }
 
     /** Whether it continues an earlier run. */
     public boolean isResumed() {
@@ -185,7 +200,7 @@ public record Ledger(
 
     /** Whether a host is in the middle of a play, which only a run can finish or roll back. */
     public boolean hasOpenTransaction() {
-        return isReverting() || entries.stream().anyMatch(Entry::isOpen);
+        return isReverting() || !openHooks.isEmpty() || entries.stream().anyMatch(Entry::isOpen);
     }
 
     /**
@@ -249,7 +264,8 @@ public record Ledger(
                 due,
                 undoOptions,
                 hosts,
-                playbookRollback);
+                playbookRollback,
+                openHooks);
     }
 
     /** Returns the ledger of an {@code undo} of these hosts, which supersedes an unfinished rollback. */
@@ -268,7 +284,8 @@ public record Ledger(
                 due,
                 options,
                 leftOut,
-                playbookRollback);
+                playbookRollback,
+                openHooks);
     }
 
     /**
@@ -311,7 +328,8 @@ public record Ledger(
                 due,
                 undoOptions,
                 leftOut,
-                playbookRollback);
+                playbookRollback,
+                openHooks);
     }
 
     public Ledger withPhases(Predicate<Phase> wanted) {
@@ -329,7 +347,8 @@ public record Ledger(
                 due,
                 undoOptions,
                 leftOut,
-                playbookRollback);
+                playbookRollback,
+                openHooks);
     }
 
     /** Returns a line for each member that an open change has declared to take down, and that is not known to be back. */

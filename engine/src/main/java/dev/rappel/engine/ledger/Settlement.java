@@ -59,7 +59,9 @@ public final class Settlement {
 
     /** Returns what remains of an entry; empty if it has been reverted. */
     public Optional<Entry> settle(Entry entry) {
-        if (!entry.isInEffect() && entry.undo() instanceof Undo.Steps) {
+        if (entry.isInHook()) {
+            return Optional.of(entry.state() == State.FAILED ? entry.with(Mark.OUTDATED) : entry);
+        } else if (!entry.isInEffect() && entry.undo() instanceof Undo.Steps) {
             return Optional.empty();
         }
         Entry settled = entry;
@@ -89,7 +91,9 @@ public final class Settlement {
 
     /** Whether a resumed run may still replay an outcome. After a failure, it checks and queries the hosts again. */
     public boolean stillHolds(TaskOutcome outcome) {
-        if (isRepeated(outcome.place())) {
+        if (outcome.isInHook()) {
+            return true; // The second hook needs the results of the first, whatever has happened in between.
+        } else if (isRepeated(outcome.place())) {
             return false;
         }
         return outcome.failed().isPresent()

@@ -24,6 +24,10 @@ public record TaskOutcome(
                 && entries.stream().anyMatch(entry -> entry.place().play() > place.play());
     }
 
+    public boolean isInHook() {
+        return invocation.has(Invocation.Trait.HOOK);
+    }
+
     /** Whether the journal has kept all of its values. */
     public boolean isComplete() {
         return !StoredValues.isIncomplete(result) && !StoredValues.isIncomplete(facts);

@@ -17,6 +17,11 @@ public interface ServiceMember {
         return clusterId().isPresent();
     }
 
+    /** The version that the member was running when it was found, for display. */
+    default Optional<String> version() {
+        return Optional.empty();
+    }
+
     /** The unit that runs the member, which distinguishes it from other members on its host. */
     String unit();
 

@@ -28,6 +28,7 @@ import java.util.stream.IntStream;
  * <ol>
  *   <li>perform its planned acts, with other content only where the play itself has changed their subject;
  *   <li>do anything where it is known later or runs only on failure;
+ *   <li>do anything in a hook that the run needs where the plan shows no change;
  *   <li>act on whichever host has a role, and edit a file that a planned handover has rewritten;
  *   <li>after a side effect, do whatever that has made necessary, except that only a command explains an overwrite,
  *       and that a removal must be named in the plan.
@@ -55,7 +56,8 @@ public final class AllowancePlanner {
             return new TaskTraits(
                     task.delegateTo().isPresent() || task.runOnce(),
                     task.retry().isPresent(),
-                    task.sections().stream().anyMatch(section -> section.part() == BlockSection.Part.ALWAYS),
+                    task.hook().isPresent()
+                            || task.sections().stream().anyMatch(section -> section.part() == BlockSection.Part.ALWAYS),
                     removals);
         }
     }
@@ -149,6 +151,11 @@ public final class AllowancePlanner {
                 forOutcome(outcomes.get(i), source)
                         .forEach(permit -> permits.add(new Permit(permit.scope(), permit.cause(), iteration)));
             }
+        }
+        if (task.hook().isPresent() && outcomes.stream().noneMatch(PlannedOutcome::changes)) {
+            // A hook follows an approved interruption, also one that the plan has not foreseen on this host.
+            return new Allowance(permits)
+                    .plus(new Allowance(List.of(new Permit(new PermitScope.Anything(), Cause.RUN))));
         }
         // A loop without items counts as read-only, but may have items in the run.
         if (task.readOnly() && !outcomes.isEmpty()) {

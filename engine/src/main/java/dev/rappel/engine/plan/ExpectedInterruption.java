@@ -23,4 +23,9 @@ public record ExpectedInterruption(boolean certain, List<String> targets, List<S
     public static boolean isDeclaredBy(Act act) {
         return act.kind() == Act.Kind.INTERRUPT || act.disrupts();
     }
+
+    /** Whether the hooks of a strategy surround an act. A start counts, because whatever was done for the outage ends with it. */
+    public static boolean needsHooks(Act act) {
+        return isDeclaredBy(act) || act.startsService();
+    }
 }

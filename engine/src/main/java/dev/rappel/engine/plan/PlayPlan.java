@@ -214,6 +214,26 @@ public record PlayPlan(
                 .collect(Collectors.toSet());
     }
 
+    /** Whether a task outside the hooks may change a host if nothing fails. */
+    public boolean mayChangeInTurn(String host) {
+        return tasks.stream().anyMatch(task -> task.hook().isEmpty() && !task.readOnly() && task.mayChange(host));
+    }
+
+    /** Whether a task from this one on is known to interrupt a host. */
+    public boolean interruptsFrom(int task, String host) {
+        return tasks.subList(task, tasks.size()).stream()
+                .filter(later -> later.hook().isEmpty())
+                .flatMap(later -> later.on(host).stream())
+                .flatMap(TaskPlan.HostPlan::changingActs)
+                .anyMatch(ExpectedInterruption::needsHooks);
+    }
+
+    /** Whether the plan lets a host run hooks. */
+    public boolean runsHooksOn(String host) {
+        return tasks.stream()
+                .anyMatch(task -> task.hook().isPresent() && task.on(host).isPresent());
+    }
+
     /**
      * Returns the plan of a roll's last host if the task is skipped on all others. Such a task is meant for a role,
      * typically the leader, which another host may have in the run.

@@ -6,6 +6,7 @@ import dev.rappel.engine.module.ModuleSpec;
 import dev.rappel.engine.module.PendingChange;
 import dev.rappel.engine.module.UpcomingStart;
 import dev.rappel.engine.plan.allowance.Allowance;
+import dev.rappel.engine.playbook.model.Hook;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -23,6 +24,7 @@ import java.util.stream.Stream;
  * @param changedEarlier the hosts that it changed in the run being resumed
  * @param hostPlans the outcomes on each host that runs it, in the play's order
  * @param allowance what the task may do on any of its hosts, in addition to each host's own allowance
+ * @param hook the one that the task belongs to
  */
 public record TaskPlan(
         int number,
@@ -34,7 +36,8 @@ public record TaskPlan(
         List<TaskIndex> follows,
         List<String> changedEarlier,
         List<HostPlan> hostPlans,
-        Allowance allowance) {
+        Allowance allowance,
+        Optional<Hook> hook) {
     public TaskPlan {
         follows = List.copyOf(follows);
         changedEarlier = List.copyOf(changedEarlier);
@@ -52,7 +55,18 @@ public record TaskPlan(
             List<TaskIndex> follows,
             List<String> changedEarlier,
             List<HostPlan> hostPlans) {
-        this(number, title, module, where, readOnly, onFailure, follows, changedEarlier, hostPlans, Allowance.NONE);
+        this(
+                number,
+                title,
+                module,
+                where,
+                readOnly,
+                onFailure,
+                follows,
+                changedEarlier,
+                hostPlans,
+                Allowance.NONE,
+                Optional.empty());
     }
 
     /** Creates a plan for a task that does not depend on another task's changes. */
@@ -195,12 +209,46 @@ public record TaskPlan(
     }
 
     public TaskPlan withHostPlans(List<HostPlan> others) {
-        return new TaskPlan(number, title, module, where, readOnly, onFailure, follows, changedEarlier, others);
+        return new TaskPlan(
+                number,
+                title,
+                module,
+                where,
+                readOnly,
+                onFailure,
+                follows,
+                changedEarlier,
+                others,
+                Allowance.NONE,
+                hook);
     }
 
     TaskPlan withAllowance(Allowance other) {
         return new TaskPlan(
-                number, title, module, where, readOnly, onFailure, follows, changedEarlier, hostPlans, other);
+                number, title, module, where, readOnly, onFailure, follows, changedEarlier, hostPlans, other, hook);
+    }
+
+    public TaskPlan in(Optional<Hook> other) {
+        return new TaskPlan(
+                number,
+                title,
+                module,
+                where,
+                readOnly,
+                onFailure,
+                follows,
+                changedEarlier,
+                hostPlans,
+                allowance,
+                other);
+    }
+
+    public boolean isInBeforeHook() {
+        return hook.equals(Optional.of(Hook.BEFORE));
+    }
+
+    public boolean isInAfterHook() {
+        return hook.equals(Optional.of(Hook.AFTER));
     }
 
     /** The outcomes on a host; none if the task was not planned there. */

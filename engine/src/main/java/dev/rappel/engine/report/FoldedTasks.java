@@ -87,6 +87,7 @@ final class FoldedTasks {
                 .map(host -> new TaskPlan.HostPlan(host, later))
                 .toList();
         return List.of(new TaskPlan(
-                run.getFirst().number(), title, "folded", run.getFirst().where(), hosts));
+                        run.getFirst().number(), title, "folded", run.getFirst().where(), hosts)
+                .in(run.getFirst().hook()));
     }
 }

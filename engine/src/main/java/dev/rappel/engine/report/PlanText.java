@@ -366,7 +366,8 @@ public final class PlanText {
         List<String> body = new ArrayList<>();
         // The lines of a rollback, which have no module, run before its `always` tasks.
         for (TaskPlan task : play.tasks().stream()
-                .sorted(Comparator.comparing(task -> !task.module().isEmpty()))
+                .sorted(Comparator.comparing((TaskPlan task) -> !task.isInBeforeHook())
+                        .thenComparing(task -> !task.module().isEmpty()))
                 .toList()) {
             String prefix = stacked ? "  " : cutPad(task.title(), titleWidth) + "  ";
             List<String> lines = task.on(host)

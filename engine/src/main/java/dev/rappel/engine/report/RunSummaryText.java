@@ -174,7 +174,8 @@ public record RunSummaryText(OutputSanitizer style, boolean isUndo, LocalWriters
         boolean stuck = ended.hosts().stream().anyMatch(h -> h.standing() == HostStatus.STUCK);
         String word =
                 stuck ? "Manual action needed." : verdict(ended.failure().get().kind());
-        return style.paint(TextStyle.ERROR, word) + " " + numbers + ".";
+        return style.paint(ended.failure().get().kind() == Failure.Kind.PAUSED ? TextStyle.BOLD : TextStyle.ERROR, word)
+                + " " + numbers + ".";
     }
 
     /** A task that has failed halfway has changed its host too, although it is not among the host's changed tasks. */
@@ -191,6 +192,7 @@ public record RunSummaryText(OutputSanitizer style, boolean isUndo, LocalWriters
             case STUCK -> "Manual action needed.";
             case REFUSED, STALE, LOCKED, USAGE, INVALID -> "Refused.";
             case INTERRUPTED -> "Stopped.";
+            case PAUSED -> "Paused.";
             case FAILED, PUT_BACK, UNREACHABLE -> "Failed.";
         };
     }

@@ -35,13 +35,13 @@ record BatchRunner(
         StateRecorder recorder) {
 
     /** Returns the hosts that have failed. */
-    List<HostFailure> run(int play, List<String> batch) throws InterruptedException {
+    List<HostFailure> run(int play, List<String> batch, WavePace pace) throws InterruptedException {
         control.beginBatch(batch);
         Set<String> crashed = crashedBeforeResume(play, batch);
         BatchTaskRunner runner = runners.create(play, batch);
         Optional<BatchTaskRunner.Failures> failures;
         try {
-            failures = new BatchSchedule(log, playbook, runner).run();
+            failures = new BatchSchedule(log, playbook, runner, pace).run();
         } catch (InterruptedException stopped) {
             StoppedBatch remainder = new StoppedBatch(log, control, runner, recovery);
             failures = remainder.bringMembersBack();
@@ -59,7 +59,9 @@ record BatchRunner(
         List<String> batch = runner.queue().hosts();
         List<String> unfinished = batch.stream()
                 .filter(host -> failures.isPresent()
-                        && !(runner.isDone(host) && log.ledger().awaited(host).isEmpty()))
+                        && !(runner.isDone(host)
+                                && !failures.get().byHost().containsKey(host)
+                                && log.ledger().awaited(host).isEmpty()))
                 .toList();
         List<Entry> open = open(unfinished);
         List<String> finished = batch.stream()

@@ -1,5 +1,6 @@
 package dev.rappel.engine.run;
 
+import dev.rappel.engine.ledger.Place;
 import dev.rappel.engine.ledger.TaskIndex;
 import dev.rappel.engine.plan.PlayPlan;
 import dev.rappel.engine.playbook.model.Play;
@@ -7,9 +8,11 @@ import dev.rappel.engine.run.BatchTaskRunner.Failures;
 import dev.rappel.engine.run.guard.BatchQueue;
 import dev.rappel.engine.run.state.RunLog;
 import dev.rappel.engine.run.state.RunPlaybook;
+import dev.rappel.engine.text.Failure;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
@@ -32,13 +35,15 @@ final class BatchSchedule {
     private final RunLog log;
     private final RunPlaybook playbook;
     private final BatchTaskRunner runner;
+    private final WavePace pace;
     private final BatchQueue queue;
     private final Play play;
     private final PlayPlan plan;
     private final List<String> hosts;
     private final Set<String> ranAhead = new HashSet<>();
 
-    BatchSchedule(RunLog log, RunPlaybook playbook, BatchTaskRunner runner) {
+    BatchSchedule(RunLog log, RunPlaybook playbook, BatchTaskRunner runner, WavePace pace) {
+        this.pace = pace;
         this.log = log;
         this.playbook = playbook;
         this.runner = runner;
@@ -49,7 +54,7 @@ final class BatchSchedule {
     }
 
     Optional<Failures> run() throws InterruptedException {
-        for (int task = 0; task < play.tasks().size(); task++) {
+        for (int task = 0; task < play.body().size(); task++) {
             Optional<Failures> failures = advance(hosts, task);
             while (failures.isEmpty() && !heldBack().isEmpty() && !hasInterruptionAfter(task)) {
                 failures = catchUp(nextWave(heldBack()), task);
@@ -58,21 +63,37 @@ final class BatchSchedule {
                 return failures;
             }
         }
-        return Optional.empty();
+        return plan.rolls() ? Optional.empty() : failuresAt(Place.REMOVED, pace.catchUp(plan.number(), hosts));
     }
 
     /** Runs a task on those of the hosts that have reached it: together, and then in waves where it interrupts a member. */
     private Optional<Failures> advance(List<String> group, int task) throws InterruptedException {
         List<String> due = at(task, group);
         queue.admit(List.of());
-        Optional<Failures> failures = due.size() == 1 ? runWave(due, task) : runInLockstep(due, task);
+        // With a pace, even the only host that is left at a task must be deferred, to take its turn as a wave.
+        boolean paced = pace.isSet() && hosts.size() > 1;
+        Optional<Failures> failures = due.size() == 1 && !paced ? runWave(due, task) : runInLockstep(due, task);
         if (failures.isEmpty() && !queuedAt(task).isEmpty()) {
             failures = startStoppedMembers();
         }
         while (failures.isEmpty() && !queuedAt(task).isEmpty()) {
-            failures = runWave(nextWave(queuedAt(task)), task);
+            failures = paced ? runPacedWave(task) : runWave(nextWave(queuedAt(task)), task);
         }
         return failures;
+    }
+
+    private Optional<Failures> runPacedWave(int task) throws InterruptedException {
+        Optional<Failures> failures = failuresAt(task, pace.catchUp(plan.number(), hosts));
+        if (failures.isPresent()) {
+            return failures;
+        }
+        List<String> wave = pace.begin(plan.number(), nextWave(queuedAt(task)));
+        failures = runWave(wave, task);
+        return failures.isPresent() ? failures : failuresAt(task, pace.end(plan.number(), wave));
+    }
+
+    private static Optional<Failures> failuresAt(int task, Map<String, Failure> byHost) {
+        return byHost.isEmpty() ? Optional.empty() : Optional.of(new Failures(task, byHost));
     }
 
     private List<String> at(int task, List<String> group) {
@@ -170,7 +191,7 @@ final class BatchSchedule {
     private Optional<Failures> runWave(List<String> wave, int firstTask) throws InterruptedException {
         queue.admit(wave);
         List<String> running = wave;
-        for (int task = firstTask; task < play.tasks().size() && !running.isEmpty(); task++) {
+        for (int task = firstTask; task < play.body().size() && !running.isEmpty(); task++) {
             int number = task;
             Optional<Failures> failures = runner.run(
                     running.stream()

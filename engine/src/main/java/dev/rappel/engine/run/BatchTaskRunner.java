@@ -11,6 +11,7 @@ import dev.rappel.engine.plan.PlayPlan;
 import dev.rappel.engine.plan.order.BlockFlow;
 import dev.rappel.engine.plan.resolve.IncludeConditionEvaluator;
 import dev.rappel.engine.playbook.model.BlockSection;
+import dev.rappel.engine.playbook.model.Hook;
 import dev.rappel.engine.playbook.model.Play;
 import dev.rappel.engine.playbook.model.Task;
 import dev.rappel.engine.run.control.RunControl;
@@ -60,6 +61,7 @@ final class BatchTaskRunner {
     private final PlayPlan plan;
     private final List<String> hosts;
     private final Map<String, BlockFlow> flows = new HashMap<>();
+    private boolean inHook;
     private final Set<Integer> doneOnce = new HashSet<>();
     private final Map<String, HostTaskRun> deferred = new ConcurrentHashMap<>();
 
@@ -79,7 +81,7 @@ final class BatchTaskRunner {
         this.play = playbook.play(queue.play());
         this.plan = playbook.plan(queue.play());
         this.hosts = queue.hosts();
-        hosts.forEach(host -> flows.put(host, new BlockFlow(play.tasks(), 0)));
+        hosts.forEach(host -> flows.put(host, new BlockFlow(play.body(), 0)));
     }
 
     private BlockFlow flow(String host) {
@@ -102,7 +104,7 @@ final class BatchTaskRunner {
 
     /** Whether a host has finished every task of the play. */
     boolean isDone(String host) {
-        return flow(host).next() == play.tasks().size();
+        return flow(host).next() == play.body().size();
     }
 
     /** Returns the blocks whose {@code always} is due on a host that has stopped. */
@@ -116,11 +118,29 @@ final class BatchTaskRunner {
 
     /** Runs the rest of a block's {@code always} on one host, after a failure. Returns its own failure. */
     Optional<Failure> runAlways(String host, BatchFailure.OpenBlock block) throws InterruptedException {
-        List<String> alone = List.of(host);
-        flows.put(host, new BlockFlow(play.tasks(), block.always()));
-        queue.admit(alone);
+        return runRange(host, block.always(), block.end());
+    }
 
-        while (flow(host).next() < block.end()) {
+    /** Runs a hook on one host, and after a failure the {@code always} of its blocks. Returns the first failure. */
+    Optional<Failure> runHook(String host, Hook hook) throws InterruptedException {
+        List<Integer> indexes = play.indexesOf(hook);
+        inHook = true;
+        control.beginBatch(List.of(host));
+        Optional<Failure> failure =
+                indexes.isEmpty() ? Optional.empty() : runRange(host, indexes.getFirst(), indexes.getLast() + 1);
+        if (failure.isPresent()) {
+            for (BatchFailure.OpenBlock block : openBlocks(host, true)) {
+                var _ = runAlways(host, block);
+            }
+        }
+        return failure;
+    }
+
+    private Optional<Failure> runRange(String host, int from, int end) throws InterruptedException {
+        List<String> alone = List.of(host);
+        flows.put(host, new BlockFlow(play.tasks(), from));
+        queue.admit(alone);
+        while (flow(host).next() < end) {
             Optional<Failures> failures = run(alone, flow(host).next());
             if (failures.isPresent()) {
                 return Optional.ofNullable(failures.get().byHost().get(host));
@@ -131,6 +151,20 @@ final class BatchTaskRunner {
 
     /** Runs a task on hosts that have reached it. A host that is deferred stays at the task. */
     Optional<Failures> run(List<String> due, int number) throws InterruptedException {
+        Optional<Failures> failures = runTask(due, number);
+        // A play with hooks has one host in each batch.
+        if (failures.isPresent() || due.isEmpty() || !queue.takeHookRequest(due.getFirst())) {
+            return failures;
+        }
+        String host = due.getFirst();
+        BatchTaskRunner own = new BatchTaskRunner(log, control, playbook, tasks, handover, queue);
+        Optional<Failure> unprepared = new HookRun(log, control, playbook, own, host).before();
+        return unprepared.isPresent()
+                ? Optional.of(new Failures(number, Map.of(host, unprepared.get())))
+                : runTask(due, number);
+    }
+
+    private Optional<Failures> runTask(List<String> due, int number) throws InterruptedException {
         control.checkStop(due);
         Task task = play.tasks().get(number);
         due.stream()
@@ -176,6 +210,9 @@ final class BatchTaskRunner {
 
     /** Journals which {@code always} tasks are due, for an {@code undo} after a stop. */
     private void recordDueBlocks(String host, boolean began) {
+        if (inHook) {
+            return; // The stage of its hooks says what is due.
+        }
         List<BatchFailure.OpenBlock> open = flow(host).openBlocks(began, false);
         boolean unchanged =
                 open.equals(log.ledger().due(host).map(Ledger.DueBlocks::blocks).orElse(List.of()));

@@ -159,7 +159,11 @@ public final class PlanRunner {
 
     /** Returns a line for each change that is neither finished nor rolled back, for callers that exit before the run ends. */
     public List<String> unfinishedChanges() {
-        return Stream.concat(events.state().unfinished().stream(), events.state().membersLeftDown().stream())
+        return Stream.of(
+                        events.state().unfinished(),
+                        events.state().membersLeftDown(),
+                        events.ledger().ledger().dueHooks())
+                .flatMap(List::stream)
                 .map(settings.secrets()::mask)
                 .toList();
     }
@@ -177,6 +181,8 @@ public final class PlanRunner {
         private final HostPrecheck precheck;
         private final BatchRunner batches;
         private final RecoveryRunner recovery;
+        private final TurnHooks hooks;
+        private final Pacer pacer;
         private final PlayRunner playRunner;
         private final HostLocks locks;
         private final BackupRetention retention;
@@ -230,11 +236,28 @@ public final class PlanRunner {
             EarlyHandover handover = new EarlyHandover(gate, precheck, edits);
             BatchTaskRunner.Factory runners = (play, batch) -> new BatchTaskRunner(
                     log, control, playbook, tasks, handover, new BatchQueue(log, guards, playbook.plan(play), batch));
+            MemberStates members = new MemberStates(log, control, plan, hosts, guards);
+            hooks = new TurnHooks(log, control, playbook, runners, members, services);
+            pacer = new Pacer(log, control, playbook, members);
+            BetweenTurns between = new BetweenTurns(
+                    log,
+                    control,
+                    playbook,
+                    hosts,
+                    hooks,
+                    pacer,
+                    new WavePace(log, control, playbook, hosts, pacer, services));
             recovery = new RecoveryRunner(
                     log, control, playbook, runners, new HostRollback(log, control, hosts, guards, gate), recorder);
             batches = new BatchRunner(log, control, playbook, runners, recovery, services, recorder);
             playRunner = new PlayRunner(
-                    log, control, playbook, hosts, new LiveOrder(log, control, playbook, hosts, guards), batches);
+                    log,
+                    control,
+                    playbook,
+                    hosts,
+                    new LiveOrder(log, control, playbook, hosts, guards),
+                    batches,
+                    between);
             locks = new HostLocks(log, control, connections, machines, hosts, reservations);
             finalCheck = new FinalServiceCheck(log, control, plan, hosts, guards);
             retention = new BackupRetention(log, control, playbook, hosts);
@@ -270,24 +293,36 @@ public final class PlanRunner {
             List<String> reserved;
             try {
                 Preconditions.check(plan, plays, settings.prompt());
+                new PaceRules(plan, plays)
+                        .check(settings.pace(), settings.prompt().isInteractive());
                 retention.validate();
+                pacer.record();
                 lock();
                 List<HostFailure> failures = plan.resumed().isReverting() ? revert(plan.resumed()) : runPlays();
                 failure = failures.isEmpty() ? Optional.empty() : Optional.of(verdict.of(failures));
             } catch (Failure refused) {
                 failure = Optional.of(log.secrets().mask(refused));
             } catch (InterruptedException stopped) {
-                failure = Optional.of(verdict.stopped());
+                failure = pacer.halt().or(() -> Optional.of(verdict.stopped()));
             } finally {
-                reserved = reservations.close();
+                try {
+                    hooks.atEnd();
+                } finally {
+                    reserved = reservations.close();
+                }
             }
             try {
                 if (log.scope() == WriteScope.HOSTS) {
-                    retention.apply(failure.filter(found -> found.kind() == Failure.Kind.INTERRUPTED)
-                            .isPresent());
+                    retention.apply(
+                            failure.filter(found -> found.kind().isStop()).isPresent());
                 }
             } catch (InterruptedException stopped) {
                 // The user asked to stop: leave the backups rather than delay the exit.
+            }
+            if (failure.isEmpty()) {
+                log.ledger()
+                        .openHooks()
+                        .forEach(open -> log.report(new Place(0, 0, 0, open.host(), ""), "warning: " + open.line()));
             }
             return failure.map(found -> verdict.withAdvice(found, current, reserved));
         }
@@ -315,6 +350,7 @@ public final class PlanRunner {
             for (PlayPlan planned : plan.plays()) {
                 control.checkStop();
                 int number = planned.number();
+                pacer.beforePlay(number);
                 Play play = playbook.enter(number);
                 Preconditions.requirePlanned(play, planned);
                 current = Optional.of(play);
@@ -353,7 +389,7 @@ public final class PlanRunner {
                         "Undo " + ledger.origin(),
                         playbook.plan(0).hosts(),
                         true));
-                recovery.undo(ledger);
+                recovery.undo(ledger, hooks);
             }
             return failures;
         }

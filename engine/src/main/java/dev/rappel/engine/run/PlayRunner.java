@@ -28,7 +28,13 @@ import java.util.function.Predicate;
  * others finish their current batch.
  */
 record PlayRunner(
-        RunLog log, RunControl control, RunPlaybook playbook, RunHosts hosts, LiveOrder order, BatchRunner batches) {
+        RunLog log,
+        RunControl control,
+        RunPlaybook playbook,
+        RunHosts hosts,
+        LiveOrder order,
+        BatchRunner batches,
+        BetweenTurns between) {
     /**
      * How many recently finished hosts have their services checked before the next batch. Most crashes happen soon
      * after a start; all hosts are checked at the end of the play.
@@ -42,6 +48,10 @@ record PlayRunner(
     /** Returns the hosts that have failed. */
     List<HostFailure> run(int number) throws InterruptedException {
         Play play = playbook.play(number);
+        List<HostFailure> unfinished = between.hooks().beforePlay(number);
+        if (!unfinished.isEmpty()) {
+            return unfinished;
+        }
         Roll roll = new Roll(number, play.strategy(), new AtomicInteger(), new AtomicBoolean(), new AtomicBoolean());
         List<HostFailure> failures = new Parallel(play.strategy().parallel())
                 .each(playbook.partitions(number).names(), partition -> runPartition(roll, partition)).stream()
@@ -90,7 +100,10 @@ record PlayRunner(
             control.checkStop();
             int size = rules.batchSize(number, all.size(), remaining.size());
             List<String> next = roll.strategy().rolls() ? order.next(play, name, rules, remaining, size) : remaining;
-            List<String> batch = List.copyOf(next.subList(0, size));
+            boolean paced = roll.strategy().rolls() && number >= rules.resumed().size();
+            List<String> batch = List.copyOf(
+                    paced ? between.pacer().limitBatch(play, next.subList(0, size)) : next.subList(0, size));
+            size = batch.size();
             // A resumed run passes through the batches that the killed run had finished. If a service there has crashed
             // since, a `state: started` task would need an act that the plan does not have, and be refused. So crashes
             // are looked for first, once, and roll their hosts back.
@@ -106,21 +119,14 @@ record PlayRunner(
                     break;
                 }
             }
-            if (number > 0 && roll.strategy().confirm()) {
-                confirm(play, batch);
-            }
+            between.begin(play, batch, number > 0);
             uploads.await(batch);
             uploads.begin(next.subList(size, size + rules.batchSize(number + 1, all.size(), next.size() - size)));
             failures = runBatch(roll, name, batch);
             remaining.removeAll(Set.copyOf(batch));
             done.addAll(batch);
-            // An unchanged batch has no soak time, so that a repeated run quickly gets to where the last one stopped.
-            if (failures.isEmpty()
-                    && roll.strategy().soak().isPositive()
-                    && (batch.stream().anyMatch(host -> log.ledger().hasChanged(host, play))
-                            || resumed.wasSoaking(all, batch))) {
-                failures = new SoakTime(log, control, hosts, play)
-                        .watch(batch, roll.strategy().soak());
+            if (failures.isEmpty()) {
+                failures = between.end(play, all, batch);
             }
             // A resumed run first gets to where the killed one was, and then checks the same hosts.
             boolean caughtUp = number + 1 >= rules.resumed().size() && !resumed.isBehind();
@@ -142,27 +148,11 @@ record PlayRunner(
         log.emit(new Event.BatchStarted(log.now(), roll.play(), partition, number, batch));
         boolean succeeded = false;
         try {
-            List<HostFailure> failures = batches.run(roll.play(), batch);
+            List<HostFailure> failures = batches.run(roll.play(), batch, between.waves());
             succeeded = failures.isEmpty();
             return failures;
         } finally {
             log.emit(new Event.BatchEnded(log.now(), roll.play(), number, batch, watch.elapsed(), succeeded));
-        }
-    }
-
-    private void confirm(int play, List<String> batch) throws Failure, InterruptedException {
-        String names = String.join(", ", batch);
-        if (control.stopCause().isPresent()) {
-            throw new InterruptedException("nobody is there to confirm");
-        }
-        boolean yes = control.interruptibly(() ->
-                        control.settings().prompt().answer("Continue with " + names + "? [y/N]", Optional.empty()))
-                .filter(reply -> reply.strip().matches("(?i)y|yes"))
-                .isPresent();
-        control.expireObservations();
-        log.emit(new Event.BatchConfirmed(log.now(), play, batch, yes));
-        if (!yes) {
-            throw Failure.of(Failure.Kind.INTERRUPTED, "stopped before " + names + " at your request");
         }
     }
 }

@@ -97,7 +97,7 @@ record RecoveryRunner(
     }
 
     /** Undoes one host after the other, and stops at the first that fails. */
-    void undo(Ledger ledger) throws Failure, InterruptedException {
+    void undo(Ledger ledger, TurnHooks hooks) throws Failure, InterruptedException {
         Map<String, List<Entry>> undoable = ledger.toUndo();
         PlayPlan plan = playbook.plan(0);
         for (String host : plan.hosts()) {
@@ -112,6 +112,7 @@ record RecoveryRunner(
                     .flatMap(task -> task.on(host).stream())
                     .flatMap(TaskPlan.HostPlan::changingActs)
                     .toList();
+            requireSuccess(hooks.beforeUndo(host));
             rollback.undo(
                     host,
                     undoable.getOrDefault(host, List.of()),
@@ -124,8 +125,15 @@ record RecoveryRunner(
                 throw HostFailure.combine(
                         List.of(new HostFailure(host, always.get()).withFailedAlways(always.get())), true);
             }
+            requireSuccess(hooks.afterUndo(host));
         }
         rollback.requireStillRestored(plan.hosts().size());
+    }
+
+    private static void requireSuccess(List<HostFailure> failures) throws Failure {
+        if (!failures.isEmpty()) {
+            throw HostFailure.combine(failures, true);
+        }
     }
 
     /** Selects the paths whose file names occur in the arguments of the {@code always} tasks of some blocks. */

@@ -22,7 +22,7 @@ record ResumedPlay(RunLog log, RunPlaybook playbook, int play) {
     boolean isSettled(String host) {
         return log.ledger().open(host).isEmpty()
                 && playbook.plan(play).tasks().stream()
-                        .filter(task -> !task.onFailure())
+                        .filter(task -> !task.onFailure() && task.hook().isEmpty())
                         .noneMatch(task -> task.mayChange(host));
     }
 

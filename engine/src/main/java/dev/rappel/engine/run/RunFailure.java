@@ -64,6 +64,7 @@ record RunFailure(RunLog log, RunState state) {
                     .forEach(blocks -> help.add("%s has not run its `always` tasks: %s"
                             .formatted(blocks.host(), String.join(", ", blocks.titles()))));
         }
+        help.addAll(log.ledger().ledger().dueHooks());
         help.addAll(reserved);
         help.add(state.missedFollowUps().help(log.secrets()::mask));
         return failure.help(help.stream().filter(line -> !line.isEmpty()).collect(Collectors.joining("\n")));

@@ -6,7 +6,6 @@ import dev.rappel.engine.module.Script;
 import dev.rappel.engine.module.ScriptResult;
 import dev.rappel.engine.run.access.RunHosts;
 import dev.rappel.engine.run.control.RunControl;
-import dev.rappel.engine.run.rollback.HostFailure;
 import dev.rappel.engine.run.state.RunLog;
 import dev.rappel.engine.run.state.SoakTimer;
 import dev.rappel.engine.text.Failure;
@@ -31,7 +30,7 @@ record SoakTime(RunLog log, RunControl control, RunHosts hosts, int play) {
             "login succeeded before the change; check the sshd and PAM logs on the host from an open session or the console";
 
     /** Returns the hosts that became unreachable. The last batch is monitored too, because it may be the only one. */
-    List<HostFailure> watch(List<String> batch, Duration time) throws InterruptedException {
+    Map<String, Failure> watch(List<String> batch, Duration time) throws InterruptedException {
         SoakTimer timer = new SoakTimer(log, control, play, time);
         for (int checks = 0; timer.awaitCheck(); checks++) {
             boolean first = checks == 0;
@@ -43,10 +42,10 @@ record SoakTime(RunLog log, RunControl control, RunHosts hosts, int play) {
             });
             if (!lost.isEmpty()) {
                 lost.forEach((host, failure) -> log.emit(new Event.HostLost(log.now(), host, failure)));
-                return HostFailure.of(lost);
+                return lost;
             }
         }
-        return List.of();
+        return Map.of();
     }
 
     private static void probe(String host, RunControl.HostCheck probe, String symptom, Function<Failure, String> help)

@@ -64,7 +64,10 @@ record StopExemptions(LedgerFold ledger, Plan plan) implements RunControl.Exempt
         for (PlayPlan play : plan.plays()) {
             for (TaskPlan task : play.tasks()) {
                 Place place = new Place(play.number(), task.number(), 0, stop.host(), "");
-                if (!stop.isBefore(place) || task.readOnly() || task.onFailure()) {
+                if (!stop.isBefore(place)
+                        || task.readOnly()
+                        || task.onFailure()
+                        || task.hook().isPresent()) {
                     continue;
                 }
                 for (PlannedOutcome outcome : task.iterations(stop.host())) {

@@ -52,6 +52,13 @@ public final class Failure extends Exception {
         STUCK,
         /** The operation was stopped on request, at a safe point. */
         INTERRUPTED,
+        /** A roll has paused between two members, as it was asked to. Nothing has failed. */
+        PAUSED;
+
+        /** Whether a run that ends this way continues exactly where it was when it is resumed. */
+        public boolean isStop() {
+            return this == INTERRUPTED || this == PAUSED;
+        }
     }
 
     /**

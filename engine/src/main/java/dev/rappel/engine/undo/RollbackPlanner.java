@@ -22,6 +22,7 @@ import dev.rappel.engine.plan.resolve.CallResolver;
 import dev.rappel.engine.plan.resolve.LearnedValues;
 import dev.rappel.engine.plan.resume.RepeatWarning;
 import dev.rappel.engine.plan.resume.ReplayedValues;
+import dev.rappel.engine.playbook.model.Hook;
 import dev.rappel.engine.playbook.model.Play;
 import dev.rappel.engine.playbook.model.Task;
 import dev.rappel.engine.text.Failure;
@@ -37,10 +38,11 @@ import java.util.SequencedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * Plans a run that reverts changes: an {@code undo}, or the rest of a rollback that was killed. The plan has the plays
- * and tasks of the playbook, of which only {@code always} tasks run. The first play ends with the lines of each host's
+ * and tasks of the playbook, of which only {@code always} tasks and hooks run. The first play ends with the lines of each host's
  * {@link Reversal}, in the order of execution, as tasks without a module.
  */
 public final class RollbackPlanner {
@@ -55,8 +57,8 @@ public final class RollbackPlanner {
     private final Parallel parallel;
     private final UndoCheck check;
 
-    /** The hosts on which each {@code always} task is due. */
-    private final Map<TaskIndex, List<TaskPlan.HostPlan>> always = new HashMap<>();
+    /** The hosts on which each task of an {@code always} or a hook is due. */
+    private final Map<TaskIndex, Map<String, TaskPlan.HostPlan>> due = new HashMap<>();
 
     /** The hosts whose plans have a task with this title at this position share a task of the plan. */
     private record Position(int index, String title) {}
@@ -74,23 +76,38 @@ public final class RollbackPlanner {
         ReplayedValues.restore(plays, ledger, inventory, values);
         Map<String, List<HostRecord>> records =
                 ledger.records().stream().collect(Collectors.groupingBy(HostRecord::host));
+        if (hasTasks()) {
+            ledger.openHooks().stream()
+                    .filter(open -> open.play() != Place.REMOVED)
+                    .forEach(open -> addHook(open.play(), open.host(), Hook.AFTER));
+        }
         return ledger.undoing().isEmpty() ? rollback(records) : undo(records);
     }
 
     private List<PlayPlan> undo(Map<String, List<HostRecord>> records) throws Failure, InterruptedException {
         UndoCheck.Result result = check.of(ledger.toUndo(), records, parallel);
-        for (Ledger.DueBlocks due : ledger.due()) {
-            List<Reversal.Line> lines = result.lines().get(due.host());
+        ledger.toUndo()
+                .forEach((host, entries) -> entries.reversed().stream()
+                        .filter(entry -> hasTasks()
+                                && entry.isInEffect()
+                                && !entry.undoTargets().isEmpty())
+                        .map(entry -> entry.place().play())
+                        .filter(play -> plays.get(play).body().size()
+                                < plays.get(play).tasks().size())
+                        .findFirst()
+                        .ifPresent(play -> Stream.of(Hook.values()).forEach(hook -> addHook(play, host, hook))));
+        for (Ledger.DueBlocks open : ledger.due()) {
+            List<Reversal.Line> lines = result.lines().get(open.host());
             if (lines != null
                     && ledger.undoOptions().runsAlways()
-                    && !due.blocks().isEmpty()) {
-                addAlways(due.play(), due.host(), due.blocks());
+                    && !open.blocks().isEmpty()) {
+                addAlways(open.play(), open.host(), open.blocks());
             } else if (lines != null) {
-                due.titles()
+                open.titles()
                         .forEach(
                                 title -> lines.add(
                                         new Reversal.Line(
-                                                new Place(0, Place.REMOVED, 0, due.host(), title),
+                                                new Place(0, Place.REMOVED, 0, open.host(), title),
                                                 new PlannedOutcome.Same(
                                                         Optional.of(
                                                                 "this `always` task is due, and cannot run without its playbook and variables")))));
@@ -135,19 +152,30 @@ public final class RollbackPlanner {
                 List.of());
     }
 
-    /** These tasks are known later, so they may do anything. */
+    /** An {@code undo} also works without the playbook or its variables, but can then run none of its tasks. */
+    private boolean hasTasks() {
+        return !ledger.isUndo() || ledger.undoOptions().runsAlways();
+    }
+
+    private void addHook(int play, String host, Hook hook) {
+        addTasks(play, host, plays.get(play).indexesOf(hook).stream().mapToInt(Integer::intValue));
+    }
+
     private void addAlways(int play, String host, List<BatchFailure.OpenBlock> blocks) {
-        blocks.stream()
-                .flatMapToInt(block -> IntStream.range(block.always(), block.end()))
-                .forEach(number -> {
-                    PlannedOutcome later = RepeatWarning.addTo(
-                            new PlannedOutcome.Later("the rollback"),
-                            calls,
-                            plays.get(play).tasks().get(number),
-                            host);
-                    always.computeIfAbsent(new TaskIndex(play, number), _ -> new ArrayList<>())
-                            .add(new TaskPlan.HostPlan(host, List.of(later), ANYTHING));
-                });
+        addTasks(play, host, blocks.stream().flatMapToInt(block -> IntStream.range(block.always(), block.end())));
+    }
+
+    /** These tasks are known later, so they may do anything. */
+    private void addTasks(int play, String host, IntStream numbers) {
+        numbers.forEach(number -> {
+            PlannedOutcome later = RepeatWarning.addTo(
+                    new PlannedOutcome.Later("the rollback"),
+                    calls,
+                    plays.get(play).tasks().get(number),
+                    host);
+            due.computeIfAbsent(new TaskIndex(play, number), _ -> new LinkedHashMap<>())
+                    .put(host, new TaskPlan.HostPlan(host, List.of(later), ANYTHING));
+        });
     }
 
     private static String title(Task task) {
@@ -164,11 +192,13 @@ public final class RollbackPlanner {
             List<TaskPlan> tasks = new ArrayList<>();
             for (Task task : play.tasks()) {
                 tasks.add(new TaskPlan(
-                        tasks.size(),
-                        title(task),
-                        task.module().name(),
-                        task.span().at(),
-                        always.getOrDefault(new TaskIndex(plans.size(), tasks.size()), List.of())));
+                                tasks.size(),
+                                title(task),
+                                task.module().name(),
+                                task.span().at(),
+                                List.copyOf(due.getOrDefault(new TaskIndex(plans.size(), tasks.size()), Map.of())
+                                        .values()))
+                        .in(task.hook()));
             }
             boolean first = plans.isEmpty();
             if (first) {

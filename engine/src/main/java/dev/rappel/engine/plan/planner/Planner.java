@@ -43,6 +43,8 @@ import dev.rappel.engine.plan.resolve.SkippedCall;
 import dev.rappel.engine.plan.resolve.TaskEvaluation;
 import dev.rappel.engine.plan.resume.PrecedingAct;
 import dev.rappel.engine.plan.resume.RepeatWarning;
+import dev.rappel.engine.plan.resume.ReplayedValues;
+import dev.rappel.engine.playbook.model.Hook;
 import dev.rappel.engine.playbook.model.Play;
 import dev.rappel.engine.playbook.model.Playbook;
 import dev.rappel.engine.playbook.model.Task;
@@ -212,6 +214,7 @@ public final class Planner {
         }
         List<TaskPlan> tasks = new ArrayList<>();
         FailurePaths paths = new FailurePaths(play, hosts(order), values);
+        HookPlan hooks = new HookPlan(calls, play, number, tasks);
         while (tasks.size() < play.tasks().size()) {
             int end = Math.min(tasks.size() + TaskPrefetch.TASKS, play.tasks().size());
             List<Task> next = play.tasks().subList(tasks.size(), end);
@@ -221,8 +224,12 @@ public final class Planner {
             try (TaskPrefetch prefetch = new TaskPrefetch(prefetched, play, next, calls, hosts, forks)) {
                 for (int index = tasks.size(); index < end; index++) {
                     progress.accept(title(play.tasks().get(index), List.of()));
+                    if (index == play.body().size()) {
+                        ReplayedValues.restoreHooks(play, number, calls.ledger(), hosts(order), values);
+                    }
                     paths.enter(index);
-                    tasks.add(plan(play, index, order, partitions, prefetch, paths));
+                    List<String> due = hooks.hostsOf(play.tasks().get(index), order);
+                    tasks.add(hooks.complete(plan(play, index, due, partitions, prefetch, paths), order));
                     paths.leave(index);
                 }
             }
@@ -352,17 +359,18 @@ public final class Planner {
         printsMessages |= iterations.stream().flatMap(List::stream).anyMatch(PlannedCallResult::printsMessage);
         changes |= hostPlans.stream().flatMap(o -> o.iterations().stream()).anyMatch(PlannedOutcome::changes);
         return new TaskPlan(
-                number,
-                title(task, executors),
-                task.module().name(),
-                task.span().at(),
-                hostIterations.stream().noneMatch(host -> host.mayChangeHost),
-                task.runsOnlyOnFailure(),
-                follows,
-                executors.stream()
-                        .filter(host -> calls.isChangedEarlier(task, host))
-                        .toList(),
-                hostPlans);
+                        number,
+                        title(task, executors),
+                        task.module().name(),
+                        task.span().at(),
+                        hostIterations.stream().noneMatch(host -> host.mayChangeHost),
+                        task.runsOnlyOnFailure(),
+                        follows,
+                        executors.stream()
+                                .filter(host -> calls.isChangedEarlier(task, host))
+                                .toList(),
+                        hostPlans)
+                .in(task.hook());
     }
 
     private void recordActs(List<HostIterations> hostIterations) throws InterruptedException {
@@ -653,6 +661,11 @@ public final class Planner {
         List<PrecedingAct> earlier = new ArrayList<>(
                 planned.isEmpty() ? List.of() : planned.getOrDefault(machines.identify(ready.on()), List.of()));
         earlier.addAll(own.actsOn(ready.on()));
+        if (task.hook().equals(Optional.of(Hook.BEFORE))) {
+            // It is planned after the play's other tasks, but runs before them.
+            earlier.removeIf(act -> act.place().play() == step.place().play()
+                    && act.place().task() < play.body().size());
+        }
         PlannedCallResult.Before before = new PlannedCallResult.Before(
                 earlier,
                 changes,

@@ -38,6 +38,9 @@ final class StrategySummary {
         if (!strategy.guard().isEmpty()) {
             parts.add(QuantityText.count(strategy.guard().size(), "check") + " right before each interruption");
         }
+        if (play.body().size() < play.tasks().size()) {
+            parts.add("hooks around each interruption");
+        }
         if (strategy.confirm()) {
             parts.add("confirm each batch after the first");
         }

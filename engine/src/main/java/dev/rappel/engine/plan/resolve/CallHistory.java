@@ -37,6 +37,8 @@ public record CallHistory(
         FOLLOWS_KILL,
         /** Its host has finished its play. */
         PLAY_FINISHED,
+        /** Its host has finished its play, and was changed in it. */
+        TURN_FINISHED,
         /**
          * It follows a change of that play, and a later play has run a command or interrupted a service on any host.
          * That may have changed what the call sees, such as the host's role.

@@ -106,6 +106,9 @@ public sealed interface CallResolution {
             if (task.results().format().selectsHosts()) {
                 traits.add(Invocation.Trait.SELECTS_HOSTS);
             }
+            if (task.hook().isPresent()) {
+                traits.add(Invocation.Trait.HOOK);
+            }
             if (module.choosesPhase()) {
                 traits.add(Invocation.Trait.CHOOSES_PHASE);
             }

@@ -208,6 +208,11 @@ public final class CallResolver {
         return needed.isEmpty() ? this : new CallResolver(this, resumed.ledger(), needed);
     }
 
+    /** Returns a resolver that knows of no earlier run. */
+    public CallResolver withoutHistory() {
+        return new CallResolver(this, Ledger.EMPTY, Set.of());
+    }
+
     private boolean hasModule(String name, Predicate<Module<?, ?>> property) {
         return modules.find(name)
                 .<Module<?, ?>>map(spec -> module(spec))
@@ -408,6 +413,9 @@ public final class CallResolver {
 
     private CallResolution resolve(Play play, Task task, Host host, LoopItem iteration, NameBindings learned) {
         NameBindings names = task.scope().bindings(host, learned, secrets);
+        if (confinement.isPresent() && task.hook().isPresent()) {
+            return confinement.get().skip(title(task, names), host.name(), Confinement.Reason.HOOK, false);
+        }
         Optional<CallResolution> blocker = IncludeConditionEvaluator.firstUnmet(task, host, learned)
                 .or(() -> ConditionEvaluator.firstUnmet(task.when(), names));
         if (blocker.isPresent()) {

@@ -15,6 +15,7 @@ public record Confinement(Set<String> hosts, Path outputDirectory, Consumer<Skip
     /** Why a task is skipped. */
     public enum Reason {
         OTHER_HOST("its host is not part of the rehearsal"),
+        HOOK("it belongs to a hook, which is meant for the real cluster's surroundings"),
         LOCAL_OUTPUT("it writes to this machine"),
         ANSIBLE("it needs Ansible, which a rehearsal does not start");
 

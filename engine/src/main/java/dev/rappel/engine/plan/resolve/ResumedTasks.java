@@ -3,12 +3,14 @@ package dev.rappel.engine.plan.resolve;
 import dev.rappel.engine.ledger.Entry;
 import dev.rappel.engine.ledger.Invocation;
 import dev.rappel.engine.ledger.Ledger;
+import dev.rappel.engine.ledger.OpenHooks;
 import dev.rappel.engine.ledger.Place;
 import dev.rappel.engine.ledger.StoredValues;
 import dev.rappel.engine.ledger.TaskIndex;
 import dev.rappel.engine.ledger.TaskOutcome;
 import dev.rappel.engine.module.Undo;
 import dev.rappel.engine.plan.resolve.CallHistory.Fact;
+import dev.rappel.engine.playbook.model.Hook;
 import dev.rappel.engine.playbook.model.Play;
 import dev.rappel.engine.playbook.model.Task;
 import dev.rappel.engine.value.NameBindings;
@@ -39,6 +41,10 @@ final class ResumedTasks {
     private final List<Play> plays;
     private final Ledger ledger;
     private final Map<String, List<Entry>> entriesByHost;
+
+    /** The hooks have a history of their own, because they run between the other tasks and not after them. */
+    private final Map<String, List<Entry>> hookEntriesByHost;
+
     private final Map<TaskIndex, List<Entry>> entriesByTask;
     private final Map<HostTask, List<TaskOutcome>> outcomes;
     private final Map<String, List<Ledger.Phase>> phases;
@@ -57,8 +63,12 @@ final class ResumedTasks {
         this.needed = Set.copyOf(needed);
         this.plays = List.copyOf(plays);
         this.ledger = ledger;
-        List<Entry> inEffect =
-                ledger.entries().stream().filter(Entry::isInEffect).toList();
+        List<Entry> inEffect = ledger.entries().stream()
+                .filter(entry -> entry.isInEffect() && !entry.isInHook())
+                .toList();
+        this.hookEntriesByHost = ledger.entries().stream()
+                .filter(entry -> entry.isInHook() && !entry.has(Entry.Mark.HOOKS_CLOSED))
+                .collect(Collectors.groupingBy(entry -> entry.place().host()));
         this.entriesByHost = inEffect.stream()
                 .collect(Collectors.groupingBy(entry -> entry.place().host()));
         this.entriesByTask = inEffect.stream()
@@ -89,8 +99,12 @@ final class ResumedTasks {
         return ledger;
     }
 
+    private List<Entry> entriesBeside(Task task, String host) {
+        return (task.hook().isPresent() ? hookEntriesByHost : entriesByHost).getOrDefault(host, List.of());
+    }
+
     private List<Entry> entries(TaskIndex position, String host) {
-        return entriesByHost.getOrDefault(host, List.of()).stream()
+        return entriesBeside(plays.get(position.play()).tasks().get(position.task()), host).stream()
                 .filter(entry -> entry.place().isInTask(position.play(), position.task()))
                 .toList();
     }
@@ -116,7 +130,7 @@ final class ResumedTasks {
 
     CallHistory of(Task task, String host, CallResolution.Ready<?, ?> call) {
         TaskIndex position = positions.get(task);
-        if (position == null) {
+        if (position == null || startsOver(task, position, host)) {
             return CallHistory.NONE;
         }
         Place place =
@@ -133,7 +147,7 @@ final class ResumedTasks {
                 facts(place, ended, finished.filter(_ -> task.register().isPresent()));
         boolean resultNeeded = facts.contains(Fact.RESULT_NEEDED);
         long redone = finished.map(this::lastRedoBefore).orElse(-1L);
-        List<Entry> later = entriesByHost.getOrDefault(host, List.of()).stream()
+        List<Entry> later = entriesBeside(task, host).stream()
                 .filter(entry -> entry.id() > redone)
                 .filter(entry -> place.isBefore(entry.place()) && entry.on().equals(call.on()))
                 .filter(entry -> !entry.has(Entry.Mark.OUTDATED) && !attempts.contains(entry))
@@ -148,6 +162,14 @@ final class ResumedTasks {
                 ledger.batches()
                         .subList(0, finished.map(entry -> entry.batch() + 1).orElse(0)),
                 facts);
+    }
+
+    /** Once the second hook has begun, another interruption needs all of the first. */
+    private boolean startsOver(Task task, TaskIndex position, String host) {
+        return task.hook().equals(Optional.of(Hook.BEFORE))
+                && ledger.openHooks(position.play(), host)
+                        .filter(open -> open.stage() == OpenHooks.Stage.AFTER_BEGUN)
+                        .isPresent();
     }
 
     /**
@@ -178,6 +200,9 @@ final class ResumedTasks {
         }
         if (inPlay.stream().noneMatch(Entry::isOpen)) {
             facts.add(Fact.PLAY_FINISHED);
+            if (!inPlay.isEmpty()) {
+                facts.add(Fact.TURN_FINISHED);
+            }
             if (place.play() < lastPlayWithSideEffects
                     && inPlay.stream()
                             .anyMatch(

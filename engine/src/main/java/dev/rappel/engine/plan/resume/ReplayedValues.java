@@ -10,6 +10,7 @@ import dev.rappel.engine.plan.resolve.IncludeConditionEvaluator;
 import dev.rappel.engine.plan.resolve.LearnedValues;
 import dev.rappel.engine.plan.resolve.RegisteredResultBuilder;
 import dev.rappel.engine.plan.resolve.TaskEvaluation;
+import dev.rappel.engine.playbook.model.Hook;
 import dev.rappel.engine.playbook.model.Play;
 import dev.rappel.engine.playbook.model.Task;
 import dev.rappel.engine.value.Value;
@@ -44,6 +45,41 @@ public final class ReplayedValues {
                     restore(new TaskEvaluation(play, task, host, values.bindings(name)), outcomes, values);
                 }
             }
+        }
+    }
+
+    /** Restores the results of the {@code before} hook for those of the hosts that the ledger has between their hooks. */
+    public static void restoreHooks(Play play, int number, Ledger ledger, List<Host> hosts, LearnedValues values) {
+        for (Host host : hosts) {
+            if (ledger.openHooks(number, host.name()).isEmpty()) {
+                continue;
+            }
+            skip(play, play.indexesOf(Hook.BEFORE), host, values);
+            for (int index : play.indexesOf(Hook.BEFORE)) {
+                TaskEvaluation task =
+                        new TaskEvaluation(play, play.tasks().get(index), host, values.bindings(host.name()));
+                List<TaskOutcome> outcomes = ledger.outcomes().stream()
+                        .filter(outcome -> outcome.place().isInTask(number, index)
+                                && outcome.place().host().equals(host.name()))
+                        .sorted(Comparator.comparingInt(
+                                outcome -> outcome.place().iteration()))
+                        .toList();
+                if (outcomes.stream().allMatch(TaskOutcome::isComplete)) {
+                    restore(task, outcomes, values);
+                } else {
+                    // Taken for skipped, a lost secret would silently leave the task's work in place.
+                    task.register(values, List.of(), false);
+                }
+            }
+        }
+    }
+
+    /** Registers the results of tasks as if they were skipped. */
+    public static void skip(Play play, List<Integer> tasks, Host host, LearnedValues values) {
+        for (int index : tasks) {
+            Task task = play.tasks().get(index);
+            new TaskEvaluation(play, task, host, values.bindings(host.name()))
+                    .register(values, List.of(RegisteredResultBuilder.skipped(task, "it was not reached")), true);
         }
     }
 

@@ -7,6 +7,7 @@ import dev.rappel.engine.ledger.TaskOutcome;
 import dev.rappel.engine.module.Act;
 import dev.rappel.engine.module.Change;
 import dev.rappel.engine.module.ObservationMethod;
+import dev.rappel.engine.module.Probe;
 import dev.rappel.engine.module.ServiceClient;
 import dev.rappel.engine.plan.resolve.CallHistory;
 import dev.rappel.engine.plan.resolve.CallHistory.Fact;
@@ -68,7 +69,9 @@ public final class ResumeRules {
             // A read-only call normally runs again. After later changes, though, its answer could differ from the one
             // that the playbook has acted on: a `stat` would find the file that a later task has created, and the tasks
             // that depend on its result would take the other branch. The recorded answer is replayed then.
-            boolean superseded = !history.later().isEmpty() || history.has(Fact.PLAY_SUPERSEDED);
+            boolean superseded = !history.later().isEmpty()
+                    || history.has(Fact.PLAY_SUPERSEDED)
+                    || (history.has(Fact.TURN_FINISHED) && onlyWaits(call));
             return Optional.of(
                     superseded && isReplayable(call)
                             ? replay(call, Reason.SUPERSEDED)
@@ -191,6 +194,14 @@ public final class ResumeRules {
                 && !ready.module().choosesPhase()
                 && !ServiceClient.isIn(ready.call().args().getClass())
                 && !isPure(ready);
+    }
+
+    /** Whether the call asks the operator or lets time pass, which says nothing new about a host that has finished. */
+    private static <A extends Record, S> boolean onlyWaits(CallResolution.Ready<A, S> ready) {
+        return !(ready.call().args() instanceof Probe probe && probe.checksService())
+                && ready.module().observe(ready.call()) instanceof ObservationMethod.Known<S>(S state)
+                && ready.module().diff(state, ready.call()) instanceof Change.Some<S> some
+                && some.acts().stream().allMatch(act -> act.steps().isEmpty());
     }
 
     /** Whether the call neither observes nor checks the host, so that its result follows from its arguments. */

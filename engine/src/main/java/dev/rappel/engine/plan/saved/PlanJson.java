@@ -128,7 +128,8 @@ public final class PlanJson {
                 omitEmpty("changed_earlier"),
                 "hosts",
                 // Written even if empty: it distinguishes the plan from one that was saved without allowances.
-                "allowance");
+                "allowance",
+                "hook");
     }
 
     private static void declarePlays() {

@@ -20,6 +20,11 @@ public record BlockSection(String block, Part part) {
     /** The variables that a rescued failure sets. They keep their values after the block. */
     public static final List<String> FAILURE_VARIABLES = List.of(FAILED_TASK, FAILED_RESULT);
 
+    /** Returns the section that encloses the tasks of a hook. */
+    public static BlockSection of(Hook hook) {
+        return new BlockSection(hook.keyword(), Part.BODY);
+    }
+
     /** The parts of a block, in the order in which they run. */
     public enum Part {
         BODY,

@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.Set;
+import java.util.stream.IntStream;
 
 /**
  * A list of tasks, the hosts to run them on, and the rollout strategy.
@@ -26,7 +27,7 @@ import java.util.Set;
  * @param ifStopped the author's recovery advice, shown when a run stops in this play after changing
  *     something
  * @param importConditions the conditions on {@code import_playbook}, which each task inherits
- * @param tasks the tasks selected by tags, in order, with the handlers at each flush
+ * @param tasks the tasks selected by tags, in order, with the handlers at each flush; then those of the hooks
  * @param listeners the {@link Notification#variable}s of the handlers, by topic
  * @param guards the guard files that apply to its hosts
  * @param span the source location
@@ -130,6 +131,23 @@ public record Play(
         SequencedMap<String, String> addresses = names.addresses(pattern, span);
         hosts.forEach(addresses::remove);
         return addresses;
+    }
+
+    /** Returns the tasks without those of the hooks. */
+    public List<Task> body() {
+        int end = tasks.size();
+        while (end > 0 && tasks.get(end - 1).hook().isPresent()) {
+            end--;
+        }
+        return tasks.subList(0, end);
+    }
+
+    /** Returns the indexes of a hook's tasks. */
+    public List<Integer> indexesOf(Hook hook) {
+        return IntStream.range(body().size(), tasks.size())
+                .filter(task -> tasks.get(task).hook().equals(Optional.of(hook)))
+                .boxed()
+                .toList();
     }
 
     /** Returns the innermost block whose {@code rescue} handles a failure of the task. */

@@ -147,6 +147,15 @@ public record Task(
         return sources;
     }
 
+    /** Returns the hook that the task belongs to. */
+    public Optional<Hook> hook() {
+        return sections.isEmpty()
+                ? Optional.empty()
+                : Stream.of(Hook.values())
+                        .filter(hook -> sections.getFirst().equals(BlockSection.of(hook)))
+                        .findFirst();
+    }
+
     /** Whether the task runs only after another one has failed. */
     public boolean isRescue() {
         return sections.stream().anyMatch(section -> section.part() == BlockSection.Part.RESCUE);

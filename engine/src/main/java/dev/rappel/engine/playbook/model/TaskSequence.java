@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * Builds the tasks of a play, with its handlers in place.
@@ -113,7 +114,11 @@ public final class TaskSequence {
         void flush(List<ConditionalInclude> includes, List<BlockSection> sections) {
             // A host may skip a rescue, or leave a body early, with its notifications still pending.
             boolean certain = includes.isEmpty()
-                    && sections.stream().allMatch(section -> section.part() == BlockSection.Part.ALWAYS);
+                    && sections.stream()
+                            .allMatch(section -> section.part() == BlockSection.Part.ALWAYS
+                                    || Stream.of(Hook.values())
+                                            .map(BlockSection::of)
+                                            .anyMatch(section::equals));
             for (int i = 0; i < handlers.size(); i++) {
                 List<Integer> pending = certain ? notifiers.remove(i) : notifiers.get(i);
                 if (pending != null) {

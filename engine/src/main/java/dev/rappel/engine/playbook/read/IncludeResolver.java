@@ -4,6 +4,7 @@ import static dev.rappel.engine.playbook.model.DiagnosticPhrases.begin;
 
 import dev.rappel.engine.playbook.model.BlockSection;
 import dev.rappel.engine.playbook.model.DiagnosticPhrases;
+import dev.rappel.engine.playbook.model.Hook;
 import dev.rappel.engine.playbook.model.PlaybookErrorCode;
 import dev.rappel.engine.playbook.read.PlaybookDraft.HandlerDraft;
 import dev.rappel.engine.playbook.read.PlaybookDraft.PlayDraft;
@@ -13,8 +14,10 @@ import dev.rappel.engine.text.DiagnosticCollector;
 import dev.rappel.engine.text.SourceSpan;
 import dev.rappel.engine.value.YamlNode;
 import dev.rappel.engine.value.YamlNodes;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -39,6 +42,9 @@ final class IncludeResolver {
 
     /** The blocks with {@code rescue} or {@code always} in the current play so far. */
     private int blockCount;
+
+    /** Keeps the blocks of a hook apart from those of its play. */
+    private String blockPrefix = "block ";
 
     IncludeResolver(PlaybookFileLoader files, DiagnosticCollector problems) {
         this.files = files;
@@ -106,9 +112,26 @@ final class IncludeResolver {
                         trail.elements(),
                         tasks(play.entry("tasks"), trail),
                         HandlerDraft.group(tasks(play.entry("handlers"), trail)),
-                        tasks(guard(play), trail)));
+                        tasks(guard(play), trail),
+                        Map.of()));
             }
         }
+    }
+
+    /** Expands the tasks of a hook that are written in the play. */
+    List<TaskDraft> hook(Hook hook, YamlNode list, Path directory) {
+        return hook(
+                hook,
+                new PlaybookFileLoader.Opened(hook.keyword(), directory, directory, Optional.of(list)),
+                list.span());
+    }
+
+    /** Expands the tasks of a hook's file. */
+    List<TaskDraft> hook(Hook hook, PlaybookFileLoader.Opened file, SourceSpan place) {
+        blockPrefix = hook.keyword() + " block ";
+        List<TaskDraft> tasks = new ArrayList<>();
+        included(place, new Trail(file, List.of(), List.of(BlockSection.of(hook)), List.of()), tasks);
+        return tasks;
     }
 
     private static Optional<YamlNode.Entry> guard(YamlNode.Mapping play) {
@@ -162,7 +185,8 @@ final class IncludeResolver {
             }
             Optional<YamlNode.Entry> include = include(task);
             if (include.isPresent()) {
-                enter(include.get(), task, trail).ifPresent(next -> included(include.get(), next, tasks));
+                enter(include.get(), task, trail)
+                        .ifPresent(next -> included(include.get().value().span(), next, tasks));
             } else if (++taskCount <= MAX_TASKS) {
                 tasks.add(Blocks.inherit(
                         new TaskDraft(task, trail.file().directory(), trail.elements(), trail.sections())));
@@ -178,7 +202,7 @@ final class IncludeResolver {
     private void block(YamlNode.Mapping block, Trail trail, List<TaskDraft> tasks) {
         Blocks.checkKeywords(block, problems);
         Optional<String> id =
-                Blocks.failureKeys(block).isEmpty() ? Optional.empty() : Optional.of("block " + ++blockCount);
+                Blocks.failureKeys(block).isEmpty() ? Optional.empty() : Optional.of(blockPrefix + ++blockCount);
         for (BlockSection.Part part : BlockSection.Part.values()) {
             block.entry(part.keyword()).ifPresent(entry -> {
                 boolean empty = entry.value() instanceof YamlNode.Sequence list
@@ -201,7 +225,7 @@ final class IncludeResolver {
         return Diagnostic.warning(PlaybookErrorCode.NOTHING_TO_DO, "the included file has no tasks", place);
     }
 
-    private void included(YamlNode.Entry include, Trail next, List<TaskDraft> tasks) {
+    private void included(SourceSpan place, Trail next, List<TaskDraft> tasks) {
         if (next.file().root().isEmpty()) {
             return;
         }
@@ -213,12 +237,12 @@ final class IncludeResolver {
             problems.add(Diagnostic.error(
                             PlaybookErrorCode.NOT_TASKS,
                             "`" + next.file().name() + "` is a playbook, not a list of tasks",
-                            include.value().span())
+                            place)
                     .related(begin(root), "its first play")
                     .help("import it at the top level: `- import_playbook: …`"));
             return;
         }
-        tasks(root, include.value().span(), next, tasks);
+        tasks(root, place, next, tasks);
     }
 
     static Optional<YamlNode.Entry> include(YamlNode.Mapping task) {

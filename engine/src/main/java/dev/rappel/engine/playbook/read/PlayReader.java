@@ -75,6 +75,7 @@ final class PlayReader {
     private final PlaybookContext request;
     private final KnownTagsAndVariables known;
     private final Supplier<AnsibleFrontEnd> ansible;
+    private final HookReader hooks;
     private final DiagnosticCollector problems;
     private final KeywordValueReader withoutVariables;
 
@@ -92,8 +93,10 @@ final class PlayReader {
             PlaybookContext request,
             KnownTagsAndVariables known,
             Supplier<AnsibleFrontEnd> ansible,
+            HookReader hooks,
             DiagnosticCollector problems) {
         this.ansible = ansible;
+        this.hooks = hooks;
         this.request = request;
         this.known = known;
         this.problems = problems;
@@ -108,20 +111,23 @@ final class PlayReader {
     Optional<Play> read(PlayDraft written) {
         YamlNode.Mapping node = written.node();
         words(node);
-        PlayDraft draft = withFacts(written);
-        Optional<Inventory> inventory = request.inventory().map(i -> withPlaybookVars(i, draft.directory()));
+
+        Optional<Inventory> inventory = request.inventory().map(i -> withPlaybookVars(i, written.directory()));
         List<YamlNode.Scalar> secretNames = node.entry("secrets")
                 .map(e -> withoutVariables.names(e.value()))
                 .orElse(List.of());
         Set<String> secrets = new LinkedHashSet<>();
         secretNames.forEach(s -> secrets.add(s.text()));
-        PlayVariablesReader variables = variables(draft, secrets);
+        PlayVariablesReader variables = variables(written, secrets);
         List<VariableLayers.Layer> common = new ArrayList<>(variables.layers());
         common.add(request.extraLayer());
         HostIndependentValues shared = new HostIndependentValues(common);
         KeywordValueReader words = new KeywordValueReader(shared, problems);
         HostsReader.Selected selected =
                 new HostsReader(request, inventory, shared, problems).read(node, DiagnosticPhrases.begin(node));
+        List<Host> hosts = selected.hosts();
+        PlayDraft draft = withFacts(written)
+                .with(hooks.read(written, () -> layersOf(hosts, inventory, variables.defaults(), common), shared));
         List<HandlerReader.Named> handlers = new HandlerReader(words, problems).read(draft);
         ExecutionOrder order = new ExecutionOrder(draft, handlers);
         VariablesSetByTasks setByTasks = VariablesSetByTasks.of(order.nodes(), request.modules(), problems);
@@ -131,7 +137,6 @@ final class PlayReader {
         setByTasks.checkAgainst(namespaces());
         earlier.ifPresent(setByTasks::startWith);
         earlier = Optional.of(setByTasks);
-        List<Host> hosts = selected.hosts();
         List<Host> withVariables =
                 hosts.isEmpty() ? inventory.map(i -> List.copyOf(i.hosts())).orElse(List.of()) : hosts;
         ScopeBuilder builder = new ScopeBuilder(secrets);
@@ -189,10 +194,12 @@ final class PlayReader {
                         sequence)
                 : Optional.of(List.of());
         tasks.add(written.tasks(), sequence);
-        TaskSequence.Built built = tasks.finish(sequence, handlers, ofRoles, draft.hasRoles());
+        TaskSequence.Built built = tasks.finish(sequence, handlers, ofRoles, draft);
+        hooks.check(built.tasks(), strategy);
         List<Task> guard = tasks.readGuard(draft.guard());
         tasks.collectNames(known);
         known.used().addAll(new NameUseCheck(names, definitions, setByTasks, hosts, problems).check(nameUses));
+        known.used().addAll(hooks.variables());
         known.variables().addAll(known.used());
         if (variables.lacksFile()) {
             // Suppress follow-up errors for variables that the unreadable file may define.
@@ -227,6 +234,22 @@ final class PlayReader {
                         DiagnosticPhrases.begin(node)));
     }
 
+    /** Returns the variables of each host before any task has run; those of the play if it has no host. */
+    private static List<VariableLayers> layersOf(
+            List<Host> hosts,
+            Optional<Inventory> inventory,
+            VariableLayers.Layer defaults,
+            List<VariableLayers.Layer> common) {
+        List<VariableLayers> all = new ArrayList<>();
+        inventory.ifPresent(known -> hosts.forEach(host -> all.add(known.vars(host))));
+        if (all.isEmpty()) {
+            all.add(VariableLayers.empty());
+        }
+        all.replaceAll(vars -> vars.over(defaults));
+        common.forEach(layer -> all.replaceAll(vars -> vars.with(layer)));
+        return all;
+    }
+
     /** Adds the tasks of the play's roles. Returns their handlers, or empty if a role has errors. */
     private Optional<List<TaskSequence.Handler>> addRoles(AnsibleFrontEnd.NativePlay play, TaskSequence sequence) {
         // The handlers report their own errors later, so the front end must keep the shared collector.
@@ -257,7 +280,14 @@ final class PlayReader {
                 new YamlNode.Mapping(List.of(entry("facts", "", place), entry("tags", "always", place)), place);
         tasks.add(new TaskDraft(facts, draft.directory(), List.of(), List.of()));
         tasks.addAll(draft.tasks());
-        return new PlayDraft(draft.node(), draft.directory(), draft.imports(), tasks, draft.handlers(), draft.guard());
+        return new PlayDraft(
+                draft.node(),
+                draft.directory(),
+                draft.imports(),
+                tasks,
+                draft.handlers(),
+                draft.guard(),
+                draft.hooks());
     }
 
     private static YamlNode.Entry entry(String name, String value, SourceSpan place) {

@@ -5,10 +5,13 @@ import dev.rappel.engine.playbook.check.NotifyCheck;
 import dev.rappel.engine.playbook.check.RunOnceCheck;
 import dev.rappel.engine.playbook.check.UnguardedCommandCheck;
 import dev.rappel.engine.playbook.model.BecomeSettings;
+import dev.rappel.engine.playbook.model.BlockSection;
+import dev.rappel.engine.playbook.model.Hook;
 import dev.rappel.engine.playbook.model.PlaybookErrorCode;
 import dev.rappel.engine.playbook.model.TagSelection;
 import dev.rappel.engine.playbook.model.Task;
 import dev.rappel.engine.playbook.model.TaskSequence;
+import dev.rappel.engine.playbook.read.PlaybookDraft.PlayDraft;
 import dev.rappel.engine.playbook.read.PlaybookDraft.TaskDraft;
 import dev.rappel.engine.text.Diagnostic;
 import dev.rappel.engine.text.DiagnosticCollector;
@@ -17,6 +20,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** Reads the tasks, handlers and guard of a native play, and arranges them with its roles in execution order. */
@@ -57,11 +61,15 @@ final class PlayTasksReader {
 
     /** Adds the tasks and flushes that the tags select. */
     void add(List<TaskDraft> drafts, TaskSequence sequence) {
+        add(drafts, selection::selects, sequence);
+    }
+
+    private void add(List<TaskDraft> drafts, Predicate<Set<String>> wanted, TaskSequence sequence) {
         for (TaskDraft draft : drafts) {
             if (draft.meta().isPresent()) {
                 TaskReader.Flush flush = reader.readFlush(draft, become, playTags, order.numberOf(draft));
                 flushTags.addAll(flush.tags());
-                if (selection.selects(flush.tags())) {
+                if (wanted.test(flush.tags())) {
                     if (draft.isRescue()) {
                         // A rescue without tasks would not rescue.
                         reader.placeholder(draft).ifPresent(sequence::add);
@@ -69,7 +77,7 @@ final class PlayTasksReader {
                     sequence.flush(flush.conditions(), draft.sections());
                 }
             } else {
-                read(draft).filter(task -> selection.selects(task.tags())).ifPresent(task -> {
+                read(draft).filter(task -> wanted.test(task.tags())).ifPresent(task -> {
                     selected.add(task);
                     sequence.add(task);
                 });
@@ -78,21 +86,25 @@ final class PlayTasksReader {
     }
 
     /**
-     * Reads the play's own handlers, which tags do not filter, and completes the sequence.
+     * Reads the play's own handlers and its hooks, which tags do not filter, and completes the sequence.
      *
      * @param ofRoles the handlers of the roles; empty if a role has errors
-     * @param hasRoles whether tasks of roles may notify handlers
      */
     TaskSequence.Built finish(
             TaskSequence sequence,
             List<HandlerReader.Named> handlers,
             Optional<List<TaskSequence.Handler>> ofRoles,
-            boolean hasRoles) {
+            PlayDraft play) {
+        boolean hasRoles = play.hasRoles();
         List<TaskSequence.Handler> own = handlers.stream().map(this::handler).toList();
         sequence.flush(List.of(), List.of());
         if (hasRoles) {
             // The handlers of roles come first, so one that another handler notifies may still be pending.
             sequence.flush(List.of(), List.of());
+        }
+        for (Hook hook : Hook.values()) {
+            add(play.hook(hook), _ -> true, sequence);
+            sequence.flush(List.of(), List.of(BlockSection.of(hook)));
         }
         TaskSequence.Built built = sequence.build(
                 Stream.concat(ofRoles.orElse(List.of()).stream(), own.stream()).toList());

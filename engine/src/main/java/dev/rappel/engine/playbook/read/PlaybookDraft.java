@@ -1,12 +1,14 @@
 package dev.rappel.engine.playbook.read;
 
 import dev.rappel.engine.playbook.model.BlockSection;
+import dev.rappel.engine.playbook.model.Hook;
 import dev.rappel.engine.registry.Modules;
 import dev.rappel.engine.value.YamlNode;
 import dev.rappel.engine.value.YamlNodes;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -20,6 +22,7 @@ final class PlaybookDraft {
      * @param directory the directory of its file, against which relative paths are resolved
      * @param imports the enclosing {@code import_playbook} elements, outermost first
      * @param guard the tasks under {@code strategy.guard}
+     * @param hooks empty until the variables are known that may name their files
      */
     record PlayDraft(
             YamlNode.Mapping node,
@@ -27,12 +30,22 @@ final class PlaybookDraft {
             List<YamlNode.Mapping> imports,
             List<TaskDraft> tasks,
             List<HandlerDraft> handlers,
-            List<TaskDraft> guard) {
+            List<TaskDraft> guard,
+            Map<Hook, List<TaskDraft>> hooks) {
         PlayDraft {
+            hooks = Map.copyOf(hooks);
             imports = List.copyOf(imports);
             tasks = List.copyOf(tasks);
             handlers = List.copyOf(handlers);
             guard = List.copyOf(guard);
+        }
+
+        PlayDraft with(Map<Hook, List<TaskDraft>> read) {
+            return new PlayDraft(node, directory, imports, tasks, handlers, guard, read);
+        }
+
+        List<TaskDraft> hook(Hook hook) {
+            return hooks.getOrDefault(hook, List.of());
         }
 
         boolean hasRoles() {
@@ -44,9 +57,14 @@ final class PlaybookDraft {
                     .isPresent();
         }
 
-        /** Returns the tasks, followed by those of the handlers and of the guard. */
+        /** Returns the tasks, followed by those of the handlers, the guard and the hooks. */
         Stream<TaskDraft> allTasks() {
-            return Stream.of(tasks.stream(), handlers.stream().flatMap(h -> h.tasks().stream()), guard.stream())
+            return Stream.of(
+                            tasks.stream(),
+                            handlers.stream().flatMap(h -> h.tasks().stream()),
+                            guard.stream(),
+                            hook(Hook.BEFORE).stream(),
+                            hook(Hook.AFTER).stream())
                     .flatMap(section -> section);
         }
     }

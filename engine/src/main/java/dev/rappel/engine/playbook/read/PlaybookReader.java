@@ -84,7 +84,7 @@ public final class PlaybookReader {
         List<PlayDraft> drafts = new IncludeResolver(files, found).plays(opened);
         List<Play> plays = new ArrayList<>();
         KnownTagsAndVariables known = new KnownTagsAndVariables();
-        PlayReader reader = new PlayReader(request, known, this::ansible, found);
+        PlayReader reader = new PlayReader(request, known, this::ansible, new HookReader(files, found), found);
         for (PlayDraft draft : drafts) {
             reader.read(draft).ifPresent(plays::add);
         }

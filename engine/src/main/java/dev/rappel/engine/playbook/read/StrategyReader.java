@@ -23,7 +23,7 @@ import java.util.Optional;
 /** Reads a play's {@code strategy}. */
 final class StrategyReader {
     static final List<String> WORDS =
-            List.of("serial", "order", "last", "partition", "parallel", "soak", "confirm", "guard");
+            List.of("serial", "order", "last", "partition", "parallel", "soak", "confirm", "guard", "before", "after");
 
     private static final int MAX_COUNT = 1_000_000;
 
@@ -100,8 +100,8 @@ final class StrategyReader {
                 case "parallel" -> parallel = words.integer(value, 1, MAX_COUNT).orElse(1);
                 case "soak" -> soak = words.duration(value).orElse(Duration.ZERO);
                 case "confirm" -> confirm = words.flag(value).orElse(false);
-                case "guard" -> {
-                    // Guard tasks are read together with the play's tasks.
+                case "guard", "before", "after" -> {
+                    // Their tasks are read together with the play's tasks.
                 }
                 default -> words.unknown(PlaybookErrorCode.UNKNOWN_STRATEGY_WORD, "a strategy", entry.key(), WORDS);
             }

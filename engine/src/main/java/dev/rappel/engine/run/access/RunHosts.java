@@ -174,6 +174,7 @@ public final class RunHosts {
         List<PrecedingAct> preceding = attempt.ready().history().hasEnded()
                         || attempt.ready().history().resumable().isPresent()
                 ? log.changesSincePlan(attempt.on()).stream()
+                        .filter(change -> !change.isInHook()) // A hook is no reason to interrupt a member once more.
                         .flatMap(change -> change.acts().stream().map(act -> new PrecedingAct(change.place(), act)))
                         .toList()
                 : List.of();

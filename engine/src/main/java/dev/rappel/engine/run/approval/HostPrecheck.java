@@ -189,7 +189,7 @@ public final class HostPrecheck {
                 || changes.stream()
                         .filter(change ->
                                 !playbook.plan(play).rolls() || change.place().play() != play)
-                        .anyMatch(change -> change.hasSideEffects() && change.isIrreversible());
+                        .anyMatch(change -> change.hasSideEffects() && change.isIrreversible() && !change.isInHook());
     }
 
     private void requireApproved(List<TaskLookahead.Observed> calls) throws Failure {

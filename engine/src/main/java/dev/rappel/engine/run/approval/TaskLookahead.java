@@ -40,7 +40,7 @@ record TaskLookahead(RunControl control, RunPlaybook playbook, RunHosts hosts, A
         List<Observed> observed = new ArrayList<>();
         List<Act> earlier = new ArrayList<>();
         Set<String> pending = new HashSet<>();
-        for (int number = from.task(); number < play.tasks().size(); number++) {
+        for (int number = from.task(); number < play.body().size(); number++) {
             Task task = play.tasks().get(number);
             if (task.delegateTo().isEmpty()) {
                 NameBindings names = playbook.values().bindings(from.host()).withUnknown(pending);

@@ -36,6 +36,9 @@ public final class RunControl {
     /** The hosts that cannot go on, because their question has got no answer. */
     private final Set<String> unanswered = new HashSet<>();
 
+    /** The hosts whose work no stop request ends at the moment. */
+    private final Set<String> finishing = new HashSet<>();
+
     private final Runnable announceStop;
     private Optional<StopCause> stop = Optional.empty();
     private Exemptions exemptions = (_, _) -> false;
@@ -106,6 +109,20 @@ public final class RunControl {
     /** Attributes work to a host, whose exemption from a stop then applies to it. */
     public <T> T forHost(String host, Supplier<T> work) {
         return ScopedValue.where(HOST, Optional.of(host)).call(work::get);
+    }
+
+    /** Does work for a host that must be finished after a stop request too. */
+    public <T> T despiteStop(String host, Wait<T, RuntimeException> work) throws InterruptedException {
+        synchronized (this) {
+            finishing.add(host);
+        }
+        try {
+            return ScopedValue.where(HOST, Optional.of(host)).call(work::end);
+        } finally {
+            synchronized (this) {
+                finishing.remove(host);
+            }
+        }
     }
 
     private static Optional<String> currentHost() {
@@ -192,7 +209,8 @@ public final class RunControl {
     }
 
     private synchronized boolean stops(Optional<String> host) {
-        return stop.filter(cause -> !exemptions.include(cause, host)).isPresent();
+        return host.filter(finishing::contains).isEmpty()
+                && stop.filter(cause -> !exemptions.include(cause, host)).isPresent();
     }
 
     /** Throws if a stop was requested; call this before starting new work. */

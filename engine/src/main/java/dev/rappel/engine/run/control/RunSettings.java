@@ -23,7 +23,8 @@ public record RunSettings(
         KnownSecrets secrets,
         Duration reconnect,
         boolean rollsBack,
-        boolean unapproved) {
+        boolean unapproved,
+        Pace pace) {
 
     public RunSettings(
             String run,
@@ -34,7 +35,7 @@ public record RunSettings(
             KnownSecrets secrets,
             Duration reconnect,
             boolean rollsBack) {
-        this(run, holder, forks, time, prompt, secrets, reconnect, rollsBack, false);
+        this(run, holder, forks, time, prompt, secrets, reconnect, rollsBack, false, Pace.NONE);
     }
 
     /** Creates the settings of a run that rolls back a host that fails. */
@@ -56,10 +57,14 @@ public record RunSettings(
     public static final Duration RECONNECT = Duration.ofMinutes(5);
 
     public RunSettings with(Prompter other) {
-        return new RunSettings(run, holder, forks, time, other, secrets, reconnect, rollsBack, unapproved);
+        return new RunSettings(run, holder, forks, time, other, secrets, reconnect, rollsBack, unapproved, pace);
     }
 
     public RunSettings withApproval(boolean approved) {
-        return new RunSettings(run, holder, forks, time, prompt, secrets, reconnect, rollsBack, !approved);
+        return new RunSettings(run, holder, forks, time, prompt, secrets, reconnect, rollsBack, !approved, pace);
+    }
+
+    public RunSettings with(Pace other) {
+        return new RunSettings(run, holder, forks, time, prompt, secrets, reconnect, rollsBack, unapproved, other);
     }
 }

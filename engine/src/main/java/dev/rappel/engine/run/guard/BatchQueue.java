@@ -1,9 +1,11 @@
 package dev.rappel.engine.run.guard;
 
 import dev.rappel.engine.ledger.Interruption;
+import dev.rappel.engine.ledger.OpenHooks;
 import dev.rappel.engine.ledger.Place;
 import dev.rappel.engine.module.Act;
 import dev.rappel.engine.module.Handover;
+import dev.rappel.engine.plan.ExpectedInterruption;
 import dev.rappel.engine.plan.PlayPlan;
 import dev.rappel.engine.plan.RewritingMember;
 import dev.rappel.engine.plan.observe.AffectedMember;
@@ -41,6 +43,9 @@ public final class BatchQueue {
 
     /** The members that have handed over, or were found to follow. */
     private final Set<Interruption.Member> followers = ConcurrentHashMap.newKeySet();
+
+    /** The hosts whose call waits for their {@code before} hook. */
+    private final Set<String> hookRequests = ConcurrentHashMap.newKeySet();
 
     public BatchQueue(RunLog log, Guards guards, PlayPlan plan, List<String> hosts) {
         this.log = log;
@@ -188,6 +193,39 @@ public final class BatchQueue {
                 RewritingMember.restartOf(leader.member().unit()),
                 DisruptedMembers.of(List.of(leader)),
                 false);
+    }
+
+    /**
+     * Returns whether a call must be deferred until its host has run the {@code before} hook. If the plan shows an
+     * interruption, the hook precedes the host's first change. Otherwise it precedes the interruption itself.
+     */
+    public boolean needsHook(Attempt<?, ?> attempt, List<Act> acts) {
+        Place place = attempt.place();
+        String host = place.host();
+        boolean due = plan.runsHooksOn(host)
+                && attempt.task().hook().isEmpty()
+                && !log.ledger().isHandlingFailure(host)
+                && log.ledger()
+                        .openHooks(play(), host)
+                        .filter(open -> open.stage() == OpenHooks.Stage.BEFORE_FINISHED)
+                        .isEmpty()
+                && (acts.stream().anyMatch(ExpectedInterruption::needsHooks)
+                        || (acts.stream().anyMatch(act -> act.kind().changes())
+                                && plan.interruptsFrom(place.task(), host)));
+        if (due) {
+            hookRequests.add(host);
+        }
+        return due;
+    }
+
+    /** Returns whether a host's call waits for its hook, which the caller must then run. */
+    public boolean takeHookRequest(String host) {
+        return hookRequests.remove(host);
+    }
+
+    /** Whether a deferred host waits for other hosts, as opposed to its own handover or hook. */
+    public boolean waitsForOthers(String host) {
+        return !mayHandOver(host) && !hookRequests.contains(host);
     }
 
     /** Whether a deferred host can go on as soon as it has handed over. */

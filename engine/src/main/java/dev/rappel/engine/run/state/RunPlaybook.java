@@ -12,6 +12,7 @@ import dev.rappel.engine.module.RollbackRecipe;
 import dev.rappel.engine.module.ServiceGuard;
 import dev.rappel.engine.plan.Plan;
 import dev.rappel.engine.plan.PlayPlan;
+import dev.rappel.engine.plan.Turn;
 import dev.rappel.engine.plan.observe.MemberFinder;
 import dev.rappel.engine.plan.order.HostPartitions;
 import dev.rappel.engine.plan.order.StrategyHostSorter;
@@ -23,6 +24,7 @@ import dev.rappel.engine.plan.resolve.TaskEvaluation;
 import dev.rappel.engine.plan.resume.ReplayedValues;
 import dev.rappel.engine.plan.resume.ResumeDecision;
 import dev.rappel.engine.plan.resume.ResumeRules;
+import dev.rappel.engine.playbook.model.Hook;
 import dev.rappel.engine.playbook.model.Play;
 import dev.rappel.engine.playbook.model.Task;
 import dev.rappel.engine.text.Failure;
@@ -34,11 +36,14 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** The plays of a run with their plans, evaluated with the values that tasks have set so far. Thread-safe. */
 public final class RunPlaybook {
     private record Entered(Play play, HostPartitions partitions, PlannedInterruptions interruptions) {}
+
+    private record HookTask(Task task, String host) {}
 
     private final Inventory inventory;
     private final CallResolver calls;
@@ -46,6 +51,12 @@ public final class RunPlaybook {
     private final Plan plan;
     private final LearnedValues values = new LearnedValues();
     private final Map<Integer, Entered> plays = new ConcurrentHashMap<>();
+
+    /** The turns whose {@code before} hook this run has begun. */
+    private final Set<Turn> begunHooks = ConcurrentHashMap.newKeySet();
+
+    /** The tasks whose history belongs to hooks that this run has closed. */
+    private final Set<HookTask> closedHooks = ConcurrentHashMap.newKeySet();
 
     public RunPlaybook(Inventory inventory, CallResolver calls, List<Play> plays, Plan plan) {
         this.inventory = inventory;
@@ -134,7 +145,43 @@ public final class RunPlaybook {
     }
 
     public List<CallResolver.Iteration> iterations(TaskEvaluation task) {
-        return calls.iterations(task.play(), task.task(), task.host(), task.learned());
+        boolean startsOver = task.task().hook().isPresent()
+                && closedHooks.contains(new HookTask(task.task(), task.host().name()));
+        return (startsOver ? calls.withoutHistory() : calls)
+                .iterations(task.play(), task.task(), task.host(), task.learned());
+    }
+
+    /** Forgets the results of an earlier {@code before} hook on a host, which its next one may not reach. */
+    public void resetHookValues(int number, String host) {
+        ReplayedValues.skip(play(number), play(number).indexesOf(Hook.BEFORE), host(host), values);
+        begunHooks.add(new Turn(number, host));
+    }
+
+    /** Gives the {@code after} hook a result for each task that precedes it, even if this run has not reached the task. */
+    public void completeHookValues(int number, String host) {
+        Play play = play(number);
+        if (!begunHooks.contains(new Turn(number, host))) {
+            ReplayedValues.restoreHooks(play, number, plan.resumed(), List.of(host(host)), values);
+        }
+        List<Integer> unreached = IntStream.range(0, play.body().size())
+                .filter(task -> play.tasks()
+                        .get(task)
+                        .register()
+                        .filter(name -> values.bindings(host).find(name) instanceof NameBindings.Absent)
+                        .isPresent())
+                .boxed()
+                .toList();
+        ReplayedValues.skip(play, unreached, host(host), values);
+    }
+
+    /** Makes a host's next hooks ignore what earlier runs have done in theirs. */
+    public void forgetHooks(int number, String host) {
+        if (plan.resumed().openHooks(number, host).isPresent()) {
+            Play play = play(number);
+            play.tasks()
+                    .subList(play.body().size(), play.tasks().size())
+                    .forEach(task -> closedHooks.add(new HookTask(task, host)));
+        }
     }
 
     /** Resolves the iterations of a task ahead of its turn, as far as their arguments are known. */
@@ -190,7 +237,7 @@ public final class RunPlaybook {
     public Optional<RollbackRecipe> rollback(int number) {
         Play play = play(number);
         Set<String> modules =
-                play.tasks().stream().map(task -> task.module().name()).collect(Collectors.toSet());
+                play.body().stream().map(task -> task.module().name()).collect(Collectors.toSet());
         return play.hosts().stream()
                 .limit(1)
                 .map(host -> play.names().bindings(host(host), List.of(), values.bindings(host)))

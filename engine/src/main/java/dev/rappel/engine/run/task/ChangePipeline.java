@@ -85,6 +85,9 @@ public final class ChangePipeline {
             return apply(attempt, queue, locks);
         }
         approvals.require(attempt.place(), attempt.ready(), needed.acts());
+        if (queue.needsHook(attempt, needed.acts())) {
+            return new TaskResult.Deferred();
+        }
 
         try (CommandTurn turn = gate.newCommandTurn(attempt, queue);
                 Gate.Pass pass = gate.open(attempt)) {

@@ -114,7 +114,7 @@ public final class HostTaskRun {
             control.checkStop();
             TaskResult result = runIteration(pending.element(), queue);
             deferred = result instanceof TaskResult.Deferred;
-            waited = deferred && !queue.mayHandOver(place.host());
+            waited = deferred && queue.waitsForOthers(place.host());
             if (!(result instanceof TaskResult.Succeeded)) {
                 return result;
             }
@@ -258,7 +258,7 @@ public final class HostTaskRun {
     }
 
     private TaskResult defer(BatchQueue queue) throws InterruptedException {
-        if (!queue.mayHandOver(place.host())) {
+        if (queue.waitsForOthers(place.host())) {
             log.progress(
                     place,
                     queue.isHeldBack(place.host())

@@ -214,7 +214,7 @@ public record Verification(
 
     private boolean mayBeStartedLater(Place place) {
         return playbook.plan(place.play()).tasks().stream()
-                .limit(playbook.play(place.play()).tasks().size())
+                .limit(playbook.play(place.play()).body().size())
                 .skip(place.task() + 1L)
                 .filter(later -> !later.readOnly() && !later.onFailure())
                 .map(later -> playbook.play(place.play()).tasks().get(later.number()))

@@ -440,6 +440,11 @@ record GuardedMember(
     }
 
     @Override
+    public Optional<String> version() {
+        return status.map(MemberStatus::version);
+    }
+
+    @Override
     public boolean isHealthy(HostAccess host) throws Failure, InterruptedException {
         if (status.isEmpty() || !awaitBack(host)) {
             return false;

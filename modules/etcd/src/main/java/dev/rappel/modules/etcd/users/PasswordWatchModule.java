@@ -7,6 +7,7 @@ import dev.rappel.engine.module.Module;
 import dev.rappel.engine.module.ModuleCall;
 import dev.rappel.engine.module.ModuleSpec;
 import dev.rappel.engine.module.ObservationMethod;
+import dev.rappel.engine.module.PauseWarning;
 import dev.rappel.engine.module.Undo;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.value.Value;
@@ -75,9 +76,13 @@ public record PasswordWatchModule() implements Module<PasswordWatchArguments, Em
     public Change<EmptyPasswords> diff(EmptyPasswords state, ModuleCall<PasswordWatchArguments> call) {
         if (call.args().revision().isPresent()) {
             Act check = Act.quiet(
-                    Act.Kind.CHECK,
-                    "passwords",
-                    "fail if a user or a role has changed, and stop a member that accepts an empty password");
+                            Act.Kind.CHECK,
+                            "passwords",
+                            "fail if a user or a role has changed, and stop a member that accepts an empty password")
+                    .withAddedEffects(
+                            List.of(
+                                    new PauseWarning(
+                                            "nothing watches the passwords during the pause, so nobody may add a user or set a password; `resume` checks them first")));
             return call.done().isPresent() ? new Change.None<>() : new Change.Some<>(List.of(check), state, Set.of());
         }
         boolean changed = call.resumed()

@@ -9,6 +9,7 @@ import dev.rappel.engine.module.ModuleCall;
 import dev.rappel.engine.module.ModuleSpec;
 import dev.rappel.engine.module.ObservationMethod;
 import dev.rappel.engine.module.Script;
+import dev.rappel.engine.module.Staging;
 import dev.rappel.engine.module.Step;
 import dev.rappel.engine.module.Undo;
 import dev.rappel.engine.text.Failure;
@@ -151,7 +152,9 @@ public final class BinaryModule implements Module<BinaryArguments, BinaryState> 
         }
         List<Act> acts = new ArrayList<>();
         if (mustStage) {
-            acts.add(binaries(state.member()).stage(state, call).withEffects(List.of(new Staged(state.version()))));
+            acts.add(binaries(state.member())
+                    .stage(state, call)
+                    .withEffects(List.of(new Staged(state.version()), new Staging())));
         }
         if (!stage) {
             for (String name : state.outdated()) {

@@ -1,0 +1,122 @@
+package dev.rappel.engine.run;
+
+import dev.rappel.engine.ledger.OpenHooks;
+import dev.rappel.engine.ledger.Place;
+import dev.rappel.engine.plan.PlayPlan;
+import dev.rappel.engine.plan.Turn;
+import dev.rappel.engine.run.control.RunControl;
+import dev.rappel.engine.run.rollback.HostFailure;
+import dev.rappel.engine.run.state.RunLog;
+import dev.rappel.engine.run.state.RunPlaybook;
+import dev.rappel.engine.run.task.StartedServicesCheck;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
+
+/**
+ * Decides when the {@code after} hook of a host runs. The {@code BatchQueue} decides about {@code before}.
+ *
+ * <ol>
+ *   <li>It is due from the moment that {@code before} has begun, and runs only while the host's member is seen to serve.
+ *   <li>It follows the host's turn, once that is committed, so its failure rolls nothing back.
+ *   <li>After a failure or a stop request it runs last, when the rollback and the {@code always} tasks are over.
+ *   <li>A resumed run catches up on it before it interrupts another host.
+ * </ol>
+ */
+final class TurnHooks {
+    private final RunLog log;
+    private final RunControl control;
+    private final RunPlaybook playbook;
+    private final BatchTaskRunner.Factory runners;
+    private final MemberStates members;
+    private final StartedServicesCheck services;
+
+    /** A hook that has failed is not tried again by the same run. */
+    private final Set<Turn> failed = ConcurrentHashMap.newKeySet();
+
+    TurnHooks(
+            RunLog log,
+            RunControl control,
+            RunPlaybook playbook,
+            BatchTaskRunner.Factory runners,
+            MemberStates members,
+            StartedServicesCheck services) {
+        this.services = services;
+        this.log = log;
+        this.control = control;
+        this.playbook = playbook;
+        this.runners = runners;
+        this.members = members;
+    }
+
+    /** Runs the first hook of the play whose interruption an {@code undo} is about to repeat on a host. */
+    List<HostFailure> beforeUndo(String host) throws InterruptedException {
+        for (PlayPlan play : playbook.plan().plays().reversed()) {
+            if (play.runsHooksOn(host)) {
+                return of(play.number(), host).before().map(failure -> new HostFailure(host, failure)).stream()
+                        .toList();
+            }
+        }
+        return List.of();
+    }
+
+    List<HostFailure> afterUndo(String host) throws InterruptedException {
+        return close(open -> open.host().equals(host));
+    }
+
+    /** Finishes the hooks that an earlier run has left open, except on hosts that are yet to be interrupted. */
+    List<HostFailure> beforePlay(int play) throws InterruptedException {
+        return close(open -> open.play() == play
+                && (open.stage() == OpenHooks.Stage.AFTER_BEGUN
+                        || (log.ledger().open(open.host()).isEmpty()
+                                && !playbook.plan(play).mayChangeInTurn(open.host()))));
+    }
+
+    List<HostFailure> afterTurn(int play, List<String> hosts) throws InterruptedException {
+        return close(open -> open.play() == play && hosts.contains(open.host()));
+    }
+
+    /** The run ends as it would have otherwise, and its result names the hooks that are still open. */
+    void atEnd() {
+        try {
+            // A run that was refused or locked out must touch nothing.
+            var _ = close(_ -> log.ledger().hasBegunPlay());
+        } catch (InterruptedException unanswered) {
+            // A hook has asked a question after a stop request.
+        }
+    }
+
+    private List<HostFailure> close(Predicate<OpenHooks> selected) throws InterruptedException {
+        List<HostFailure> failures = new ArrayList<>();
+        for (OpenHooks open : log.ledger().openHooks()) {
+            String host = open.host();
+            if (selected.test(open)
+                    && canRun(open)
+                    && control.despiteStop(host, () -> members.serves(open.play(), host))) {
+                of(open.play(), host).after().ifPresent(failure -> {
+                    failed.add(new Turn(open.play(), host));
+                    failures.add(new HostFailure(host, failure));
+                });
+                if (control.stopCause().isEmpty()) {
+                    // A command of the hook must not explain a crash that happens later.
+                    services.settle(List.of(host));
+                }
+            }
+        }
+        return failures;
+    }
+
+    private boolean canRun(OpenHooks open) {
+        return open.play() != Place.REMOVED
+                && !failed.contains(new Turn(open.play(), open.host()))
+                && playbook.play(open.play()).hosts().contains(open.host())
+                // A hook that the playbook has lost must stay on record.
+                && (open.titles().isEmpty() || playbook.plan(open.play()).runsHooksOn(open.host()));
+    }
+
+    private HookRun of(int play, String host) {
+        return new HookRun(log, control, playbook, runners.create(play, List.of(host)), host);
+    }
+}

@@ -1,0 +1,56 @@
+package dev.rappel.engine.run.control;
+
+import dev.rappel.engine.journal.RecordedRun;
+import dev.rappel.engine.plan.Plan;
+import dev.rappel.engine.plan.PlannedTurns;
+import dev.rappel.engine.value.DurationText;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalInt;
+
+/**
+ * How fast a run goes from one member to the next. It is no part of the plan.
+ *
+ * @param confirm whether to ask before each further member
+ * @param soak how long to watch each member, in place of the play's own time
+ * @param stopAfter how many members to change before the run pauses
+ * @param inherited whether it comes from the run that this one resumes
+ */
+public record Pace(boolean confirm, Optional<Duration> soak, OptionalInt stopAfter, boolean inherited) {
+    public static final Pace NONE = new Pace(false, Optional.empty(), OptionalInt.empty(), false);
+
+    /** Returns this pace if it is set, and otherwise the one with which a resumed run ends as the earlier one would have. */
+    public Pace orContinuing(Optional<RecordedRun> resumed, Plan plan) {
+        return resumed.filter(_ -> !isSet() && !plan.resumed().isUndo())
+                .flatMap(RecordedRun::unfinishedPace)
+                .map(earlier -> new Pace(
+                        earlier.confirm(),
+                        earlier.soak(),
+                        earlier.leave().stream()
+                                .map(leave -> Math.max(0, new PlannedTurns(plan).size() - leave))
+                                .findFirst(),
+                        true))
+                .orElse(this);
+    }
+
+    public boolean isSet() {
+        return confirm || soak.isPresent() || stopAfter.isPresent();
+    }
+
+    /** Whether it is more than {@code --soak 0s}, which only replaces the pace of a play or an earlier run. */
+    public boolean slowsDown() {
+        return confirm
+                || stopAfter.isPresent()
+                || soak.filter(Duration::isPositive).isPresent();
+    }
+
+    /** Returns the command-line options that give this pace. */
+    public List<String> options() {
+        List<String> options = new ArrayList<>(confirm ? List.of("--confirm") : List.of());
+        soak.ifPresent(time -> options.add("--soak " + DurationText.print(time)));
+        stopAfter.ifPresent(count -> options.add("--stop-after " + count));
+        return options;
+    }
+}
