@@ -20,6 +20,7 @@ import dev.rappel.engine.playbook.model.Playbook;
 import dev.rappel.engine.playbook.read.PlaybookContext;
 import dev.rappel.engine.playbook.read.PlaybookReader;
 import dev.rappel.engine.registry.Modules;
+import dev.rappel.engine.run.control.Pace;
 import dev.rappel.engine.run.control.Prompter;
 import dev.rappel.engine.run.control.RunSettings;
 import dev.rappel.engine.run.control.TimeSource;
@@ -62,6 +63,7 @@ final class Trial {
     Ledger resumed = Ledger.EMPTY;
 
     boolean rollsBack = true;
+    Pace pace = Pace.NONE;
     int forks = 4;
     Modules modules = KeepModule.ALL;
     String inventoryText = INVENTORY;
@@ -146,7 +148,8 @@ final class Trial {
         plans.add(plan);
         hosts.forgetCounters();
         afterPlan.run();
-        RunSettings settings = new RunSettings("r1", "a test", forks, time, ask, secrets, RECONNECT, rollsBack);
+        RunSettings settings =
+                new RunSettings("r1", "a test", forks, time, ask, secrets, RECONNECT, rollsBack).with(pace);
         try (Journal kept = Journal.create(journal, secrets)) {
             closesJournal = kept::close;
             PlanRunner runs = session.runner(kept, listener, settings);

@@ -27,6 +27,7 @@ import dev.rappel.engine.playbook.read.PlaybookContext;
 import dev.rappel.engine.playbook.read.PlaybookReader;
 import dev.rappel.engine.registry.Modules;
 import dev.rappel.engine.run.PlanRunner;
+import dev.rappel.engine.run.control.Pace;
 import dev.rappel.engine.run.control.Prompter;
 import dev.rappel.engine.run.control.RunSettings;
 import dev.rappel.engine.run.control.TimeSource;
@@ -151,6 +152,13 @@ final class EngineAdapter {
     Optional<Trace> execute(
             Command command, Trace past, List<Fault> faults, BiConsumer<PlanRunner, ClusterState> beforeStep)
             throws Failure, InterruptedException, IOException {
+        return execute(command, past, faults, Pace.NONE, beforeStep);
+    }
+
+    /** @param pace if none is set, a resumed run keeps what its predecessor has not completed */
+    Optional<Trace> execute(
+            Command command, Trace past, List<Fault> faults, Pace pace, BiConsumer<PlanRunner, ClusterState> beforeStep)
+            throws Failure, InterruptedException, IOException {
         KnownSecrets secrets = new KnownSecrets();
         Ledger ledger = ledger(past, secrets);
         if (command == Command.UNDO) {
@@ -170,6 +178,7 @@ final class EngineAdapter {
                 ledger,
                 secrets,
                 "run-" + past.events(Event.RunStarted.class).count(),
+                plan -> pace.orContinuing(lastRun(past), plan),
                 runner -> cluster.beforeEachStep(() -> beforeStep.accept(runner, cluster.state())));
         return Optional.of(past.followedBy(recorder.entries()));
     }
@@ -178,7 +187,7 @@ final class EngineAdapter {
     Event.RunEnded run(
             Hosts hosts, ServiceGuard guard, TimeSource time, Ledger ledger, KnownSecrets secrets, String name)
             throws Failure, InterruptedException, IOException {
-        return run(hosts, guard, time, ledger, secrets, name, _ -> {});
+        return run(hosts, guard, time, ledger, secrets, name, _ -> Pace.NONE, _ -> {});
     }
 
     private Event.RunEnded run(
@@ -188,6 +197,7 @@ final class EngineAdapter {
             Ledger ledger,
             KnownSecrets secrets,
             String name,
+            Function<Plan, Pace> pace,
             Consumer<PlanRunner> created)
             throws Failure, InterruptedException, IOException {
         Files.deleteIfExists(journalFile);
@@ -198,14 +208,15 @@ final class EngineAdapter {
         List<PlayPlan> plays = session.plan(playbooks).plays();
         Plan plan = new Plan("SIM", Instant.EPOCH, REQUEST, List.of(), plays, List.of(), calls.ledger(), false);
         RunSettings settings = new RunSettings(
-                name,
-                "the simulation",
-                FORKS,
-                time,
-                Prompter.NON_INTERACTIVE,
-                secrets,
-                Duration.ofSeconds(4),
-                scenario.rollsBack());
+                        name,
+                        "the simulation",
+                        FORKS,
+                        time,
+                        new Consenting(),
+                        secrets,
+                        Duration.ofSeconds(4),
+                        scenario.rollsBack())
+                .with(pace.apply(plan));
         try (Journal journal = Journal.create(journalFile, secrets)) {
             PlanRunner runner = session.runner(journal, _ -> {}, settings);
             created.accept(runner);
@@ -214,10 +225,25 @@ final class EngineAdapter {
     }
 
     private static Ledger ledger(Trace trace, KnownSecrets secrets) throws Failure {
+        Optional<RecordedRun> last = lastRun(trace);
+        return last.isEmpty() ? Ledger.EMPTY : last.get().ledger(secrets);
+    }
+
+    private static Optional<RecordedRun> lastRun(Trace trace) {
         List<Event> events = trace.lastRun().events(Event.class).toList();
-        return events.isEmpty()
-                ? Ledger.EMPTY
-                : new RecordedRun((Event.RunStarted) events.getFirst(), events).ledger(secrets);
+        return events.stream().findFirst().map(first -> new RecordedRun((Event.RunStarted) first, events));
+    }
+
+    private static final class Consenting implements Prompter {
+        @Override
+        public boolean isInteractive() {
+            return true;
+        }
+
+        @Override
+        public Optional<String> answer(String question, Optional<Duration> deadline) {
+            return Optional.of("y");
+        }
     }
 
     /** Merges the operations of a run with its journal, by the length that the journal had at each operation. */

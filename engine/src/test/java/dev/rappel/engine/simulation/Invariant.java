@@ -66,6 +66,21 @@ enum Invariant {
     /** The result's lists of services, of reverted acts and of those that stay agree with the hosts. */
     RESULT_IS_TRUE,
 
+    /** In a play with hooks, no task or undo interrupts a member unless the first hook has finished, and the second has not begun. */
+    HOOK_PRECEDES_INTERRUPTION,
+    /** The second hook runs once the first has begun and the member serves, and only then. Otherwise the result names the host. */
+    SECOND_HOOK_FOLLOWS,
+    /** The second hook has the results of the first, whichever run has got them. */
+    SECOND_HOOK_SEES_RESULTS,
+    /** With {@code --confirm}, a question lies between the restarts of two members. */
+    EACH_MEMBER_IS_CONFIRMED,
+    /** No more members are interrupted before the pause than {@code --stop-after} says, even across a kill. */
+    PAUSE_COMES_IN_TIME,
+    /** At a pause, all members serve, and none has an edit that waits for its restart. */
+    PAUSE_LEAVES_NOTHING_HALF_DONE,
+    /** A paused and resumed run ends as the run without a pace does. */
+    PAUSED_RUN_RESUMES,
+
     /** An {@code undo} does not start on a host with a modified file or a missing backup. */
     UNDO_IS_BLOCKED_IN_TIME,
     /** After a successful {@code undo}, the hosts are as they were before the playbook, and serve. */

@@ -42,6 +42,9 @@ final class Simulation {
         Search KILLS = (scenario, directory, isEnough) -> new Simulation(scenario, directory).runUntil(isEnough);
         Search STOPS = (scenario, directory, isEnough) -> new StopSimulation(scenario, directory).runUntil(isEnough);
 
+        Search WINDOWS =
+                (scenario, directory, isEnough) -> new WindowSimulation(scenario, directory).runUntil(isEnough);
+
         Result run(Scenario scenario, Path directory, Predicate<Result> isEnough)
                 throws EngineAdapter.InvalidPlaybookException, InterruptedException, IOException;
     }

@@ -36,6 +36,7 @@ final class SimulationTest {
     private static final int SAMPLE_TRIALS = 6;
 
     private static final int SAMPLE_STOPS = 2;
+    private static final String WINDOW_SEEDS = "1-16,50,179";
 
     @TempDir(factory = InMemory.class)
     Path directory;
@@ -54,19 +55,24 @@ final class SimulationTest {
 
     @Test
     void no_invariant_is_violated() throws Exception {
-        simulateSample(Simulation.Search.KILLS, SAMPLE_TRIALS);
+        simulateSample(Simulation.Search.KILLS, SAMPLE_SEEDS, SAMPLE_TRIALS);
     }
 
     @Test
     void no_stop_request_violates_an_invariant() throws Exception {
-        simulateSample(Simulation.Search.STOPS, SAMPLE_STOPS);
+        simulateSample(Simulation.Search.STOPS, SAMPLE_SEEDS, SAMPLE_STOPS);
     }
 
-    private void simulateSample(Simulation.Search search, int sampleTrials) throws Exception {
+    @Test
+    void no_pace_or_hook_violates_an_invariant() throws Exception {
+        simulateSample(Simulation.Search.WINDOWS, WINDOW_SEEDS, 2);
+    }
+
+    private void simulateSample(Simulation.Search search, String sampleSeeds, int sampleTrials) throws Exception {
         Optional<String> seeds = Optional.ofNullable(System.getProperty("simulation.seeds"));
 
         int maxTrials = Integer.getInteger("simulation.trials", seeds.isPresent() ? Integer.MAX_VALUE : sampleTrials);
-        simulate(search, seedsIn(seeds.orElse(SAMPLE_SEEDS)), maxTrials);
+        simulate(search, seedsIn(seeds.orElse(sampleSeeds)), maxTrials);
     }
 
     /** Half of the seeds are above 1,000,000, where a change of leader rewrites a configuration file. */
@@ -79,6 +85,7 @@ final class SimulationTest {
                 .toArray();
         simulate(Simulation.Search.KILLS, seeds, Integer.getInteger("simulation.trials", 24));
         simulate(Simulation.Search.STOPS, seeds, Integer.getInteger("simulation.trials", 8));
+        simulate(Simulation.Search.WINDOWS, seeds, Integer.getInteger("simulation.trials", 6));
     }
 
     private void simulate(Simulation.Search search, long[] seeds, int maxTrials) throws Exception {

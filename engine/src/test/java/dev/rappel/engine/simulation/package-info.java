@@ -21,6 +21,9 @@
  * runs again only if a handover has reverted its edit, or as the handler of work that had to be redone. Delegation,
  * {@code run_once}, secrets, Ansible's language and edits to the playbook are not simulated.
  *
+ * <p>{@code WindowSimulation} gives the same scenarios hooks and a pace, kills or stops them, and resumes them across
+ * their pause.
+ *
  * <p>{@code ConcurrentRunsTest} interleaves two or three runs on one cluster step by step, with and without a login,
  * each limited to its own hosts. At any step a run may be killed, paused or disconnected, and an alarm raised or
  * cleared. Commands, stops and reboots may take effect minutes after they began, a change may have several acts, and a

@@ -1,0 +1,166 @@
+package dev.rappel.engine.run;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.rappel.engine.event.Event;
+import dev.rappel.engine.event.NextCommand;
+import dev.rappel.engine.journal.RecordedRun;
+import dev.rappel.engine.run.control.Pace;
+import dev.rappel.engine.text.Failure;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalInt;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** {@code --confirm}, {@code --soak} and {@code --stop-after}. The simulator adds kills and faults. */
+final class PaceTest {
+    private static final String RESTART = "keep: {key: pid, value: new, mode: restarts}";
+    private static final String EDIT = "keep: {key: conf, value: new, mode: shown}";
+    private static final Pace CONFIRM = new Pace(true, Optional.empty(), OptionalInt.empty(), false);
+
+    private final Trial trial;
+
+    PaceTest(@TempDir Path directory) {
+        trial = new Trial(directory);
+        trial.modules = KeepModule.ALL.guardedBy(List.of(new MemoryGuard(trial.hosts)));
+        trial.putEverywhere("member", "a");
+        trial.hosts.of("h1").put("leader", "yes");
+    }
+
+    private static Pace stopAfter(int members) {
+        return new Pace(false, Optional.empty(), OptionalInt.of(members), false);
+    }
+
+    private List<String> restarted() {
+        return trial.hosts.done().stream()
+                .filter(line -> line.endsWith(" put pid=new"))
+                .map(line -> line.substring(0, 2))
+                .toList();
+    }
+
+    private Event.RunEnded resume(String playbook, Pace pace) throws Exception {
+        trial.resumed = RecordedRun.read(trial.journal).orElseThrow().ledger(trial.secrets);
+        Files.delete(trial.journal);
+        trial.pace = pace;
+        return trial.run(playbook);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", "  serial: 1\n", "  serial: 2\n", "  serial: 100%\n"})
+    void each_run_changes_one_member_and_the_new_leader_goes_last(String strategy) throws Exception {
+        String playbook = PlayYaml.play(strategy, RESTART);
+        trial.pace = stopAfter(1);
+
+        Event.RunEnded paused = trial.run(playbook);
+
+        assertThat(paused.failure().map(Failure::kind)).contains(Failure.Kind.PAUSED);
+        assertThat(paused.next())
+                .extracting(NextCommand::purpose)
+                .contains(NextCommand.Purpose.RESUME, NextCommand.Purpose.UNDO);
+        assertThat(restarted()).containsExactly("h2");
+
+        trial.hosts.of("h1").remove("leader");
+        trial.hosts.of("h3").put("leader", "yes");
+        assertThat(resume(playbook, stopAfter(1)).failure().map(Failure::kind)).contains(Failure.Kind.PAUSED);
+        assertThat(resume(playbook, Pace.NONE).failure()).isEmpty();
+        assertThat(restarted()).containsExactly("h2", "h1", "h3");
+    }
+
+    @Test
+    void parallel_partitions_share_the_count() throws Exception {
+        trial.pace = stopAfter(1);
+
+        assertThat(trial.kindOf(PlayYaml.play("  strategy: {serial: 1, partition: cluster, parallel: 2}\n", RESTART)))
+                .isEqualTo(Failure.Kind.PAUSED);
+        assertThat(restarted()).hasSize(1);
+    }
+
+    @Test
+    void a_pause_at_the_end_of_a_play_precedes_the_next_play() throws Exception {
+        trial.pace = stopAfter(3);
+        String between = PlayYaml.play("", "keep: {key: between, value: x}");
+
+        assertThat(trial.kindOf(PlayYaml.roll(RESTART) + between + PlayYaml.roll(EDIT)))
+                .isEqualTo(Failure.Kind.PAUSED);
+        assertThat(restarted()).hasSize(3);
+        assertThat(trial.hosts.of("h1")).doesNotContainKey("between");
+    }
+
+    @Test
+    void a_resumed_run_neither_asks_about_nor_soaks_a_finished_member() throws Exception {
+        String playbook = PlayYaml.play("  strategy: {serial: 1, confirm: true, soak: 5s}\n", RESTART);
+        trial.answer = Optional.of("y");
+        trial.pace = stopAfter(2);
+        assertThat(trial.kindOf(playbook)).isEqualTo(Failure.Kind.PAUSED);
+        trial.questions.clear();
+        trial.pauses.clear();
+
+        assertThat(resume(playbook, Pace.NONE).failure()).isEmpty();
+
+        assertThat(trial.questions).allMatch(question -> question.contains("h1"));
+        assertThat(trial.pauses).containsExactly(Duration.ofSeconds(5));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"'', INTERRUPTED", "'  serial: 1\n', PAUSED"})
+    void declining_ends_the_run_after_showing_the_cluster(String strategy, Failure.Kind end) throws Exception {
+        trial.pace = CONFIRM;
+        trial.answer = Optional.of("n");
+
+        assertThat(trial.kindOf(PlayYaml.play(strategy, RESTART))).isEqualTo(end);
+
+        assertThat(trial.questions).containsExactly("Continue with h3? [y/N]");
+        assertThat(restarted()).containsExactly("h2");
+        assertThat(trial.all(Event.Message.class))
+                .extracting(message -> message.place().host() + ": " + message.text())
+                .containsExactly("h1: db serves, leader", "h2: db serves", "h3: db serves");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", "  strategy: {serial: 1, soak: 9s}\n", "  serial: 2\n"})
+    void the_soak_follows_each_member_once(String strategy) throws Exception {
+        trial.pace = new Pace(false, Optional.of(Duration.ofSeconds(4)), OptionalInt.empty(), false);
+
+        assertThat(trial.run(PlayYaml.play(strategy, RESTART)).failure()).isEmpty();
+
+        assertThat(trial.all(Event.SoakStarted.class))
+                .extracting(Event.SoakStarted::time)
+                .hasSize(3)
+                .containsOnly(Duration.ofSeconds(4));
+    }
+
+    private void assertRefused(Pace pace, String playbook, String text) throws Exception {
+        trial.pace = pace;
+        Failure refusal = trial.run(playbook).failure().orElseThrow();
+        Files.delete(trial.journal);
+
+        assertThat(refusal.kind()).isEqualTo(Failure.Kind.REFUSED);
+        assertThat(refusal.getMessage()).contains(text);
+        assertThat(trial.hosts.done()).isEmpty();
+    }
+
+    @Test
+    void an_option_without_an_effect_is_refused() throws Exception {
+        assertRefused(CONFIRM, PlayYaml.roll(RESTART), "needs a terminal");
+        trial.answer = Optional.of("y");
+        assertRefused(stopAfter(1), PlayYaml.play("", EDIT), "no play changes its hosts one after the other");
+        assertRefused(stopAfter(3), PlayYaml.roll(RESTART), "only 3 members left");
+        assertRefused(CONFIRM, PlayYaml.play("  serial: 3\n", EDIT), "changed in one step");
+    }
+
+    @Test
+    void a_pause_that_would_leave_unloaded_edits_is_refused() throws Exception {
+        assertRefused(stopAfter(1), PlayYaml.play("", EDIT, RESTART), "has not loaded");
+        assertRefused(stopAfter(1), PlayYaml.play("", EDIT) + PlayYaml.roll(RESTART), "has not loaded");
+        assertRefused(stopAfter(1), PlayYaml.roll(EDIT) + PlayYaml.roll(RESTART), "has not loaded");
+
+        assertThat(trial.kindOf(PlayYaml.roll(EDIT, RESTART))).isEqualTo(Failure.Kind.PAUSED);
+    }
+}
