@@ -4,7 +4,7 @@
 #
 # No task here checks the quorum or picks an order. Rappel does that for every playbook: it stops a member only when the
 # cluster can spare it, the leader last, and waits until it is back. If a task fails, that host is rolled back.
-# After an interruption, resume the run or run the playbook again. To go back to 3.7: etcd-downgrade-cancel.yml.
+# After an interruption, use `rappel resume`. To go back to 3.7: etcd-back-to-3.7.yml.
 #
 # In production prefer etcd-downgrade-3.7-to-3.6.yml, which checks much more beforehand and also handles static pods.
 

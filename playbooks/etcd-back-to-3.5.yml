@@ -3,6 +3,8 @@
 #
 #   rappel run etcd-back-to-3.5.yml -i INVENTORY
 #
+# To change one member first, add --stop-after 1 to `run`. After that pause or an interruption, use `rappel resume`.
+#
 # Each member returns to its previous binary, which was kept next to the new one. If it is missing, for example after a
 # manual installation, pass the archive: -e etcd_old_archive=/path/to/etcd-v3.5.33-linux-amd64.tar.gz
 #

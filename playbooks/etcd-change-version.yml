@@ -6,8 +6,9 @@
 # The directory must hold an official release archive (etcd-v….tar.gz) for each minor version on the path; if there are
 # several, the newest is used. The plan lists all steps and shows the tasks of the first.
 #
-# After an interruption, run the playbook again to continue. To roll back, run it with the previous version: it cancels
-# a downgrade in progress and restores the previous binaries.
+# To change one member first, add --stop-after 1 to `run`. After that pause or an interruption, use `rappel resume`.
+# To roll back, run this playbook with the previous version: it cancels a downgrade in progress and restores the
+# previous binaries.
 #
 # Connection settings are read from each member's configuration. The example inventory documents variables such as
 # etcd_unit or etcd_start_deadline: rappel playbooks --copy etcd-tls.yml

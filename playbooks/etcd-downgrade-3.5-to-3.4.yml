@@ -3,23 +3,123 @@
 #   rappel plan etcd-downgrade-3.5-to-3.4.yml -i INVENTORY -e etcd_archive=/path/to/etcd-v3.4.45-linux-amd64.tar.gz
 #   rappel run plan-….json
 #
+# To change one member first, add --stop-after 1 to `run`. After that pause or an interruption, use `rappel resume`.
+# To roll back, during or after the change, run etcd-back-to-3.5.yml.
+#
+# The steps of https://etcd.io/docs/v3.7/downgrades/downgrade_3_5/, and their tasks:
+#   1.     Check the requirements               etcd/preflight.yml, Check the cluster health
+#   2.     Download a snapshot                  Take a snapshot
+#   3, 4.  Stop a member, restart it with 3.4   Translate the configuration, Replace the binary, Restart the member
+#   5.     Repeat for the others, and check     serial: 1, Verify the cluster
+# No step enables the downgrade: 3.4 would crash on that log entry.
+#
 # Disable authentication, or keep it on with -e etcd_keep_authentication=true. Nobody may set a password meanwhile: 3.4
-# would store an empty one.
+# would store an empty one. If the cluster ran 3.6 before, see etcd-downgrade-3.6-to-3.5.yml for when to continue.
 #
 # etcd 3.4 starts on 3.5 data only with the option next-cluster-version-compatible, which is added to the unit as a
 # drop-in. DO NOT REMOVE IT: without it a member cannot restart until it has written its own raft snapshot, which can
 # take weeks.
-#
-# If the cluster ran 3.6 before, see etcd-downgrade-3.6-to-3.5.yml for when it is safe to continue to 3.4.
-#
-# After an interruption, run the playbook again: it does only the remaining work. To roll back, during or after the
-# change, run etcd-back-to-3.5.yml.
-#
-# Connection settings are read from each member's configuration. The example inventory documents variables such as
-# etcd_unit or etcd_start_deadline: rappel playbooks --copy etcd-tls.yml
 
-- import_playbook: etcd/change-version.yml
-  vars:
-    etcd_from: "3.5"
-    etcd_to: "3.4"
-    etcd_way_back: etcd-back-to-3.5.yml
+- name: Before
+  hosts: etcd
+  become: true
+  vars: &versions {etcd_from: "3.5", etcd_to: "3.4", etcd_way_back: etcd-back-to-3.5.yml}
+  defaults: &defaults # the inventory or -e can override these
+    etcd_target: "{{etcd_to}}"
+    etcd_step_version: "{{etcd_target}}"
+    etcd_archive: "" # required, except for static pods and containers: etcd_target or etcd_image selects their image
+    etcd_image_archive: ""
+    etcd_backups: backups
+    etcd_allow_learners: false # true: change learners too
+    etcd_allow_packaged: false # true: also replace binaries owned by a package that is not held
+    etcd_any_patch: false # true: accept patch releases with known bugs in this step; for testing
+  if_stopped: |-
+    no member was restarted
+  tasks:
+    - import_tasks: etcd/check-target.yml
+
+    - name: Record the auth revision
+      etcd.password_watch:
+      run_once: true
+      register: auth
+
+    - import_tasks: etcd/preflight.yml
+
+    - name: Check the cluster health
+      etcd.health:
+      run_once: true
+      register: health
+
+    - import_tasks: etcd/prepare-roll.yml # compares the members' data, and uploads the binaries
+
+    - name: Take a snapshot
+      etcd.snapshot: {folder: "{{etcd_backups}}", keep: 5, compare: false}
+      run_once: true
+      when: step.left > 0
+
+    - name: Protect later members' passwords
+      etcd.raft_snapshot: {version: "3.4"}
+      run_once: true
+
+    - name: Find the leader
+      etcd.member:
+
+- name: Roll
+  hosts: etcd
+  become: true
+  vars: *versions
+  defaults: *defaults
+  strategy:
+    serial: 1
+    last: etcd.is_leader
+  if_stopped: |-
+    the cluster can run with mixed versions in the meantime
+    a member whose binary has been replaced runs the previous version until it is restarted
+    {{etcd_way_back}} rolls the change back
+  tasks:
+    - import_tasks: etcd/check-passwords.yml
+      when: auth.users
+
+    - name: Translate the configuration
+      etcd.config: {from: "{{etcd_from}}", to: "{{etcd_step_version}}"}
+
+    - import_tasks: etcd/translate-shared-units.yml
+
+    - name: Replace the binary
+      etcd.binary:
+        version: "{{etcd_step_version}}"
+        archive: "{{etcd_archive}}"
+        image_archive: "{{etcd_image_archive}}"
+      register: replacement
+
+    - import_tasks: etcd/transfer-leadership.yml
+
+    # Stops the member once the cluster can spare it, starts it, and waits until it has caught up.
+    - block:
+        - name: Restart the member
+          etcd.start: {alarms: ""} # tolerate no alarms: there were none at the start
+          register: restart
+      always:
+        - import_tasks: etcd/stop-exposed-members.yml
+          when: [restart.failed, auth.users]
+
+- name: After
+  hosts: etcd
+  become: true
+  vars: *versions
+  defaults: *defaults
+  tasks:
+    - run_once: true
+      when: auth.users
+      block:
+        - import_tasks: etcd/check-passwords.yml
+
+    - import_tasks: etcd/remind-to-pin-image.yml
+
+    - name: Verify the cluster
+      etcd.verify:
+        version: "{{etcd_step_version}}"
+        members: "{{health.ids}}"
+        revision: "{{health.revision}}"
+        keys: "{{health.keys}}"
+      run_once: true

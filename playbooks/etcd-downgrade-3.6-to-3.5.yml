@@ -3,8 +3,8 @@
 #   rappel plan etcd-downgrade-3.6-to-3.5.yml -i INVENTORY -e etcd_archive=/path/to/etcd-v3.5.33-linux-amd64.tar.gz
 #   rappel run plan-….json
 #
-# After an interruption, run the playbook again: it does only the remaining work. To roll back, during or after the
-# change, run etcd-back-to-3.6.yml.
+# To change one member first, add --stop-after 1 to `run`. After that pause or an interruption, use `rappel resume`.
+# To roll back, during or after the change, run etcd-back-to-3.6.yml.
 #
 # Before continuing to 3.4, wait until every member has written a raft snapshot (a newer *.snap in member/snap, after
 # the next 10000 writes). Until then a lagging member could receive 3.6 log entries, which crash 3.4.

@@ -4,8 +4,8 @@
 #   rappel plan etcd-patch.yml -i INVENTORY -e etcd_archive=/path/to/etcd-v3.6.17-linux-amd64.tar.gz
 #   rappel run plan-….json
 #
-# After an interruption, run the playbook again: it does only the remaining work. To roll back, run it with the archive
-# of the previous patch release.
+# To change one member first, add --stop-after 1 to `run`. After that pause or an interruption, use `rappel resume`.
+# To roll back, run this playbook with the archive of the previous patch release.
 #
 # Connection settings are read from each member's configuration. The example inventory documents variables such as
 # etcd_unit or etcd_start_deadline: rappel playbooks --copy etcd-tls.yml

@@ -6,8 +6,8 @@
 # Disable authentication, or keep it on with -e etcd_keep_authentication=true. Nobody may set a password meanwhile.
 # There is no safe rollback to a version older than 3.4.32; the plan warns about that.
 #
-# After an interruption, run the playbook again: it does only the remaining work. To roll back, during or after the
-# change, run etcd-downgrade-3.5-to-3.4.yml.
+# To change one member first, add --stop-after 1 to `run`. After that pause or an interruption, use `rappel resume`.
+# To roll back, during or after the change, run etcd-downgrade-3.5-to-3.4.yml.
 #
 # Connection settings are read from each member's configuration. The example inventory documents variables such as
 # etcd_unit or etcd_start_deadline: rappel playbooks --copy etcd-tls.yml

@@ -5,8 +5,8 @@
 #
 # Every member must run 3.5.32 or later: older versions can resurrect removed members or leave too many learners.
 #
-# After an interruption, run the playbook again: it does only the remaining work. To roll back, during or after the
-# change, run etcd-downgrade-3.6-to-3.5.yml.
+# To change one member first, add --stop-after 1 to `run`. After that pause or an interruption, use `rappel resume`.
+# To roll back, during or after the change, run etcd-downgrade-3.6-to-3.5.yml.
 #
 # Connection settings are read from each member's configuration. The example inventory documents variables such as
 # etcd_unit or etcd_start_deadline: rappel playbooks --copy etcd-tls.yml

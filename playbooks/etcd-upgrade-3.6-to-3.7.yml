@@ -6,8 +6,8 @@
 # Every member must run 3.6.11 or later, and the target must be 3.7.4 or later: older versions fail to start on log
 # entries written by 3.5 members.
 #
-# After an interruption, run the playbook again: it does only the remaining work. To roll back, during or after the
-# change, run etcd-downgrade-3.7-to-3.6.yml.
+# To change one member first, add --stop-after 1 to `run`. After that pause or an interruption, use `rappel resume`.
+# To roll back, during or after the change, run etcd-downgrade-3.7-to-3.6.yml.
 #
 # Connection settings are read from each member's configuration. The example inventory documents variables such as
 # etcd_unit or etcd_start_deadline: rappel playbooks --copy etcd-tls.yml

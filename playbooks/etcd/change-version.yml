@@ -16,11 +16,7 @@
   if_stopped: |-
     no member was restarted; a downgrade that has been enabled stays so until it is finished or rolled back
   tasks:
-    - name: Check the target version
-      assert:
-        that: version(etcd_step_version).minor == version(etcd_to).minor
-        fail_msg: this playbook installs {{etcd_to}}; omit etcd_target, or set it to a {{etcd_to}} patch release
-      run_once: true
+    - import_tasks: check-target.yml
 
     - name: Record the auth revision
       etcd.password_watch:
@@ -28,59 +24,14 @@
       register: auth
       when: (version(etcd_from).minor == 4) != (version(etcd_to).minor == 4)
 
-    - name: Check Patroni's etcd API
-      patroni.supports_etcd:
-        from: "{{etcd_from}}"
-        to: "{{etcd_to}}"
-
-    - name: Run the preflight checks
-      etcd.preflight:
-        from: "{{etcd_from}}"
-        to: "{{etcd_step_version}}"
-        archive: "{{etcd_archive}}"
-        allow_learners: "{{etcd_allow_learners}}"
-        allow_packaged: "{{etcd_allow_packaged}}"
-        any_patch: "{{etcd_any_patch}}"
-      run_once: true
-      register: step
-
-    - name: No version change needed
-      debug:
-        msg: all members already run {{step.version}}
-      run_once: true
-      when: step.left == 0
+    - import_tasks: preflight.yml
 
     - name: Check the cluster health
       etcd.health:
       run_once: true
       register: health
 
-    - name: Check Patroni's etcd authentication
-      patroni.supports_etcd:
-        from: "{{health.oldest}}"
-        to: "{{step.version}}"
-        authentication: true
-      when: step.authentication
-
-    - name: Compare the members' data
-      etcd.compare:
-      run_once: true
-      when: step.left > 0
-
-    - name: Stage the binaries
-      etcd.binary:
-        version: "{{etcd_step_version}}"
-        archive: "{{etcd_archive}}"
-        image_archive: "{{etcd_image_archive}}"
-        stage: true
-      register: binary
-
-    # Starts after staging: the uploads share SSH connections with the probes and would delay them.
-    - name: Monitor client availability
-      etcd.availability:
-        every: 200ms
-      run_once: true
-      when: step.left > 0
+    - import_tasks: prepare-roll.yml
 
     - name: Take a snapshot
       etcd.snapshot:
@@ -131,13 +82,7 @@
         from: "{{etcd_from}}"
         to: "{{etcd_step_version}}"
 
-    # With etcd_allow_shared, other units must be able to start with the new binary at their next restart.
-    - name: Translate the configuration of units sharing the binary
-      etcd.config:
-        unit: "{{item}}"
-        from: "{{etcd_from}}"
-        to: "{{etcd_step_version}}"
-      loop: "{{binary.shared}}"
+    - import_tasks: translate-shared-units.yml
 
     - name: Replace the binary
       etcd.binary:
@@ -146,15 +91,7 @@
         image_archive: "{{etcd_image_archive}}"
       register: replacement
 
-    - name: Check whether a restart is needed
-      etcd.start:
-        read_only: true
-      register: member
-
-    - name: Transfer leadership
-      etcd.leader:
-        to_version: "{{etcd_step_version}}"
-      when: member.fresh == false
+    - import_tasks: transfer-leadership.yml
 
     - block:
         - name: Restart the member
@@ -184,19 +121,7 @@
       run_once: true
       when: version(etcd_to).minor >= 5 && version(etcd_from).minor > version(etcd_to).minor
 
-    - name: Reminder to pin the image in kubeadm
-      debug:
-        msg: >-
-          the next kubeadm upgrade will overwrite the image in the manifest: set etcd.local.imageTag in its
-          ClusterConfiguration
-      when: binary.runs_as == 'static_pod' && replacement.changed
-
-    - name: Reminder to pin the container image
-      debug:
-        msg: >-
-          a tool that writes the unit or its script, such as Kubespray, will restore the previous image: set the new one
-          there too
-      when: binary.runs_as == 'container' && replacement.changed
+    - import_tasks: remind-to-pin-image.yml
 
     - name: Verify the cluster
       etcd.verify:

@@ -17,6 +17,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import picocli.CommandLine;
@@ -47,10 +48,20 @@ final class ReleasedInterfaceTest {
     void the_shipped_playbooks_keep_the_names_of_their_plays_and_tasks() throws IOException {
         for (String line : Files.readAllLines(RESOURCES.resolve("released/task-names.txt"))) {
             String[] fileAndName = line.split(": ", 2);
-            assertThat(Path.of("../playbooks", fileAndName[0]))
-                    .content()
+            assertThat(withTaskFiles(Path.of("../playbooks", fileAndName[0])))
                     .containsPattern("(?m)name: " + Pattern.quote(fileAndName[1]) + " *(#|$)");
         }
+    }
+
+    private static String withTaskFiles(Path file) throws IOException {
+        String own = Files.readString(file);
+        StringBuilder text = new StringBuilder(own);
+        for (Matcher imports =
+                        Pattern.compile("(?:import|include)_tasks: (\\S+)").matcher(own);
+                imports.find(); ) {
+            text.append(withTaskFiles(file.resolveSibling(imports.group(1))));
+        }
+        return text.toString();
     }
 
     private void commands(String name, CommandLine command) {

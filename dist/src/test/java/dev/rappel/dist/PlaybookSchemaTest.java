@@ -13,12 +13,15 @@ import dev.rappel.engine.registry.Modules;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.yaml.snakeyaml.Yaml;
 
 /** The schema for editors, tried with a validator. */
 final class PlaybookSchemaTest {
+    private static final Pattern PLAY = Pattern.compile("(?m)^[- ] (hosts|import_playbook):");
+
     private final JsonSchema schema =
             JsonSchemaFactory.getInstance(SpecVersion.VersionFlag.V7).getSchema(PlaybookSchema.of(Modules.installed()));
 
@@ -35,7 +38,9 @@ final class PlaybookSchemaTest {
                     .toList();
             assertThat(playbooks).hasSizeGreaterThan(8);
             for (Path playbook : playbooks) {
-                assertThat(mistakes(Files.readString(playbook)))
+                String text = Files.readString(playbook);
+                boolean taskFile = !PLAY.matcher(text).find();
+                assertThat(mistakes(taskFile ? "- hosts: all\n  tasks:\n" + text.indent(4) : text))
                         .as(playbook.toString())
                         .isEmpty();
             }

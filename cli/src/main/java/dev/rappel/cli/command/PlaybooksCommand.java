@@ -44,7 +44,7 @@ import picocli.CommandLine.Spec;
     """)
 public final class PlaybooksCommand implements Callable<Integer> {
     private static final Pattern IMPORT =
-            Pattern.compile("[\\s-]*(?:import_playbook|import_tasks|include_tasks): *(\\S+)");
+            Pattern.compile("[\\s-]*(?:import_playbook|import_tasks|include_tasks): *(\\S+)(?: +#.*)?");
 
     @Spec
     private CommandSpec spec = CommandSpec.create();
@@ -99,7 +99,7 @@ public final class PlaybooksCommand implements Callable<Integer> {
      *
      * @return the paths of the copies, starting with the requested file
      */
-    private static List<Path> copy(ShippedFiles.Item item, Path directory) throws Failure {
+    static List<Path> copy(ShippedFiles.Item item, Path directory) throws Failure {
         Path from = Optional.ofNullable(item.path().getParent()).orElseThrow();
         try {
             SequencedMap<Path, byte[]> copies = new LinkedHashMap<>();

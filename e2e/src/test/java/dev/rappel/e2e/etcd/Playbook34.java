@@ -24,9 +24,7 @@ public final class Playbook34 {
 
     private static final String TASK = """
             - name: Translate the configuration
-              etcd.config:
-                from: "3.5"
-                to: "{{etcd_step_version}}"
+              etcd.config: {from: "{{etcd_from}}", to: "{{etcd_step_version}}"}
 
         """;
 
@@ -46,7 +44,7 @@ public final class Playbook34 {
 
     /** Omits the configuration task, whose required option does not exist before 3.4.31. */
     public static String withoutConfiguration() throws IOException {
-        return replaced(StandalonePlaybook.of("3.5", "3.4"), TASK, "");
+        return replaced(StandalonePlaybook.of(SHIPPED), TASK, "");
     }
 
     /**
@@ -70,6 +68,9 @@ public final class Playbook34 {
             """);
         String findLeader = "    - name: Find the leader\n";
         text = replaced(text, findLeader, "    - command: touch /run/before-roll\n\n" + findLeader);
-        return replaced(text, "      etcd.start:\n", "      etcd.start:\n        always: \"{{restart_anyway}}\"\n");
+        String always = "always: \"{{restart_anyway}}\"";
+        text = StandalonePlaybook.inlined(text, "transfer-leadership.yml");
+        text = replaced(text, "read_only: true\n", "read_only: true\n        " + always + "\n");
+        return replaced(text, "etcd.start: {", "etcd.start: {" + always + ", ");
     }
 }

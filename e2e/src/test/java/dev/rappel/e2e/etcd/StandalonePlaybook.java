@@ -4,21 +4,27 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.Path;
 
-/** The plays of a shipped step between two minors as one file, for tests that change some of it. */
-final class StandalonePlaybook {
+/** The text of a shipped downgrade that works in any directory, for tests that change some of it. */
+public final class StandalonePlaybook {
+    private static final String IMPORT = "import_tasks: ";
+    private static final Path TASK_FILES = Command.PLAYBOOKS.resolve("etcd");
+
     private StandalonePlaybook() {}
 
-    static String of(String from, String to) throws IOException {
-        return Files.readString(Command.PLAYBOOKS.resolve("etcd/change-version.yml"))
-                .replace("{{etcd_from}}", from)
-                .replace("{{etcd_to}}", to)
-                .replace("{{etcd_way_back}}", "the rollback playbook")
-                .replace("version(etcd_from)", "version('" + from + "')")
-                .replace("version(etcd_to)", "version('" + to + "')");
+    public static String of(Path shipped) throws IOException {
+        return Files.readString(shipped).replace(IMPORT + "etcd/", IMPORT + TASK_FILES + "/");
     }
 
-    static String replaced(String text, String what, String by) {
+    /** Replaces a play's import of a task file with its tasks, so that they can be changed too. */
+    static String inlined(String text, String taskFile) throws IOException {
+        Path file = TASK_FILES.resolve(taskFile);
+        return replaced(
+                text, "    - " + IMPORT + file + "\n", Files.readString(file).indent(4));
+    }
+
+    public static String replaced(String text, String what, String by) {
         assertThat(text).contains(what);
         return text.replace(what, by);
     }

@@ -184,7 +184,9 @@ public final class TestRoll {
 
     /** Writes a copy of the downgrade from 3.7 in which {@code text} is replaced. */
     public Path changed(String text, String by) throws IOException {
-        return written("changed.yml", StandalonePlaybook.replaced(StandalonePlaybook.of("3.7", "3.6"), text, by));
+        return written(
+                "changed.yml",
+                StandalonePlaybook.replaced(StandalonePlaybook.of(Command.PLAYBOOKS.resolve(DOWN)), text, by));
     }
 
     /** Writes a file to the command's working directory. */

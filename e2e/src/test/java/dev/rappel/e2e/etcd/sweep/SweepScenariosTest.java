@@ -18,6 +18,8 @@ final class SweepScenariosTest {
                     .as("playbooks registered in SweepScenarios")
                     .containsExactlyInAnyOrderElementsOf(
                             files.filter(file -> file.toString().endsWith(".yml") && !file.endsWith("first-try.yml"))
+                                    // The scenario of its other name, etcd-downgrade-cancel, runs it.
+                                    .filter(file -> !file.endsWith("etcd-back-to-3.7.yml"))
                                     .toList());
         }
     }

@@ -7,6 +7,7 @@ import dev.rappel.e2e.etcd.Command;
 import dev.rappel.e2e.etcd.Operator;
 import dev.rappel.e2e.etcd.Playbook34;
 import dev.rappel.e2e.etcd.SharedLab;
+import dev.rappel.e2e.etcd.StandalonePlaybook;
 import dev.rappel.e2e.etcd.TestRoll;
 import dev.rappel.e2e.etcd.TestSite;
 import dev.rappel.lab.cluster.ClusterSpec;
@@ -18,7 +19,6 @@ import dev.rappel.lab.release.Release;
 import dev.rappel.lab.release.ReleaseArch;
 import dev.rappel.lab.release.ReleaseStore;
 import dev.rappel.testkit.LabTest;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -57,12 +57,11 @@ final class Passwords34IT {
         TestRoll roll = site.cluster(
                 ClusterSpec.of(3, Playbook34.OLD).style(ConfigStyle.ENV).flag("snapshot-count", "20000"));
         Operator.exec(roll, "etcd1", "etcdctl user add root:" + PASSWORD + "; etcdctl user grant-role root root");
-        roll.written(
-                "steps.yml",
-                Files.readString(Command.PLAYBOOKS.resolve("etcd/change-version.yml"))
-                        .replace("when: version(etcd_to).minor == 4", "when: " + protect));
+        String task = "- name: Protect later members' passwords\n";
         Path playbook = roll.written(
-                "down.yml", Files.readString(Playbook34.SHIPPED).replace("etcd/change-version.yml", "steps.yml"));
+                "down.yml",
+                StandalonePlaybook.replaced(
+                        StandalonePlaybook.of(Playbook34.SHIPPED), task, task + "      when: " + protect + "\n"));
         String output = Operator.run(roll, 0, playbook, Playbook34.to(last));
         assertThat(output.contains("a member that joins later would give them empty passwords"))
                 .as(output)
