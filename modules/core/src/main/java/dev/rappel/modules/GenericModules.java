@@ -13,6 +13,7 @@ import dev.rappel.modules.control.DebugModule;
 import dev.rappel.modules.control.FailModule;
 import dev.rappel.modules.control.PauseModule;
 import dev.rappel.modules.control.SetFactModule;
+import dev.rappel.modules.control.TimestampModule;
 import dev.rappel.modules.file.CopyModule;
 import dev.rappel.modules.file.FileModule;
 import dev.rappel.modules.file.FileSpecs;
@@ -45,6 +46,7 @@ import dev.rappel.modules.system.LocaleGenModule;
 import dev.rappel.modules.system.ModprobeModule;
 import dev.rappel.modules.systemd.SystemdModule;
 import dev.rappel.modules.systemd.SystemdSpec;
+import java.time.InstantSource;
 import java.util.List;
 
 /** Registers the modules that are not specific to a service. */
@@ -95,6 +97,7 @@ public final class GenericModules implements ModuleSource {
                 new ModuleRegistration(ControlSpecs.FAIL, FailModule::new),
                 new ModuleRegistration(ControlSpecs.PAUSE, PauseModule::new),
                 new ModuleRegistration(ControlSpecs.SET_FACT, SetFactModule::new),
+                new ModuleRegistration(ControlSpecs.TIMESTAMP, () -> new TimestampModule(InstantSource.system())),
                 new ModuleRegistration(ProbeSpecs.URI, UriModule::new),
                 new ModuleRegistration(ProbeSpecs.WAIT_FOR, WaitForModule::new),
                 new ModuleRegistration(FactsModuleSpec.FACTS, FactsModule::new));

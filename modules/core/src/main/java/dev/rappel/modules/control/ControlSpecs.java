@@ -59,4 +59,16 @@ public final class ControlSpecs {
             .results(
                     Outputs.text("user_input", "The text that the user entered."),
                     Outputs.decimal("seconds", "The length of the pause in seconds."));
+
+    public static final ModuleSpec<TimestampArguments> TIMESTAMP = ModuleSpec.of(
+                    "timestamp", TimestampArguments.class, """
+        Returns the control machine's current time, plus an offset. The clock is read when the \
+        run reaches the task, so the result is unknown in a plan and never makes a saved one stale.\
+        """, """
+        - name: Compute the end of the maintenance
+          timestamp:
+            offset: 2h
+          register: maintenance_end
+        """)
+            .results(Outputs.text("rfc3339", "The time in UTC, such as `2027-01-31T22:00:00Z`."));
 }
