@@ -221,7 +221,7 @@ final class ModuleArguments {
             case EXPRESSION ->
                 arguments.put(name, JinjaExpression.of(expression(node), node).toValue(ValueType.Simple.ANY));
             case TEMPLATE -> throw Refusal.unsupported("a Mustache template in an Ansible task", node.span());
-            case VALUE, FILE, LOCAL_OR_REMOTE_FILE -> {
+            case VALUE, FILE, LOCAL_OR_REMOTE_FILE, FILE_OR_URL -> {
                 Evaluable value = Templates.of(node);
                 if (spec.argument(name).isEmpty()) {
                     value = value.orIfOmitted(AnsibleModule.OMITTED);

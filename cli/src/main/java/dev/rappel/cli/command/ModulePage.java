@@ -102,6 +102,7 @@ final class ModulePage {
             case CONDITION -> kind.add("each a condition");
             case EXPRESSION -> kind.add("an expression");
             case FILE -> kind.add("a file on the controller");
+            case FILE_OR_URL -> kind.add("a file on the controller, or an HTTPS URL");
             case LOCAL_OR_REMOTE_FILE -> kind.add("a file on the controller, or on an rclone remote");
             case TEMPLATE -> kind.add("a template on the controller");
         }

@@ -47,12 +47,14 @@ final class PackageBoundariesTest {
     @ArchTest
     static final ArchRule etcd_host = boundary(
             "modules.etcd.host",
-            "ArchiveArchitectureReader ArchiveVersionReader BinaryTrial BinaryVersionCache ConfigFileInstaller"
+            "ArchiveArchitectureReader ArchiveOptions ArchiveRequest ArchiveVersionReader BinaryTrial"
+                    + " BinaryVersionCache ConfigFileInstaller"
                     + " ContainerDataCheck CrashLoopWatch DirectoryProblem DiscoveredMember FileRevert HostProblem ImageName"
                     + " KeepsStartConditions LiveManifest LoadedUnit LocalReleaseCache MemberContainer MemberDiscovery MemberModules"
                     + " MemberRebootArguments MemberRestartArguments MemberRestartModule MemberScripts MemberStart MemberTimeouts"
                     + " Occasion OptionConflicts OutageRestart PackagedBinary PeerConnections PeerHandshake PeerMemberList"
-                    + " PeerReachability PeerUrlCheck PeerUrlUpdate RestartGuard RestartNeed RollbackVersion StartCheck StartChecks"
+                    + " PeerReachability PeerUrlCheck PeerUrlUpdate ReleaseArchive ReleaseArchives"
+                    + " RestartGuard RestartNeed RollbackVersion StartCheck StartChecks"
                     + " StartFindings StartForecast Supervisor SystemdUnit TlsFiles UnreadableWalEntries V2KeysCheck"
                     + " VersionChangeCheck Waivers WalComparison");
 

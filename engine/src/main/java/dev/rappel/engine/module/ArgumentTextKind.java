@@ -13,15 +13,23 @@ public enum ArgumentTextKind {
     /** The path of a local template file; compiled at load time. */
     TEMPLATE,
     /** Like {@link #FILE}. If there is no such file, it may be a {@link RemotePath}, which the module fetches. */
-    LOCAL_OR_REMOTE_FILE;
+    LOCAL_OR_REMOTE_FILE,
+    /** Like {@link #FILE}, or a URL, which the module downloads; see {@link PlanningHooks#downloadedFiles}. */
+    FILE_OR_URL;
 
     /** Whether the argument names a file that is used as it is. */
     public boolean isFile() {
-        return this == FILE || this == LOCAL_OR_REMOTE_FILE;
+        return this == FILE || this == LOCAL_OR_REMOTE_FILE || this == FILE_OR_URL;
     }
 
     /** Whether the text names a remote file, provided that no local file has that name. */
     public boolean mayBeRemote(String text) {
-        return this == LOCAL_OR_REMOTE_FILE && RemotePath.parse(text).isPresent();
+        return (this == LOCAL_OR_REMOTE_FILE && RemotePath.parse(text).isPresent())
+                || (this == FILE_OR_URL && isUrl(text));
+    }
+
+    /** Whether the text starts like a URL of any scheme. */
+    public static boolean isUrl(String text) {
+        return text.matches("(?s)\\s*[A-Za-z][A-Za-z0-9+.-]*://.*");
     }
 }

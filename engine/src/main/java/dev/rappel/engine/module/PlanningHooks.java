@@ -1,5 +1,6 @@
 package dev.rappel.engine.module;
 
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 
@@ -41,6 +42,14 @@ public interface PlanningHooks<A extends Record, S> {
      */
     default boolean mayChangeHost(ModuleCall<A> call) {
         return !isReadOnly();
+    }
+
+    /**
+     * Returns the files that observing this call has downloaded to the control machine. A saved plan is stale if their
+     * content differs. Has no side effects.
+     */
+    default List<Path> downloadedFiles(ModuleCall<A> call) {
+        return List.of();
     }
 
     /** Whether no call of this module modifies a host. */

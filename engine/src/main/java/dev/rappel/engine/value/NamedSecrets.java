@@ -2,13 +2,14 @@ package dev.rappel.engine.value;
 
 import dev.rappel.engine.secret.SecretSink;
 import dev.rappel.engine.text.SecretNames;
+import dev.rappel.engine.text.UrlSecrets;
 import java.util.LinkedHashMap;
 import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.Set;
 import java.util.function.BiConsumer;
 
-/** Finds the parts of a variable that are secret because of their {@linkplain SecretNames name}. */
+/** Finds the parts of a variable that are secret because of their {@linkplain SecretNames name}, or their {@linkplain UrlSecrets place in a URL}. */
 public final class NamedSecrets {
     /** The fields of a task's result that hold what it has read. */
     private static final Set<String> OUTPUT_FIELDS = Set.of("stdout", "content", "results");
@@ -32,6 +33,7 @@ public final class NamedSecrets {
                 if (isSecret(name, scalar)) {
                     action.accept(name.substring(name.lastIndexOf('.') + 1), scalar.written());
                 }
+                UrlSecrets.in(scalar.written()).forEach(part -> action.accept(name, part));
             }
             case Value.ListValue(var items) -> items.forEach(item -> forEach(name, item, action));
             case Value.MapValue result

@@ -1,5 +1,6 @@
 package dev.rappel.lab.release;
 
+import dev.rappel.engine.download.ChecksumFile;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.lab.process.ProgressListener;
 import java.io.IOException;

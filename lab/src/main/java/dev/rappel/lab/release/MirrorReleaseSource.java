@@ -1,5 +1,7 @@
 package dev.rappel.lab.release;
 
+import dev.rappel.engine.download.ChecksumFile;
+import dev.rappel.engine.download.HttpDownload;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.lab.process.ProgressListener;
 import java.io.IOException;
@@ -41,7 +43,10 @@ record MirrorReleaseSource(String name, URI base, ArchiveOrigin.Kind kind, Relea
 
     @Override
     public Outcome fetch(ReleaseId id, Path work, ProgressListener.Step step) throws Failure, InterruptedException {
-        try (HttpDownload download = new HttpDownload(deadlines)) {
+        HttpDownload download = new HttpDownload(
+                new HttpDownload.Timeouts(deadlines.connect(), deadlines.answer(), deadlines.stall(), Optional.empty()),
+                HttpDownload.Network.DEFAULT);
+        try {
             boolean perVersionOnly = kind == ArchiveOrigin.Kind.OFFICIAL;
             String reason = id.archiveName() + " was not found (HTTP 404)";
             for (String directory : List.of(id.versionDirectory() + "/", "")) {
@@ -51,7 +56,7 @@ record MirrorReleaseSource(String name, URI base, ArchiveOrigin.Kind kind, Relea
                 step.now(HttpDownload.shown(base));
                 Path digests = work.resolve(ReleaseId.SUMS);
                 HttpDownload.Result result = get(download, directory + ReleaseId.SUMS, digests, step);
-                if (result instanceof HttpDownload.Result.Failed(String error)) {
+                if (result instanceof HttpDownload.Result.Failed(var _, String error)) {
                     return new Outcome.Absent(error);
                 }
                 if (result instanceof HttpDownload.Result.NotThere) {
@@ -77,21 +82,21 @@ record MirrorReleaseSource(String name, URI base, ArchiveOrigin.Kind kind, Relea
             String expectedSha256,
             Path work,
             ProgressListener.Step step)
-            throws Failure, InterruptedException {
+            throws Failure, IOException, InterruptedException {
         Path archive = work.resolve(id.archiveName());
         return switch (get(download, directory + id.archiveName(), archive, step)) {
             case HttpDownload.Result.Done done ->
                 new Outcome.Found(archive, expectedSha256, new ArchiveOrigin(kind, urlWithoutCredentials(directory)));
             case HttpDownload.Result.NotThere notThere ->
                 new Outcome.Absent("it lists %s, but the file is missing (HTTP 404)".formatted(id.archiveName()));
-            case HttpDownload.Result.Failed error -> new Outcome.Absent(error.reason());
+            case HttpDownload.Result.Failed error -> new Outcome.Absent(error.message());
         };
     }
 
     private HttpDownload.Result get(HttpDownload download, String path, Path to, ProgressListener.Step step)
-            throws Failure, InterruptedException {
+            throws Failure, IOException, InterruptedException {
         long maxBytes = path.endsWith(ReleaseId.SUMS) ? MAX_SUMS_BYTES : MAX_ARCHIVE_BYTES;
-        return download.get(URI.create(urlWithoutCredentials(path)), authorization(), to, maxBytes, step);
+        return download.get(URI.create(urlWithoutCredentials(path)), authorization(), to, maxBytes, step::now);
     }
 
     private String urlWithoutCredentials(String path) {

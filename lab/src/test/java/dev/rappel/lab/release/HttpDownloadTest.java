@@ -125,19 +125,6 @@ final class HttpDownloadTest {
     }
 
     @Test
-    void a_redirect_from_https_to_plain_http_is_followed_on_loopback_only() {
-        assertThat(mayFollow("https://a.example", "http://a.example")).isFalse();
-        assertThat(mayFollow("HTTPS://a.example", "http://127.0.0.1.a.example")).isFalse();
-        assertThat(mayFollow("https://a.example", "http://127.0.0.1:80")).isTrue();
-        assertThat(mayFollow("https://a.example", "https://b.example")).isTrue();
-        assertThat(mayFollow("http://a.example", "http://b.example")).isTrue();
-    }
-
-    private static boolean mayFollow(String from, String to) {
-        return HttpDownload.mayFollow(URI.create(from), URI.create(to));
-    }
-
-    @Test
     void a_missing_release_is_told_from_a_server_in_trouble() {
         assertThat(store.answers()).contains(ID.archiveName() + " was not found (HTTP 404)");
 

@@ -131,6 +131,7 @@ public final class TaskFiles {
     }
 
     private <A extends Record, S> void addDeclared(CallResolution.Ready<A, S> ready, LocalFileSink sink) {
+        ready.module().downloadedFiles(ready.call()).forEach(sink::data);
         if (ready.module() instanceof LocalFileWriter<A, S> writer) {
             writer.localOutput(ready.call()).ifPresent(this::write);
         } else if (ready.module() instanceof LocalFileReader<A, S> reader) {

@@ -114,7 +114,7 @@ public final class CallBuilder<A extends Record> {
                     values.put(name, v);
                     given.put(name, new Value.Text(written(input)));
                 });
-            case FILE, LOCAL_OR_REMOTE_FILE -> value(input).ifPresent(v -> file(name, meaning, v, input));
+            case FILE, LOCAL_OR_REMOTE_FILE, FILE_OR_URL -> value(input).ifPresent(v -> file(name, meaning, v, input));
             case TEMPLATE ->
                 value(input).ifPresent(v -> {
                     registerSecrets(input, v);
@@ -169,6 +169,7 @@ public final class CallBuilder<A extends Record> {
         try {
             Path file = local(Path.of(text), input);
             if (meaning.mayBeRemote(text) && !Files.exists(file)) {
+                NamedSecrets.register(name, revealed, secrets);
                 given.put(name, new Value.Text(text));
                 return;
             }

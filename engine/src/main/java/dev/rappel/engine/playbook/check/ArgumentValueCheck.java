@@ -56,7 +56,7 @@ public record ArgumentValueCheck(ModuleSpec<?> module, Map<String, TemplatedValu
                         ? Optional.of(value)
                         : Optional.empty();
             case CONDITION -> Optional.of(new Value.ListValue(List.of(written)));
-            case EXPRESSION, FILE, LOCAL_OR_REMOTE_FILE, TEMPLATE -> Optional.of(written);
+            case EXPRESSION, FILE, LOCAL_OR_REMOTE_FILE, FILE_OR_URL, TEMPLATE -> Optional.of(written);
         };
     }
 

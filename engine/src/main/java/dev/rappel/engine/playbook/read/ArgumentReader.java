@@ -198,7 +198,7 @@ final class ArgumentReader {
             case EXPRESSION ->
                 inputs.expression(node, ValueType.Simple.ANY)
                         .map(e -> new TemplatedValue.Computed(e, ValueType.Simple.ANY, e.span()));
-            case FILE, LOCAL_OR_REMOTE_FILE, TEMPLATE -> file(argument, node);
+            case FILE, LOCAL_OR_REMOTE_FILE, FILE_OR_URL, TEMPLATE -> file(argument, node);
         };
         return input;
     }

@@ -5,8 +5,8 @@ import dev.rappel.engine.module.ModuleCall;
 import dev.rappel.engine.module.Script;
 import dev.rappel.engine.platform.PemReader;
 import dev.rappel.engine.text.Failure;
-import dev.rappel.modules.CommaSeparated;
 import dev.rappel.modules.ScriptFactory;
+import dev.rappel.modules.net.NoProxy;
 import dev.rappel.modules.net.RequestTarget;
 import dev.rappel.modules.net.UrlParts;
 import dev.rappel.modules.tls.TlsSettings;
@@ -14,7 +14,6 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -43,14 +42,8 @@ record RequestContext(Map<String, String> values) {
         return Optional.ofNullable(values.get(name)).filter(value -> !value.isEmpty());
     }
 
-    /** Returns the proxy for a target. Like Python, it matches {@code no_proxy} by domain suffix, not by network. */
     Optional<UrlParts> proxy(RequestTarget target) {
-        String name = "." + target.host().toLowerCase(Locale.ROOT);
-        String exceptions = get("no_proxy").orElse("").toLowerCase(Locale.ROOT);
-        boolean direct = exceptions.equals("*")
-                || CommaSeparated.split(List.of(exceptions)).stream()
-                        .map(suffix -> "." + suffix.replaceFirst("^\\.+", ""))
-                        .anyMatch(suffix -> name.endsWith(suffix) || (name + ":" + target.port()).endsWith(suffix));
+        boolean direct = new NoProxy(get("no_proxy").orElse("")).matches(target.host(), target.port());
         return get(target.tls() ? "https_proxy" : "http_proxy")
                 .filter(_ -> !direct)
                 .map(proxy -> UrlParts.of(proxy.contains("://") ? proxy : "http://" + proxy));

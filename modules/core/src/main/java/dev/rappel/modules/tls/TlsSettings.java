@@ -97,6 +97,10 @@ public final class TlsSettings {
         return factory.getTrustManagers();
     }
 
+    public SSLContext context() {
+        return context;
+    }
+
     /**
      * Starts TLS over a connection.
      *

@@ -82,7 +82,8 @@ public final class EtcdModules implements ModuleSource {
                 new ModuleRegistration(HealthSpecs.CERTIFICATES, CertificateExpiryModule::new),
                 new ModuleRegistration(LeaderStepDownModule.SPEC, LeaderStepDownModule::new),
                 new ModuleRegistration(DowngradeModule.SPEC, DowngradeModule::new),
-                new ModuleRegistration(RaftSnapshotModule.SPEC, () -> new RaftSnapshotModule(host.discovery())),
+                new ModuleRegistration(
+                        RaftSnapshotModule.SPEC, () -> new RaftSnapshotModule(host.discovery(), host.releases())),
                 new ModuleRegistration(
                         SnapshotModule.SPEC, () -> new SnapshotModule(new HostTestRestore(host.discovery()))),
                 new ModuleRegistration(RenewalPreflightModule.SPEC, () -> new RenewalPreflightModule(host.discovery())),
@@ -113,7 +114,10 @@ public final class EtcdModules implements ModuleSource {
                 new ModuleRegistration(JoinModule.SPEC, () -> new JoinModule(host.discovery(), host.start())),
                 new ModuleRegistration(LeaveModule.SPEC, () -> new LeaveModule(host.discovery())),
                 new ModuleRegistration(StrayMemberModule.SPEC, () -> new StrayMemberModule(host.discovery())),
-                new ModuleRegistration(NextVersionModule.SPEC, () -> new NextVersionModule(host.discovery())),
+                new ModuleRegistration(
+                        NextVersionModule.SPEC,
+                        () -> new NextVersionModule(
+                                host.discovery(), host.releases().archives())),
                 new ModuleRegistration(MeasureModule.SPEC, () -> new MeasureModule(host.discovery())),
                 new ModuleRegistration(PriorityModule.SPEC, PriorityModule::new),
                 new ModuleRegistration(PeerTrafficPriorityModule.SPEC, PeerTrafficPriorityModule::new),

@@ -3,7 +3,9 @@ package dev.rappel.modules.etcd;
 import dev.rappel.engine.module.RollbackAdvisor;
 import dev.rappel.engine.module.RollbackRecipe;
 import dev.rappel.engine.value.Value;
+import dev.rappel.modules.etcd.host.binary.ArchiveOptions;
 import dev.rappel.modules.etcd.version.MinorVersion;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -21,7 +23,8 @@ public final class EtcdRollbackAdvisor implements RollbackAdvisor {
     private static final String TARGET = "etcd_target";
 
     /** The variables that select the release to install. */
-    private static final List<String> RELEASE_VARIABLES = List.of(ARCHIVE, TARGET, "etcd_image", "etcd_image_archive");
+    private static final List<String> RELEASE_VARIABLES =
+            List.of(ARCHIVE, ArchiveOptions.DIGEST_VARIABLE, TARGET, "etcd_image", "etcd_image_archive");
 
     @Override
     public Optional<RollbackRecipe> advise(Set<String> modules, Function<String, Optional<Value>> variables) {
@@ -90,12 +93,12 @@ public final class EtcdRollbackAdvisor implements RollbackAdvisor {
         RollbackRecipe.Input input = fromArchive
                 ? new RollbackRecipe.Input(OLD_ARCHIVE, "the archive of " + release)
                 : new RollbackRecipe.Input(OLD_VERSION, "the version of " + release);
-        return new RollbackRecipe(
-                playbook,
-                List.of((fromArchive ? ARCHIVE : TARGET) + "=" + input.placeholder()),
-                List.of(input),
-                RELEASE_VARIABLES,
-                Optional.empty());
+        List<String> variables = new ArrayList<>(List.of((fromArchive ? ARCHIVE : TARGET) + "=" + input.placeholder()));
+        // The digest is that of the new archive. Dropping it from -e is not enough: the inventory may set it.
+        if (strings.apply(ArchiveOptions.DIGEST_VARIABLE).isPresent()) {
+            variables.add(ArchiveOptions.DIGEST_VARIABLE + "=");
+        }
+        return new RollbackRecipe(playbook, variables, List.of(input), RELEASE_VARIABLES, Optional.empty());
     }
 
     private static Optional<String> text(Value value) {

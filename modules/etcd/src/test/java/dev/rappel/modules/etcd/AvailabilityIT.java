@@ -21,6 +21,7 @@ import dev.rappel.modules.etcd.availability.AvailabilityModule;
 import dev.rappel.modules.etcd.cluster.MemberAccess;
 import dev.rappel.modules.etcd.cluster.MemberConnector;
 import dev.rappel.modules.etcd.host.MemberModules;
+import dev.rappel.modules.etcd.host.binary.ArchiveOptions;
 import dev.rappel.modules.etcd.host.start.Waivers;
 import dev.rappel.modules.etcd.preflight.PreflightArguments;
 import dev.rappel.modules.etcd.preflight.PreflightModule;
@@ -163,7 +164,8 @@ final class AvailabilityIT {
                         Optional.empty(),
                         Optional.empty(),
                         Optional.empty(),
-                        Optional.empty())));
+                        Optional.empty()),
+                ArchiveOptions.DEFAULT));
         if (module.observe(call) instanceof ObservationMethod.Direct<PreflightModule.State>(var look)) {
             return module.diff(look.at(cluster.hosts().getFirst()), call);
         }

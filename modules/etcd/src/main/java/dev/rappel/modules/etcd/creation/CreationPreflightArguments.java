@@ -6,15 +6,17 @@ import dev.rappel.engine.value.Doc;
 import dev.rappel.engine.value.ExampleValue;
 import dev.rappel.engine.value.FlattenedRecord;
 import dev.rappel.modules.etcd.cluster.MemberAccess;
+import dev.rappel.modules.etcd.host.binary.ArchiveOptions;
 import dev.rappel.modules.etcd.host.start.Waivers;
 
 /** Arguments of {@code etcd.create_preflight}. */
 public record CreationPreflightArguments(
-        @Doc("The official release `.tar.gz` on the control machine.")
+        @Doc("The official release `.tar.gz`.")
         @ExampleValue("etcd-v3.6.14-linux-amd64.tar.gz")
-        @InterpretedAs(ArgumentTextKind.FILE)
+        @InterpretedAs(ArgumentTextKind.FILE_OR_URL)
         String archive,
 
         @FlattenedRecord NewMemberSettings member,
         @FlattenedRecord Waivers waivers,
-        @FlattenedRecord MemberAccess access) {}
+        @FlattenedRecord MemberAccess access,
+        @FlattenedRecord ArchiveOptions archiveOptions) {}

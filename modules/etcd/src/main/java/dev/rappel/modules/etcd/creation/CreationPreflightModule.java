@@ -18,6 +18,7 @@ import dev.rappel.modules.etcd.cluster.ClusterQuery;
 import dev.rappel.modules.etcd.cluster.ClusterState;
 import dev.rappel.modules.etcd.cluster.InitialCluster;
 import dev.rappel.modules.etcd.cluster.MemberAccessByHost;
+import dev.rappel.modules.etcd.host.binary.ArchiveRequest;
 import dev.rappel.modules.etcd.host.binary.LocalReleaseCache;
 import dev.rappel.modules.etcd.host.member.HostProblem;
 import dev.rappel.modules.etcd.host.member.MemberDiscovery;
@@ -82,6 +83,15 @@ public record CreationPreflightModule(MemberDiscovery discovery, LocalReleaseCac
         return false;
     }
 
+    private static ArchiveRequest archiveRequest(ModuleCall<CreationPreflightArguments> call) {
+        return ArchiveRequest.of(call, call.args().archive(), call.args().archiveOptions(), false);
+    }
+
+    @Override
+    public List<Path> downloadedFiles(ModuleCall<CreationPreflightArguments> call) {
+        return releases.archives().downloaded(archiveRequest(call));
+    }
+
     @Override
     public ObservationMethod<State> observe(ModuleCall<CreationPreflightArguments> call) {
         return new ObservationMethod.Direct<>(host -> observe(host, call));
@@ -132,7 +142,7 @@ public record CreationPreflightModule(MemberDiscovery discovery, LocalReleaseCac
     private State check(
             List<HostAccess> hosts, List<HostTraces> traces, ModuleCall<CreationPreflightArguments> call, String token)
             throws Failure, InterruptedException {
-        NewRelease release = NewRelease.of(call, releases);
+        NewRelease release = NewRelease.of(hosts.getFirst(), archiveRequest(call), releases);
         List<NewClusterCheck.Candidate> candidates = Parallel.all(hosts, each -> {
             CreationPreflightArguments args = call.on(each.name());
             return new NewClusterCheck.Candidate(

@@ -8,12 +8,13 @@ import dev.rappel.engine.value.Doc;
 import dev.rappel.engine.value.ExampleValue;
 import dev.rappel.engine.value.FlattenedRecord;
 import dev.rappel.modules.etcd.cluster.MemberAccess;
+import dev.rappel.modules.etcd.host.binary.ArchiveOptions;
 
 /** Arguments of {@code etcd.install}. */
 public record InstallArguments(
-        @Doc("The official release `.tar.gz` on the control machine.")
+        @Doc("The official release `.tar.gz`.")
         @ExampleValue("etcd-v3.6.14-linux-amd64.tar.gz")
-        @InterpretedAs(ArgumentTextKind.FILE)
+        @InterpretedAs(ArgumentTextKind.FILE_OR_URL)
         String archive,
 
         @Doc("The value of `initial-cluster`, from `etcd.create_preflight`.") @ExampleValue("\"{{creation.members}}\"")
@@ -28,7 +29,9 @@ public record InstallArguments(
         @DefaultFromVariable(MemberAccess.UNIT_VARIABLE)
         @DefaultValue("etcd")
         @ExampleValue("etcd-main")
-        String unit) {
+        String unit,
+
+        @FlattenedRecord ArchiveOptions archiveOptions) {
     public InstallArguments {
         if (!token.matches("[\\w-]+")) {
             throw new IllegalArgumentException("`token` may contain only letters, digits, `_` and `-`");

@@ -15,6 +15,7 @@ import dev.rappel.engine.value.Value;
 import dev.rappel.modules.ResultlessModule;
 import dev.rappel.modules.ScriptFactory;
 import dev.rappel.modules.etcd.config.BootstrapFile;
+import dev.rappel.modules.etcd.host.binary.ArchiveRequest;
 import dev.rappel.modules.etcd.host.binary.LocalReleaseCache;
 import dev.rappel.modules.etcd.host.member.ConfigFileInstaller;
 import dev.rappel.modules.etcd.host.member.HostProblem;
@@ -72,6 +73,15 @@ public record InstallModule(MemberDiscovery discovery, LocalReleaseCache release
         return false;
     }
 
+    private static ArchiveRequest archiveRequest(ModuleCall<InstallArguments> call) {
+        return ArchiveRequest.of(call, call.args().archive(), call.args().archiveOptions(), false);
+    }
+
+    @Override
+    public List<Path> downloadedFiles(ModuleCall<InstallArguments> call) {
+        return releases.archives().downloaded(archiveRequest(call));
+    }
+
     @Override
     public ObservationMethod<State> observe(ModuleCall<InstallArguments> call) {
         return new ObservationMethod.Direct<>(host -> {
@@ -96,7 +106,7 @@ public record InstallModule(MemberDiscovery discovery, LocalReleaseCache release
     private List<Act> acts(HostAccess host, HostTraces traces, ModuleCall<InstallArguments> call)
             throws Failure, InterruptedException {
         InstallArguments args = call.args();
-        NewRelease release = NewRelease.of(call, releases);
+        NewRelease release = NewRelease.of(host, archiveRequest(call), releases);
         NewMember member = NewMember.on(host, args.unit(), args.member());
         String dataDir = args.member().dataDir();
         Optional<String> walDir = args.member().option("wal-dir");
@@ -118,6 +128,7 @@ public record InstallModule(MemberDiscovery discovery, LocalReleaseCache release
             }
         }
         if (!acts.isEmpty()) {
+            acts.addFirst(release.archive().notice());
             Stream<String> flags = member.options(args.members()).entrySet().stream()
                     .map(option -> "--" + option.getKey() + "=" + option.getValue());
             acts.add(Act.quiet(

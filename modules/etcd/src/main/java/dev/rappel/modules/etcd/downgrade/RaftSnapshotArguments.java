@@ -9,6 +9,7 @@ import dev.rappel.engine.value.FlattenedRecord;
 import dev.rappel.engine.value.VersionNumber;
 import dev.rappel.modules.etcd.auth.RaftSnapshotTimeout;
 import dev.rappel.modules.etcd.cluster.MemberAccess;
+import dev.rappel.modules.etcd.host.binary.ArchiveOptions;
 import java.time.Duration;
 import java.util.Optional;
 
@@ -21,14 +22,15 @@ public record RaftSnapshotArguments(
 
         @Doc("The release archive passed to `etcd.binary` for the rollback, if any.")
         @ExampleValue("etcd-v3.7.4-linux-amd64.tar.gz")
-        @InterpretedAs(ArgumentTextKind.FILE)
+        @InterpretedAs(ArgumentTextKind.FILE_OR_URL)
         Optional<String> archive,
 
         @Doc("How long to wait for every member to write a snapshot.") @DefaultValue("60s") @ExampleValue("2m")
         Duration timeout,
 
         @FlattenedRecord RaftSnapshotTimeout appending,
-        @FlattenedRecord MemberAccess access) {
+        @FlattenedRecord MemberAccess access,
+        @FlattenedRecord ArchiveOptions archiveOptions) {
     public RaftSnapshotArguments {
         if (version.parts().size() < 2) {
             throw new IllegalArgumentException("`version` must be a minor version, such as 3.7");

@@ -17,19 +17,22 @@ import dev.rappel.modules.etcd.cluster.ClusterQuery;
 import dev.rappel.modules.etcd.cluster.ClusterState;
 import dev.rappel.modules.etcd.cluster.MemberAccessByHost;
 import dev.rappel.modules.etcd.cluster.MemberReport;
+import dev.rappel.modules.etcd.host.binary.ArchiveRequest;
 import dev.rappel.modules.etcd.host.binary.ArchiveVersionReader;
+import dev.rappel.modules.etcd.host.binary.LocalReleaseCache;
 import dev.rappel.modules.etcd.host.binary.RollbackVersion;
 import dev.rappel.modules.etcd.host.member.DiscoveredMember;
 import dev.rappel.modules.etcd.host.member.MemberDiscovery;
 import dev.rappel.modules.etcd.host.member.UnreadableWalEntries;
 import dev.rappel.modules.etcd.version.MinorVersion;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
 /** Forces every member to write a Raft snapshot from which the rollback version can start. */
-public record RaftSnapshotModule(MemberDiscovery discovery)
+public record RaftSnapshotModule(MemberDiscovery discovery, LocalReleaseCache releases)
         implements ResultlessModule<RaftSnapshotArguments, RaftSnapshotModule.State> {
     /**
      * The etcd version whose log entries 3.7.0 to 3.7.3 cannot read. Enabling a downgrade to this version forces
@@ -70,6 +73,16 @@ public record RaftSnapshotModule(MemberDiscovery discovery)
         return SPEC;
     }
 
+    private static ArchiveRequest archiveRequest(ModuleCall<RaftSnapshotArguments> call) {
+        return ArchiveRequest.of(
+                call, call.args().archive().orElse(""), call.args().archiveOptions(), true);
+    }
+
+    @Override
+    public List<Path> downloadedFiles(ModuleCall<RaftSnapshotArguments> call) {
+        return releases.archives().downloaded(archiveRequest(call));
+    }
+
     @Override
     public ObservationMethod<State> observe(ModuleCall<RaftSnapshotArguments> call) {
         MemberAccessByHost connections = MemberAccessByHost.of(call, RaftSnapshotArguments::access);
@@ -80,7 +93,8 @@ public record RaftSnapshotModule(MemberDiscovery discovery)
                 return new State(cluster, new PasswordLog(host, connections).unsafeHosts(cluster));
             }
             List<HostAccess> all = host.partitionHosts();
-            Optional<VersionNumber> release = ArchiveVersionReader.given(call);
+            Optional<VersionNumber> release =
+                    ArchiveVersionReader.given(releases.archives().get(host, archiveRequest(call)));
             List<Boolean> without = Parallel.all(all, h -> needsSnapshot(h, connections, to, release));
             return new State(
                     ClusterQuery.at(host, connections),

@@ -125,10 +125,10 @@ final class LaterSteps {
     }
 
     /** Checks the release of each step, given in order. */
-    static List<ClusterProblem> ofReleases(List<LocalReleaseDirectory.Archive> releases, boolean anyPatch) {
+    static List<ClusterProblem> ofReleases(List<ReleaseDirectory.Archive> releases, boolean anyPatch) {
         List<ClusterProblem> problems = new ArrayList<>();
-        LocalReleaseDirectory.Archive first = releases.getFirst();
-        for (LocalReleaseDirectory.Archive release : releases.subList(1, releases.size())) {
+        ReleaseDirectory.Archive first = releases.getFirst();
+        for (ReleaseDirectory.Archive release : releases.subList(1, releases.size())) {
             MinorVersion minor = MinorVersion.of(release.version());
             if (!anyPatch) {
                 VersionStep.tooOld(minor.towards(MinorVersion.of(first.version())), release.version())
@@ -140,9 +140,9 @@ final class LaterSteps {
                         "the step to " + minor,
                         "%s is for %s, but %s is for %s"
                                 .formatted(
-                                        release.file().getFileName(),
+                                        release.fileName(),
                                         release.architecture(),
-                                        first.file().getFileName(),
+                                        first.fileName(),
                                         first.architecture()),
                         "provide all releases for the architecture of the hosts"));
             }

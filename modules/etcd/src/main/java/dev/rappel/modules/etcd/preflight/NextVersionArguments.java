@@ -8,8 +8,8 @@ import dev.rappel.engine.value.FlattenedRecord;
 import dev.rappel.engine.value.VersionNumber;
 import dev.rappel.modules.etcd.auth.KeptAuthentication;
 import dev.rappel.modules.etcd.cluster.MemberAccess;
+import dev.rappel.modules.etcd.host.binary.ArchiveOptions;
 import dev.rappel.modules.etcd.host.start.Waivers;
-import java.nio.file.Path;
 
 /** Arguments of {@code etcd.next_version}. */
 public record NextVersionArguments(
@@ -17,9 +17,9 @@ public record NextVersionArguments(
         VersionNumber target,
 
         @Doc("The local directory with an upstream release archive (`etcd-v….tar.gz`) for each minor version along"
-                + " the path.")
+                + " the path; or the HTTPS URL of such a directory, whose `SHA256SUMS` lists them.")
         @ExampleValue("releases")
-        Path archives,
+        String archives,
 
         @Doc("Whether to accept patch releases with known bugs. For testing only.")
         @DefaultFromVariable("etcd_any_patch")
@@ -29,7 +29,8 @@ public record NextVersionArguments(
 
         @FlattenedRecord KeptAuthentication authentication,
         @FlattenedRecord Waivers waivers,
-        @FlattenedRecord MemberAccess access) {
+        @FlattenedRecord MemberAccess access,
+        @FlattenedRecord ArchiveOptions archiveOptions) {
     public NextVersionArguments {
         if (target.parts().size() < 2) {
             throw new IllegalArgumentException("`target` must be a version such as 3.7.4 or 3.7");

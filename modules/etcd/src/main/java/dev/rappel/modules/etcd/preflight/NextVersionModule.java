@@ -3,9 +3,11 @@ package dev.rappel.modules.etcd.preflight;
 import dev.rappel.engine.module.Act;
 import dev.rappel.engine.module.Change;
 import dev.rappel.engine.module.Effect;
+import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.module.ModuleCall;
 import dev.rappel.engine.module.ModuleSpec;
 import dev.rappel.engine.module.ObservationMethod;
+import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.value.Value;
 import dev.rappel.engine.value.VersionNumber;
 import dev.rappel.modules.Outputs;
@@ -17,9 +19,11 @@ import dev.rappel.modules.etcd.cluster.MemberAccessByHost;
 import dev.rappel.modules.etcd.cluster.MemberReport;
 import dev.rappel.modules.etcd.config.UnsupportedVersion;
 import dev.rappel.modules.etcd.host.binary.ArchiveVersionReader;
+import dev.rappel.modules.etcd.host.binary.ReleaseArchives;
 import dev.rappel.modules.etcd.host.member.MemberDiscovery;
 import dev.rappel.modules.etcd.rpc.MemberStatus;
 import dev.rappel.modules.etcd.version.MinorVersion;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -29,7 +33,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Determines the next step of a version change, which proceeds one minor version at a time. */
-public record NextVersionModule(MemberDiscovery discovery)
+public record NextVersionModule(MemberDiscovery discovery, ReleaseArchives archives)
         implements ReadOnlyModule<NextVersionArguments, NextVersionModule.State> {
     /**
      * The cluster's progress towards the target version.
@@ -42,7 +46,7 @@ public record NextVersionModule(MemberDiscovery discovery)
      */
     public record State(
             MinorVersion from,
-            LocalReleaseDirectory releases,
+            ReleaseDirectory releases,
             boolean planned,
             List<ClusterProblem> laterProblems,
             boolean rollback,
@@ -89,7 +93,7 @@ public record NextVersionModule(MemberDiscovery discovery)
                     Outputs.text("from", "The minor version that the cluster runs."),
                     Outputs.text("to", "The next minor version; equal to `from` once the target is reached."),
                     Outputs.text("version", "The version to install in this step."),
-                    Outputs.text("archive", "The local path of its release archive."),
+                    Outputs.text("archive", "The path or URL of its release archive."),
                     Outputs.bool(
                             "rollback",
                             "Whether the step abandons an unfinished downgrade: members return to their previous"
@@ -118,12 +122,11 @@ public record NextVersionModule(MemberDiscovery discovery)
                     .filter(MemberStatus.Downgrade::enabled)
                     .flatMap(enabled -> MinorVersion.parse(enabled.target()).stream())
                     .findFirst();
-            LocalReleaseDirectory releases =
-                    LocalReleaseDirectory.of(call.args().archives());
+            ReleaseDirectory releases = ReleaseDirectory.of(host, call.args(), archives);
             Optional<MinorVersion> abandoned = abandonedDowngrade(running, downgrade, call.args());
             MinorVersion target = MinorVersion.of(call.args().target());
             MinorVersion from = abandoned.orElseGet(() -> farthest(running, target));
-            return new State(
+            State state = new State(
                     from,
                     releases,
                     false,
@@ -137,7 +140,26 @@ public record NextVersionModule(MemberDiscovery discovery)
                             call.args().waivers()),
                     abandoned.isPresent(),
                     running);
+            verifyArchives(host, state, call.args());
+            return state;
         });
+    }
+
+    /** Downloads and verifies the archives of all remaining steps, so that none of them fails after the first. */
+    private void verifyArchives(HostAccess host, State state, NextVersionArguments args)
+            throws Failure, InterruptedException {
+        for (MinorVersion minor : state.remainingMinors(args.target()).toList()) {
+            Optional<ReleaseDirectory.Archive> archive = state.releases().of(minor, args.target());
+            if (archive.isPresent()) {
+                boolean rollback = state.rollback() && minor.equals(state.to(args.target()));
+                var _ = archives.get(host, archive.get().request(args.archiveOptions(), rollback));
+            }
+        }
+    }
+
+    @Override
+    public List<Path> downloadedFiles(ModuleCall<NextVersionArguments> call) {
+        return archives.listed(call.args().archives());
     }
 
     private static MinorVersion farthest(Set<VersionNumber> running, MinorVersion target) {
@@ -204,7 +226,7 @@ public record NextVersionModule(MemberDiscovery discovery)
                     "no release archive of etcd "
                             + String.join(" and ", missing)
                             + " in "
-                            + state.releases().path(),
+                            + state.releases().name(),
                     "download the upstream etcd-v….tar.gz into that directory");
         }
         List<ClusterProblem> problems = new ArrayList<>(state.laterProblems());
@@ -221,11 +243,11 @@ public record NextVersionModule(MemberDiscovery discovery)
         if ((state.from().equals(to) && !patchKnownLater) || call.done().isPresent()) {
             return new Change.None<>();
         }
-        LocalReleaseDirectory.Archive archive = state.releases().of(to, target).orElseThrow();
+        ReleaseDirectory.Archive archive = state.releases().of(to, target).orElseThrow();
         String description = state.rollback()
                 ? "abandon the downgrade and restore the previous binaries"
                 : "with "
-                        + archive.file().getFileName()
+                        + archive.fileName()
                         + (state.from().equals(to) ? ", if a member runs a different patch release" : "");
         Act step = Act.quiet(Act.Kind.CHECK, "etcd " + state.from() + " → " + to, description)
                 .withEffects(List.of(new Arrived(to, state.rollback() ? Set.of() : Set.of(archive.version()))));
@@ -241,12 +263,12 @@ public record NextVersionModule(MemberDiscovery discovery)
     public Value.MapValue result(State state, ModuleCall<NextVersionArguments> call) {
         VersionNumber target = call.args().target();
         MinorVersion to = state.to(target);
-        LocalReleaseDirectory.Archive archive = state.releases().of(to, target).orElseThrow();
+        ReleaseDirectory.Archive archive = state.releases().of(to, target).orElseThrow();
         return new ResultBuilder()
                 .put("from", state.from().toString())
                 .put("to", to.toString())
                 .put("version", archive.version().written())
-                .put("archive", archive.file().toString())
+                .put("archive", archive.location())
                 .put("rollback", state.rollback())
                 .put("needed", state.rollback() || !state.running().equals(Set.of(archive.version())))
                 .fields();

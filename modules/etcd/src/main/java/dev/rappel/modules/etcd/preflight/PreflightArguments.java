@@ -10,6 +10,7 @@ import dev.rappel.engine.value.FlattenedRecord;
 import dev.rappel.engine.value.VersionNumber;
 import dev.rappel.modules.etcd.auth.KeptAuthentication;
 import dev.rappel.modules.etcd.cluster.MemberAccess;
+import dev.rappel.modules.etcd.host.binary.ArchiveOptions;
 import dev.rappel.modules.etcd.host.start.Waivers;
 import java.time.Duration;
 import java.util.Optional;
@@ -23,9 +24,9 @@ public record PreflightArguments(
         @Doc("The minor version that the members are expected to run; any if omitted.") @ExampleValue("\"3.7\"")
         Optional<VersionNumber> from,
 
-        @Doc("The local `.tar.gz` release archive to install; its binaries must match the hosts' architecture.")
+        @Doc("The `.tar.gz` release archive to install; its binaries must match the hosts' architecture.")
         @ExampleValue("etcd-v3.6.14-linux-amd64.tar.gz")
-        @InterpretedAs(ArgumentTextKind.FILE)
+        @InterpretedAs(ArgumentTextKind.FILE_OR_URL)
         Optional<String> archive,
 
         @Doc("The image to install if the members run as static pods.")
@@ -75,7 +76,8 @@ public record PreflightArguments(
 
         @FlattenedRecord KeptAuthentication authentication,
         @FlattenedRecord Waivers waivers,
-        @FlattenedRecord MemberAccess access) {
+        @FlattenedRecord MemberAccess access,
+        @FlattenedRecord ArchiveOptions archiveOptions) {
     public PreflightArguments {
         if (to.parts().size() < 2) {
             throw new IllegalArgumentException("`to` must be a version such as 3.6.14 or 3.6");

@@ -2,7 +2,6 @@ package dev.rappel.modules.etcd.preflight;
 
 import dev.rappel.engine.module.Act;
 import dev.rappel.engine.module.Change;
-import dev.rappel.engine.module.FileContent;
 import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.module.Module;
 import dev.rappel.engine.module.ModuleCall;
@@ -17,7 +16,9 @@ import dev.rappel.modules.ResultBuilder;
 import dev.rappel.modules.etcd.cluster.ClusterProblem;
 import dev.rappel.modules.etcd.cluster.ClusterQuery;
 import dev.rappel.modules.etcd.cluster.MemberAccessByHost;
+import dev.rappel.modules.etcd.host.binary.ArchiveRequest;
 import dev.rappel.modules.etcd.host.binary.LocalReleaseCache;
+import dev.rappel.modules.etcd.host.binary.ReleaseArchive;
 import dev.rappel.modules.etcd.host.member.DiscoveredMember;
 import dev.rappel.modules.etcd.host.member.MemberDiscovery;
 import dev.rappel.modules.etcd.host.member.MemberTimeouts;
@@ -25,6 +26,7 @@ import dev.rappel.modules.etcd.host.member.V2KeysCheck;
 import dev.rappel.modules.etcd.host.peer.PeerConnections;
 import dev.rappel.modules.etcd.rpc.AuthStatus;
 import dev.rappel.modules.etcd.version.MinorVersion;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -49,7 +51,14 @@ public record PreflightModule(MemberDiscovery discovery, LocalReleaseCache relea
         /** The voters that accept no new peer connections, beside which the guard restarts no other. */
         private final List<ClusterProblem> isolated;
 
-        State(PreflightContext situation, OptionalLong v2Bytes, List<ClusterProblem> isolated) {
+        private final Optional<ReleaseArchive> archive;
+
+        State(
+                PreflightContext situation,
+                OptionalLong v2Bytes,
+                List<ClusterProblem> isolated,
+                Optional<ReleaseArchive> archive) {
+            this.archive = archive;
             this.isolated = isolated;
             this.v2Bytes = v2Bytes;
             this.situation = situation;
@@ -60,12 +69,13 @@ public record PreflightModule(MemberDiscovery discovery, LocalReleaseCache relea
             return other instanceof State state
                     && state.situation.equals(situation)
                     && state.v2Bytes.equals(v2Bytes)
-                    && state.isolated.equals(isolated);
+                    && state.isolated.equals(isolated)
+                    && state.archive.equals(archive);
         }
 
         @Override
         public int hashCode() {
-            return Objects.hash(situation, v2Bytes, isolated);
+            return Objects.hash(situation, v2Bytes, isolated, archive);
         }
     }
 
@@ -100,23 +110,36 @@ public record PreflightModule(MemberDiscovery discovery, LocalReleaseCache relea
         return SPEC;
     }
 
-    @Override
-    public ObservationMethod<State> observe(ModuleCall<PreflightArguments> call) {
-        Optional<FileContent.Local> archive = Optional.ofNullable(
-                        call.contents().get("archive"))
-                .filter(FileContent.Local.class::isInstance)
-                .map(FileContent.Local.class::cast);
-        // The run of a saved plan has locked its hosts before it checked the plan, and starts with that observation.
-        return new ObservationMethod.Direct<>(host -> host.share(
-                List.of(
-                        call.args(),
-                        host.name(),
-                        host.partitionHosts().stream().map(HostAccess::name).toList()),
-                MemberDiscovery.LIFETIME,
-                () -> inspect(host, call, archive)));
+    private static ArchiveRequest archiveRequest(ModuleCall<PreflightArguments> call) {
+        return ArchiveRequest.of(
+                call,
+                call.args().archive().orElse(""),
+                call.args().archiveOptions(),
+                call.args().back());
     }
 
-    private State inspect(HostAccess host, ModuleCall<PreflightArguments> call, Optional<FileContent.Local> archive)
+    @Override
+    public List<Path> downloadedFiles(ModuleCall<PreflightArguments> call) {
+        return releases.archives().downloaded(archiveRequest(call));
+    }
+
+    @Override
+    public ObservationMethod<State> observe(ModuleCall<PreflightArguments> call) {
+        return new ObservationMethod.Direct<>(host -> {
+            Optional<ReleaseArchive> archive = releases.archives().get(host, archiveRequest(call));
+            // The run of a saved plan has locked its hosts before it checked the plan, and starts with that
+            // observation.
+            return host.share(
+                    List.of(
+                            call.args(),
+                            host.name(),
+                            host.partitionHosts().stream().map(HostAccess::name).toList()),
+                    MemberDiscovery.LIFETIME,
+                    () -> inspect(host, call, archive));
+        });
+    }
+
+    private State inspect(HostAccess host, ModuleCall<PreflightArguments> call, Optional<ReleaseArchive> archive)
             throws Failure, InterruptedException {
         PreflightArguments args = call.args();
         MemberAccessByHost connections = MemberAccessByHost.of(call, PreflightArguments::access);
@@ -126,11 +149,18 @@ public record PreflightModule(MemberDiscovery discovery, LocalReleaseCache relea
                 ? PeerConnections.isolatedVoters(host, connections, ClusterQuery.at(host, connections))
                 : List.of())) {
             PreflightContext context = PreflightContext.at(
-                    host, connections, archive, args.image(), MinorVersion.of(args.to()), discovery, releases);
+                    host,
+                    connections,
+                    archive.map(ReleaseArchive::content),
+                    args.image(),
+                    MinorVersion.of(args.to()),
+                    discovery,
+                    releases);
             return new State(
                     context,
                     v2Bytes(host, context, VersionStep.of(context, args)),
-                    PreflightChecks.left(context, args) > 0 ? isolated.get() : List.of());
+                    PreflightChecks.left(context, args) > 0 ? isolated.get() : List.of(),
+                    archive);
         }
     }
 
@@ -171,6 +201,9 @@ public record PreflightModule(MemberDiscovery discovery, LocalReleaseCache relea
             return new Change.Blocked<>(ProblemsText.seen(findings), ProblemsText.help(findings));
         }
         List<Act> warnings = new ArrayList<>();
+        if (PreflightChecks.left(state.situation, call.args()) > 0) {
+            state.archive.map(ReleaseArchive::notice).ifPresent(warnings::add);
+        }
         state.situation
                 .hosts()
                 .forEach(report -> warnings.addAll(

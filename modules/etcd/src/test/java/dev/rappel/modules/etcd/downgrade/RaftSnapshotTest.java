@@ -10,6 +10,7 @@ import dev.rappel.modules.etcd.cluster.ClusterState;
 import dev.rappel.modules.etcd.cluster.MemberAccess;
 import dev.rappel.modules.etcd.cluster.MemberReport;
 import dev.rappel.modules.etcd.host.MemberModules;
+import dev.rappel.modules.etcd.host.binary.ArchiveOptions;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -24,10 +25,11 @@ final class RaftSnapshotTest {
                 Optional.empty(),
                 Duration.ofSeconds(1),
                 new RaftSnapshotTimeout(Duration.ofMinutes(1)),
-                MemberAccess.DEFAULTS);
+                MemberAccess.DEFAULTS,
+                ArchiveOptions.DEFAULT);
         List<MemberReport> seen =
                 List.of(CancelledTest.enabled(1, "3.6.14"), CancelledTest.enabled(2, "3.6.14"), third);
-        return new RaftSnapshotModule(new MemberModules().discovery())
+        return new RaftSnapshotModule(new MemberModules().discovery(), new MemberModules().releases())
                 .diff(
                         new RaftSnapshotModule.State(new ClusterState(seen, Map.of()), List.of("h1", "h2")),
                         ModuleCall.of(args));

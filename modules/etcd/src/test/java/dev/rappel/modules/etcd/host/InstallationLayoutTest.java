@@ -16,6 +16,7 @@ import dev.rappel.engine.module.UndoInspection;
 import dev.rappel.engine.module.Upload;
 import dev.rappel.engine.value.Value;
 import dev.rappel.engine.value.VersionNumber;
+import dev.rappel.modules.etcd.host.binary.ArchiveOptions;
 import dev.rappel.modules.etcd.host.binary.BinaryArguments;
 import dev.rappel.modules.etcd.host.binary.BinaryModule;
 import dev.rappel.modules.etcd.host.binary.BinaryState;
@@ -285,6 +286,7 @@ public final class InstallationLayoutTest {
                 back,
                 Optional.empty(),
                 Optional.empty(),
-                "etcd");
+                "etcd",
+                ArchiveOptions.DEFAULT);
     }
 }

@@ -41,6 +41,7 @@ import dev.rappel.modules.etcd.cluster.MemberAccess;
 import dev.rappel.modules.etcd.config.MemberConfig;
 import dev.rappel.modules.etcd.guard.DefaultGuardSettings;
 import dev.rappel.modules.etcd.guard.EtcdGuard;
+import dev.rappel.modules.etcd.host.binary.ArchiveOptions;
 import dev.rappel.modules.etcd.host.binary.BinaryArguments;
 import dev.rappel.modules.etcd.host.binary.BinaryModule;
 import dev.rappel.modules.etcd.host.binary.LocalReleaseCache;
@@ -393,7 +394,8 @@ final class MemberModulesIT {
                         false,
                         Optional.empty(),
                         Optional.empty(),
-                        "etcd"),
+                        "etcd",
+                        ArchiveOptions.DEFAULT),
                 Map.of(),
                 Map.of(),
                 Map.of("archive", new FileContent.Local(next.archive(), next.sha256(), Files.size(next.archive()))),

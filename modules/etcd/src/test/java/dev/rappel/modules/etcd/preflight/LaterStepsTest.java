@@ -9,15 +9,14 @@ import dev.rappel.modules.etcd.host.member.DiscoveredMember;
 import dev.rappel.modules.etcd.host.member.HostProblem;
 import dev.rappel.modules.etcd.host.member.VersionChangeCheck;
 import dev.rappel.modules.etcd.version.MinorVersion;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 final class LaterStepsTest {
-    private static LocalReleaseDirectory.Archive release(String version, String architecture) {
-        return new LocalReleaseDirectory.Archive(
-                Path.of("etcd-v" + version), VersionNumber.parse(version).orElseThrow(), architecture);
+    private static ReleaseDirectory.Archive release(String version, String architecture) {
+        return new ReleaseDirectory.Archive(
+                "etcd-v" + version, "releases", VersionNumber.parse(version).orElseThrow(), architecture);
     }
 
     private static List<ClusterProblem> problems(boolean anyPatch, String... versions) {

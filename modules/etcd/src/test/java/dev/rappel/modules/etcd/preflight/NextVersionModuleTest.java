@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.rappel.engine.value.VersionNumber;
 import dev.rappel.modules.etcd.auth.KeptAuthentication;
 import dev.rappel.modules.etcd.cluster.MemberAccess;
+import dev.rappel.modules.etcd.host.binary.ArchiveOptions;
 import dev.rappel.modules.etcd.host.start.Waivers;
 import dev.rappel.modules.etcd.version.MinorVersion;
-import java.nio.file.Path;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -24,11 +24,12 @@ final class NextVersionModuleTest {
                         MinorVersion.parse(enabled),
                         new NextVersionArguments(
                                 version(target),
-                                Path.of("releases"),
+                                "releases",
                                 false,
                                 KeptAuthentication.NO,
                                 Waivers.NONE,
-                                MemberAccess.DEFAULTS))
+                                MemberAccess.DEFAULTS,
+                                ArchiveOptions.DEFAULT))
                 .map(MinorVersion::toString);
     }
 

@@ -10,6 +10,7 @@ import dev.rappel.modules.etcd.cluster.MemberAccess;
 import dev.rappel.modules.etcd.cluster.MemberReason;
 import dev.rappel.modules.etcd.cluster.MemberReport;
 import dev.rappel.modules.etcd.host.TestMember;
+import dev.rappel.modules.etcd.host.binary.ArchiveOptions;
 import dev.rappel.modules.etcd.host.member.DiscoveredMember;
 import dev.rappel.modules.etcd.host.member.HostProblem;
 import dev.rappel.modules.etcd.host.member.PackagedBinary;
@@ -374,7 +375,8 @@ final class PreflightChecksTest {
                 Optional.empty(),
                 KeptAuthentication.NO,
                 Waivers.NONE,
-                MemberAccess.DEFAULTS);
+                MemberAccess.DEFAULTS,
+                ArchiveOptions.DEFAULT);
     }
 
     private PreflightContext situation() {

@@ -1,12 +1,10 @@
 package dev.rappel.modules.etcd.host.binary;
 
 import dev.rappel.engine.module.FileContent;
-import dev.rappel.engine.module.ModuleCall;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.value.VersionNumber;
 import dev.rappel.modules.etcd.version.MinorVersion;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -32,12 +30,9 @@ public final class ArchiveVersionReader {
         }
     }
 
-    /** Returns the version of a task's {@code archive} argument; empty if there is none. */
-    public static Optional<VersionNumber> given(ModuleCall<?> call) throws Failure {
-        return call.contents().get("archive") instanceof FileContent.Local archive
-                        && Files.isRegularFile(archive.file())
-                ? of(archive)
-                : Optional.empty();
+    /** Returns the version of a task's archive; empty if there is none. */
+    public static Optional<VersionNumber> given(Optional<ReleaseArchive> archive) throws Failure {
+        return archive.isPresent() ? of(archive.get().content()) : Optional.empty();
     }
 
     static Optional<VersionNumber> of(String path) {

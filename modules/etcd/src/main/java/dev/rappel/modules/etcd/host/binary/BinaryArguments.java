@@ -6,6 +6,7 @@ import dev.rappel.engine.value.DefaultFromVariable;
 import dev.rappel.engine.value.DefaultValue;
 import dev.rappel.engine.value.Doc;
 import dev.rappel.engine.value.ExampleValue;
+import dev.rappel.engine.value.FlattenedRecord;
 import dev.rappel.engine.value.VersionNumber;
 import dev.rappel.modules.etcd.cluster.MemberAccess;
 import java.util.Optional;
@@ -17,9 +18,9 @@ public record BinaryArguments(
         VersionNumber version,
 
         @Doc(
-                "The official release `.tar.gz` on the control machine. With `back`, it is used only if the previous etcd binary is missing from the host or may crash at startup (3.7.0 to 3.7.3 on a member that has run 3.5).")
+                "The official release `.tar.gz`. With `back`, it is used only if the previous etcd binary is missing from the host or may crash at startup (3.7.0 to 3.7.3 on a member that has run 3.5).")
         @ExampleValue("etcd-v3.6.14-linux-amd64.tar.gz")
-        @InterpretedAs(ArgumentTextKind.FILE)
+        @InterpretedAs(ArgumentTextKind.FILE_OR_URL)
         Optional<String> archive,
 
         @Doc("`true`: only upload the binaries and verify that they run on the host. `false`: also install them.")
@@ -48,4 +49,6 @@ public record BinaryArguments(
         @DefaultFromVariable(MemberAccess.UNIT_VARIABLE)
         @DefaultValue("etcd")
         @ExampleValue("etcd")
-        String unit) {}
+        String unit,
+
+        @FlattenedRecord ArchiveOptions archiveOptions) {}

@@ -30,6 +30,7 @@ import dev.rappel.modules.etcd.host.member.SystemdUnit;
 import dev.rappel.modules.etcd.host.member.VersionChangeCheck;
 import dev.rappel.modules.etcd.host.start.PlannedBinary;
 import dev.rappel.modules.etcd.version.MinorVersion;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -76,19 +77,33 @@ public final class BinaryModule implements Module<BinaryArguments, BinaryState> 
         return SPEC;
     }
 
+    private static ArchiveRequest archiveRequest(ModuleCall<BinaryArguments> call) {
+        return ArchiveRequest.of(
+                call,
+                call.args().archive().orElse(""),
+                call.args().archiveOptions(),
+                call.args().back());
+    }
+
+    @Override
+    public List<Path> downloadedFiles(ModuleCall<BinaryArguments> call) {
+        return releases.archives().downloaded(archiveRequest(call));
+    }
+
     @Override
     public ObservationMethod<BinaryState> observe(ModuleCall<BinaryArguments> call) {
         String unit = call.args().unit();
         return new ObservationMethod.Direct<>(host -> {
+            Optional<ReleaseArchive> archive = releases.archives().get(host, archiveRequest(call));
             DiscoveredMember member = discovery.on(host, unit);
             if (member.supervisor().versionRefusal(member).isPresent()) {
                 return new BinaryState(member, plain(call.args().version()), Map.of(), false); // diff reports it
             }
-            Optional<BinaryState> before = call.args().back() ? before(member, call) : Optional.empty();
+            Optional<BinaryState> before = call.args().back() ? before(member, call, archive) : Optional.empty();
             if (before.isPresent()) {
                 return before.get();
             }
-            BinaryState state = binaries(member).wanted(member, call);
+            BinaryState state = binaries(member).wanted(member, call, archive);
             binaries(member).requireAvailable(host, state, call);
             return state;
         });
@@ -99,10 +114,11 @@ public final class BinaryModule implements Module<BinaryArguments, BinaryState> 
         return Optional.of(discovery.query(call.args().unit()));
     }
 
-    private static Optional<BinaryState> before(DiscoveredMember member, ModuleCall<BinaryArguments> call)
+    private static Optional<BinaryState> before(
+            DiscoveredMember member, ModuleCall<BinaryArguments> call, Optional<ReleaseArchive> archive)
             throws Failure {
         MinorVersion minor = MinorVersion.of(call.args().version());
-        return RollbackVersion.isSuperseded(member, minor, ArchiveVersionReader.given(call))
+        return RollbackVersion.isSuperseded(member, minor, ArchiveVersionReader.given(archive))
                 ? Optional.empty()
                 : BinaryState.before(member, minor);
     }
@@ -183,7 +199,11 @@ public final class BinaryModule implements Module<BinaryArguments, BinaryState> 
         Map<String, Map<String, String>> staged = new HashMap<>(state.member().staged());
         staged.put(state.version(), state.wanted());
         return new BinaryState(
-                state.member().withBinaries(binaries, staged), state.version(), state.wanted(), state.kept());
+                state.member().withBinaries(binaries, staged),
+                state.version(),
+                state.wanted(),
+                state.kept(),
+                state.archive());
     }
 
     @Override

@@ -13,7 +13,6 @@ import dev.rappel.modules.etcd.host.member.DiscoveredMember.Binary;
 import dev.rappel.modules.etcd.host.member.FileRevert;
 import dev.rappel.modules.etcd.host.member.MemberScripts;
 import dev.rappel.modules.etcd.host.member.VersionLink;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -28,16 +27,18 @@ record BinaryReplacement(LocalReleaseCache releases) implements VersionReplaceme
     private static final Duration TIMEOUT = Duration.ofMinutes(5);
 
     @Override
-    public BinaryState wanted(DiscoveredMember member, ModuleCall<BinaryArguments> call) throws Failure {
-        FileContent.Local archive = archive(call);
-        VersionNumber version = ArchiveVersionReader.wanted(archive, call.args().version());
+    public BinaryState wanted(
+            DiscoveredMember member, ModuleCall<BinaryArguments> call, Optional<ReleaseArchive> archive)
+            throws Failure {
+        FileContent.Local file = archive.orElseThrow(() -> noArchive(call)).content();
+        VersionNumber version = ArchiveVersionReader.wanted(file, call.args().version());
         Map<String, String> wanted = new HashMap<>();
-        releases.of(archive).binaries().forEach((name, content) -> {
+        releases.of(file).binaries().forEach((name, content) -> {
             if (!call.args().back() || wasChanged(member, name)) {
                 wanted.put(name, content.sha256());
             }
         });
-        return new BinaryState(member, BinaryModule.plain(version), wanted, false);
+        return new BinaryState(member, BinaryModule.plain(version), wanted, false, archive);
     }
 
     /** Whether the downgrade replaced this binary. A rollback restores only such binaries. */
@@ -46,14 +47,10 @@ record BinaryReplacement(LocalReleaseCache releases) implements VersionReplaceme
         return name.equals("etcd") || (installed != null && !installed.kept().isEmpty());
     }
 
-    private static FileContent.Local archive(ModuleCall<BinaryArguments> call) throws Failure {
-        if (call.contents().get("archive") instanceof FileContent.Local archive
-                && Files.isRegularFile(archive.file())) {
-            return archive;
-        }
+    private static Failure noArchive(ModuleCall<BinaryArguments> call) {
         String version = BinaryModule.plain(call.args().version());
         boolean back = call.args().back();
-        throw Failure.of(
+        return Failure.of(
                         Failure.Kind.INVALID,
                         call.args()
                                 .archive()
@@ -63,19 +60,20 @@ record BinaryReplacement(LocalReleaseCache releases) implements VersionReplaceme
                                                 ? "this host has no etcd binary of version "
                                                 : "no release archive was given for version ")
                                         + version))
-                .help("pass the local archive of %s: -e %s=etcd-v%s….tar.gz"
+                .help("pass the archive of %s: -e %s=etcd-v%s….tar.gz"
                         .formatted(version, back ? "etcd_old_archive" : "etcd_archive", version));
     }
 
     @Override
     public Act stage(BinaryState state, ModuleCall<BinaryArguments> call) {
         String directory = directory(state);
+        ReleaseArchive archive = state.archive().orElseThrow();
         List<Step> steps = new ArrayList<>();
         steps.add(MemberScripts.run("folder.sh", TIMEOUT, directory));
         for (String name : LocalRelease.NAMES) {
             String sha256 = state.wanted().get(name);
             if (sha256 != null) {
-                steps.add(new Step.Put(upload(call, directory, name, sha256)));
+                steps.add(new Step.Put(upload(archive.content(), directory, name, sha256)));
             }
         }
         steps.add(MemberScripts.run("staged.sh", TIMEOUT, directory, state.version()));
@@ -83,16 +81,14 @@ record BinaryReplacement(LocalReleaseCache releases) implements VersionReplaceme
                 Act.Kind.CREATE,
                 directory,
                 String.join(", ", state.wanted().keySet().stream().sorted().toList())
-                        + " staged and verified, 0755, root:root",
+                        + " staged and verified, 0755, root:root; archive " + archive.verification(),
                 steps.toArray(Step[]::new));
     }
 
     /**
      * Returns the upload of a binary from the local cache, which is keyed by the archive's digest.
      */
-    private static Upload upload(ModuleCall<BinaryArguments> call, String directory, String name, String sha256) {
-        FileContent.Local archive =
-                (FileContent.Local) Objects.requireNonNull(call.contents().get("archive"));
+    private static Upload upload(FileContent.Local archive, String directory, String name, String sha256) {
         Path file = LocalRelease.place(archive, name);
         return new Upload(
                 new FileContent.Local(file, sha256, file.toFile().length()),

@@ -18,10 +18,21 @@ import java.util.Optional;
  * @param wanted the SHA-256 of the desired binaries, by name
  * @param kept whether the desired binaries are backups from an earlier change; their SHA-256 is
  *     then unknown
+ * @param archive the source of the desired binaries; empty for backups and images
  */
-public record BinaryState(DiscoveredMember member, String version, Map<String, String> wanted, boolean kept) {
+public record BinaryState(
+        DiscoveredMember member,
+        String version,
+        Map<String, String> wanted,
+        boolean kept,
+        Optional<ReleaseArchive> archive) {
     public BinaryState {
         wanted = Map.copyOf(wanted);
+    }
+
+    /** Creates a state that needs no archive. */
+    public BinaryState(DiscoveredMember member, String version, Map<String, String> wanted, boolean kept) {
+        this(member, version, wanted, kept, Optional.empty());
     }
 
     /**

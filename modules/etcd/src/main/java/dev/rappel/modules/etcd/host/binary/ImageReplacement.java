@@ -51,7 +51,9 @@ abstract sealed class ImageReplacement implements VersionReplacement
     }
 
     @Override
-    public BinaryState wanted(DiscoveredMember member, ModuleCall<BinaryArguments> call) throws Failure {
+    public BinaryState wanted(
+            DiscoveredMember member, ModuleCall<BinaryArguments> call, Optional<ReleaseArchive> archive)
+            throws Failure {
         VersionNumber version = call.args().version();
         Optional<String> image = call.args().image().filter(name -> !name.isEmpty());
         if (image.isEmpty() && ArchiveVersionReader.isMinor(version)) {

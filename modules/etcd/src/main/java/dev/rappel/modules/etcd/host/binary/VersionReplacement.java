@@ -9,11 +9,13 @@ import dev.rappel.engine.text.Failure;
 import dev.rappel.modules.etcd.host.member.DiscoveredMember;
 import dev.rappel.modules.etcd.host.member.DiscoveredMember.Binary;
 import java.util.List;
+import java.util.Optional;
 
 /** A strategy for changing a member's etcd version: binaries or a container image. */
 interface VersionReplacement {
     /** Returns the desired binaries for a host. */
-    BinaryState wanted(DiscoveredMember member, ModuleCall<BinaryArguments> call) throws Failure;
+    BinaryState wanted(DiscoveredMember member, ModuleCall<BinaryArguments> call, Optional<ReleaseArchive> archive)
+            throws Failure;
 
     /**
      * Returns an act that uploads the binaries and verifies that they run, without installing them.

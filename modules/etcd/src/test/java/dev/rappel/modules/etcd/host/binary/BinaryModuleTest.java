@@ -32,7 +32,8 @@ final class BinaryModuleTest {
                 true,
                 Optional.empty(),
                 Optional.empty(),
-                "etcd");
+                "etcd",
+                ArchiveOptions.DEFAULT);
         BinaryModule module = new BinaryModule(BinaryVersionCache.none(), new LocalReleaseCache());
         BinaryState state = new BinaryState(member, after, Map.of("etcd", ""), kept);
         return module.diff(state, ModuleCall.of(args));
@@ -74,7 +75,8 @@ final class BinaryModuleTest {
                 false,
                 Optional.empty(),
                 Optional.empty(),
-                "etcd");
+                "etcd",
+                ArchiveOptions.DEFAULT);
         BinaryModule module = new BinaryModule(BinaryVersionCache.none(), new LocalReleaseCache());
 
         assertThat(module.diff(new BinaryState(member, "3.7.4", Map.of("etcd", "00"), false), ModuleCall.of(args)))

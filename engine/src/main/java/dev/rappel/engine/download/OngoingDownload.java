@@ -1,4 +1,4 @@
-package dev.rappel.lab.release;
+package dev.rappel.engine.download;
 
 import java.io.IOException;
 import java.net.http.HttpResponse;
@@ -15,7 +15,6 @@ import java.util.concurrent.atomic.AtomicLong;
  * state while another thread polls it.
  */
 final class OngoingDownload implements AutoCloseable {
-    private final Path path;
     private final long maxBytes;
     private final FileChannel file;
     private final AtomicLong received = new AtomicLong();
@@ -24,7 +23,6 @@ final class OngoingDownload implements AutoCloseable {
     private volatile boolean begun;
 
     OngoingDownload(Path path, long maxBytes) throws IOException {
-        this.path = path;
         this.maxBytes = maxBytes;
         this.file = FileChannel.open(
                 path, StandardOpenOption.CREATE, StandardOpenOption.TRUNCATE_EXISTING, StandardOpenOption.WRITE);
@@ -73,10 +71,6 @@ final class OngoingDownload implements AutoCloseable {
 
     boolean hasBegun() {
         return begun;
-    }
-
-    Path path() {
-        return path;
     }
 
     Duration idleTime() {

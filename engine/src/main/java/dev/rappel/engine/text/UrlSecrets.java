@@ -1,0 +1,48 @@
+package dev.rappel.engine.text;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** Finds the parts of an HTTP URL that grant access: its credentials, and a query that is signed or has a token. */
+public final class UrlSecrets {
+    private static final Pattern URL =
+            Pattern.compile("(?i)https?://(?:([^/?#\\s]*)@)?[^?#\\s]*(?:\\?([^#\\s]*))?(?:#\\S*)?");
+    private static final Pattern SIGNATURE = Pattern.compile("(?i)sig|jwt|hmac|.*(?:signature|credential)");
+
+    /** A user name without a password is taken for a token from this length on. */
+    private static final int MIN_TOKEN_LENGTH = 16;
+
+    private UrlSecrets() {}
+
+    /** Returns the secret parts of a text that is a URL; none for any other text. */
+    public static List<String> in(String text) {
+        // This runs for every value that a template reads.
+        if (!text.regionMatches(true, 0, "http", 0, 4) || text.contains("{{")) {
+            return List.of();
+        }
+        Matcher url = URL.matcher(text.strip());
+        if (!url.matches()) {
+            return List.of();
+        }
+        List<String> secrets = new ArrayList<>();
+        String userInfo = url.group(1);
+        if (userInfo != null && (userInfo.contains(":") || userInfo.length() >= MIN_TOKEN_LENGTH)) {
+            secrets.add(userInfo);
+        }
+        String query = url.group(2);
+        if (query != null && grantsAccess(query)) {
+            secrets.add(query);
+        }
+        return secrets;
+    }
+
+    private static boolean grantsAccess(String query) {
+        return Stream.of(query.split("&", -1))
+                .map(parameter -> parameter.split("=", 2)[0])
+                .anyMatch(name ->
+                        SecretNames.matches(name) || SIGNATURE.matcher(name).matches());
+    }
+}

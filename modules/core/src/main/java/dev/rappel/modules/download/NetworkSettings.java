@@ -1,0 +1,98 @@
+package dev.rappel.modules.download;
+
+import dev.rappel.engine.download.HttpDownload;
+import dev.rappel.engine.download.HttpProxy;
+import dev.rappel.engine.platform.PemReader;
+import dev.rappel.engine.text.Failure;
+import dev.rappel.engine.text.LocalPaths;
+import dev.rappel.modules.net.NoProxy;
+import dev.rappel.modules.net.UrlParts;
+import dev.rappel.modules.tls.TlsSettings;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.cert.X509Certificate;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import javax.net.ssl.SSLContext;
+
+/** The proxy and the trusted CAs that the control machine's environment sets for HTTPS. */
+final class NetworkSettings implements HttpDownload.Network {
+    /** The trust stores of Debian, Red Hat, SUSE and Alpine. The bundled Java runtime knows none of them. */
+    private static final List<String> SYSTEM_BUNDLES = List.of(
+            "/etc/ssl/certs/ca-certificates.crt",
+            "/etc/pki/tls/certs/ca-bundle.crt",
+            "/etc/ssl/ca-bundle.pem",
+            "/etc/ssl/cert.pem");
+
+    private static final int HTTP_PORT = 80;
+    private static final int HTTPS_PORT = 443;
+    private static final int MAX_PORT = 65535;
+
+    private final Map<String, String> environment;
+
+    NetworkSettings(Map<String, String> environment) {
+        this.environment = environment;
+    }
+
+    @Override
+    public Optional<HttpProxy> proxy(URI target) throws Failure {
+        Optional<String> proxy = variable("https_proxy", "HTTPS_PROXY");
+        NoProxy exceptions = new NoProxy(variable("no_proxy", "NO_PROXY").orElse(""));
+        return proxy.isEmpty() || exceptions.matches(target.getHost(), port(target, HTTPS_PORT))
+                ? Optional.empty()
+                : Optional.of(parseProxy(proxy.get()));
+    }
+
+    private static HttpProxy parseProxy(String written) throws Failure {
+        try {
+            UrlParts parts = UrlParts.of(written.contains("://") ? written : "http://" + written);
+            URI uri = URI.create(parts.url());
+            if (uri.getScheme().equalsIgnoreCase("http") && uri.getHost() != null && uri.getPort() <= MAX_PORT) {
+                return new HttpProxy(
+                        uri.getHost(), port(uri, HTTP_PORT), parts.credentials().map(UrlParts.Credentials::basic));
+            }
+        } catch (IllegalArgumentException _) {
+            // Reported below, without the exception's message, which may quote the password.
+        }
+        throw Failure.of(Failure.Kind.INVALID, "https_proxy does not name an HTTP proxy")
+                .help("set it to http://[USER:PASSWORD@]HOST:PORT, with special characters percent-encoded");
+    }
+
+    private static int port(URI uri, int otherwise) {
+        return uri.getPort() < 0 ? otherwise : uri.getPort();
+    }
+
+    /** Trusts the system's CAs and those in {@code SSL_CERT_FILE}, or Java's if there are none. */
+    @Override
+    public Optional<SSLContext> tls() throws Failure {
+        List<X509Certificate> trusted = new ArrayList<>();
+        Optional<String> own = variable("SSL_CERT_FILE");
+        if (own.isPresent()) {
+            try {
+                trusted.addAll(PemReader.read(LocalPaths.of(own.get())).certificates());
+            } catch (Failure e) {
+                throw e.help("set SSL_CERT_FILE to a PEM file with CA certificates, or unset it");
+            }
+        }
+        Optional<Path> system = SYSTEM_BUNDLES.stream()
+                .map(Path::of)
+                .filter(bundle -> Files.isReadable(bundle) && bundle.toFile().length() > 0)
+                .findFirst();
+        if (system.isPresent()) {
+            trusted.addAll(PemReader.read(system.get()).certificates());
+        }
+        return Optional.of(
+                TlsSettings.of(trusted, List.of(), Optional.empty(), true).context());
+    }
+
+    private Optional<String> variable(String... names) {
+        return Stream.of(names)
+                .map(name -> environment.getOrDefault(name, "").strip())
+                .filter(value -> !value.isEmpty())
+                .findFirst();
+    }
+}
