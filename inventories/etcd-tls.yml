@@ -10,7 +10,7 @@ etcd:
     # ansible_ssh_private_key_file: ~/.ssh/id_ed25519
     # ansible_become_password: !secret …        # or prompt for it: rappel -K
 
-    # The official release archive to install, on the machine that runs rappel. Only version changes need it.
+    # The official release archive to install: a local file or an HTTPS URL. Only version changes need it.
     # etcd_archive: /srv/releases/etcd-v3.6.14-linux-amd64.tar.gz
 
     # The snapshot directory, on the machine that runs rappel.

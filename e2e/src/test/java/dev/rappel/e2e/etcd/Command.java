@@ -9,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -17,8 +18,9 @@ import java.util.stream.Stream;
  * Runs {@code rappel} in a separate process, as a user does.
  *
  * @param directory the working directory, which also holds the run state
+ * @param environment additional variables
  */
-public record Command(Path directory) {
+public record Command(Path directory, Map<String, String> environment) {
     /** The playbooks of this checkout. */
     public static final Path PLAYBOOKS = findPlaybooks();
 
@@ -27,6 +29,10 @@ public record Command(Path directory) {
      * also building.
      */
     private static final Duration TIMEOUT = Duration.ofMinutes(20);
+
+    public Command(Path directory) {
+        this(directory, Map.of());
+    }
 
     private static Path findPlaybooks() {
         Path here = Path.of("").toAbsolutePath();
@@ -45,10 +51,14 @@ public record Command(Path directory) {
     }
 
     public LocalCommand of(List<String> arguments) {
-        return LocalCommand.of(Launcher.commandLine(arguments.toArray(String[]::new)))
+        LocalCommand command = LocalCommand.of(Launcher.commandLine(arguments.toArray(String[]::new)))
                 .in(directory)
                 .with("RAPPEL_STATE", directory.resolve("state").toString())
                 .within(TIMEOUT);
+        for (Map.Entry<String, String> variable : environment.entrySet()) {
+            command = command.with(variable.getKey(), variable.getValue());
+        }
+        return command;
     }
 
     /** Runs {@code rappel} with {@code --json} and kills it at the first event that matches. */
@@ -56,11 +66,7 @@ public record Command(Path directory) {
         Pattern pattern = Pattern.compile(event);
         Pattern process = Pattern.compile("\"process\":([0-9]+)");
         AtomicLong pid = new AtomicLong();
-        LocalCommand.Result result = LocalCommand.of(Launcher.commandLine(
-                        Stream.concat(arguments.stream(), Stream.of("--json")).toArray(String[]::new)))
-                .in(directory)
-                .with("RAPPEL_STATE", directory.resolve("state").toString())
-                .within(TIMEOUT)
+        LocalCommand.Result result = of(Stream.concat(arguments.stream(), Stream.of("--json")).toList())
                 .onLine(line -> {
                     process.matcher(line)
                             .results()

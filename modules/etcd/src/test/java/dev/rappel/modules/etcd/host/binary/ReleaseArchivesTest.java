@@ -57,7 +57,7 @@ final class ReleaseArchivesTest {
 
     @BeforeEach
     void start() throws Exception {
-        ca = CertificateAuthority.create(temp.resolve("ca"), KeyFormat.values()[0], Clock.systemUTC());
+        ca = CertificateAuthority.create(temp.resolve("ca"), KeyFormat.PKCS8, Clock.systemUTC());
         environment.put("SSL_CERT_FILE", ca.ca().toString());
         server = newServer("127.0.0.1");
         server.serve(PATH, CONTENT);
