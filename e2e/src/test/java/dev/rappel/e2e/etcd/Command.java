@@ -66,7 +66,8 @@ public record Command(Path directory, Map<String, String> environment) {
         Pattern pattern = Pattern.compile(event);
         Pattern process = Pattern.compile("\"process\":([0-9]+)");
         AtomicLong pid = new AtomicLong();
-        LocalCommand.Result result = of(Stream.concat(arguments.stream(), Stream.of("--json")).toList())
+        LocalCommand.Result result = of(Stream.concat(arguments.stream(), Stream.of("--json"))
+                        .toList())
                 .onLine(line -> {
                     process.matcher(line)
                             .results()

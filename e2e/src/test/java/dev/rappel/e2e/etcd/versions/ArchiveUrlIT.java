@@ -72,10 +72,14 @@ final class ArchiveUrlIT {
         command = new Command(
                 roll.directory(),
                 Map.of(
-                        "RAPPEL_CACHE", temp.resolve("cache").toString(),
-                        "SSL_CERT_FILE", ca.ca().toString(),
-                        "https_proxy", "http://me:proxy-s3cret@" + proxy.authority(),
-                        "no_proxy", "example.com"));
+                        "RAPPEL_CACHE",
+                        temp.resolve("cache").toString(),
+                        "SSL_CERT_FILE",
+                        ca.ca().toString(),
+                        "https_proxy",
+                        "http://me:proxy-s3cret@" + proxy.authority(),
+                        "no_proxy",
+                        "example.com"));
         Path archive = site.release(NEW).archive();
         name = archive.getFileName().toString();
         release = Files.readAllBytes(archive);
@@ -108,7 +112,10 @@ final class ArchiveUrlIT {
 
     private List<String> arguments(String verb, String playbook, String... variables) {
         List<String> arguments = new ArrayList<>(List.of(
-                verb, Command.PLAYBOOKS.resolve(playbook).toString(), "-i", roll.inventory().toString()));
+                verb,
+                Command.PLAYBOOKS.resolve(playbook).toString(),
+                "-i",
+                roll.inventory().toString()));
         Stream.of(variables).forEach(variable -> arguments.addAll(List.of("-e", variable)));
         return arguments;
     }

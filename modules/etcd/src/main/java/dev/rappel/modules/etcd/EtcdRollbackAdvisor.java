@@ -5,7 +5,6 @@ import dev.rappel.engine.module.RollbackRecipe;
 import dev.rappel.engine.value.Value;
 import dev.rappel.modules.etcd.host.binary.ArchiveOptions;
 import dev.rappel.modules.etcd.version.MinorVersion;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -35,7 +34,8 @@ public final class EtcdRollbackAdvisor implements RollbackAdvisor {
         Function<String, Optional<String>> strings =
                 name -> variables.apply(name).flatMap(EtcdRollbackAdvisor::text);
         if (strings.apply("etcd_archives").isPresent()) {
-            Optional<RollbackRecipe> multiStep = variables.apply("first").flatMap(EtcdRollbackAdvisor::toFirstVersion);
+            Optional<RollbackRecipe> multiStep =
+                    variables.apply("first").flatMap(step -> toFirstVersion(step, strings));
             if (multiStep.isPresent()) {
                 return multiStep;
             }
@@ -47,7 +47,8 @@ public final class EtcdRollbackAdvisor implements RollbackAdvisor {
      * A multi-step version change is rolled back by the same playbook, targeting the minor version that the first step
      * started from. Within one minor version, the operator must name the previous patch release.
      */
-    private static Optional<RollbackRecipe> toFirstVersion(Value firstStep) {
+    private static Optional<RollbackRecipe> toFirstVersion(
+            Value firstStep, Function<String, Optional<String>> strings) {
         if (!(firstStep instanceof Value.MapValue step)) {
             return Optional.empty();
         }
@@ -57,11 +58,11 @@ public final class EtcdRollbackAdvisor implements RollbackAdvisor {
             boolean patch = field.apply("to").equals(Optional.of(minor));
             return new RollbackRecipe(
                     Optional.empty(),
-                    List.of(TARGET + "=" + (patch ? OLD_VERSION : minor)),
+                    withoutDigest(TARGET + "=" + (patch ? OLD_VERSION : minor), strings),
                     patch
                             ? List.of(new RollbackRecipe.Input(OLD_VERSION, "the version of " + previousRelease(minor)))
                             : List.of(),
-                    List.of(TARGET),
+                    List.of(TARGET, ArchiveOptions.DIGEST_VARIABLE),
                     Optional.empty());
         });
     }
@@ -93,12 +94,19 @@ public final class EtcdRollbackAdvisor implements RollbackAdvisor {
         RollbackRecipe.Input input = fromArchive
                 ? new RollbackRecipe.Input(OLD_ARCHIVE, "the archive of " + release)
                 : new RollbackRecipe.Input(OLD_VERSION, "the version of " + release);
-        List<String> variables = new ArrayList<>(List.of((fromArchive ? ARCHIVE : TARGET) + "=" + input.placeholder()));
-        // The digest is that of the new archive. Dropping it from -e is not enough: the inventory may set it.
-        if (strings.apply(ArchiveOptions.DIGEST_VARIABLE).isPresent()) {
-            variables.add(ArchiveOptions.DIGEST_VARIABLE + "=");
-        }
-        return new RollbackRecipe(playbook, variables, List.of(input), RELEASE_VARIABLES, Optional.empty());
+        return new RollbackRecipe(
+                playbook,
+                withoutDigest((fromArchive ? ARCHIVE : TARGET) + "=" + input.placeholder(), strings),
+                List.of(input),
+                RELEASE_VARIABLES,
+                Optional.empty());
+    }
+
+    /** Also clears the digest of the new archive. Dropping it from {@code -e} is not enough: the inventory may set it. */
+    private static List<String> withoutDigest(String assignment, Function<String, Optional<String>> strings) {
+        return strings.apply(ArchiveOptions.DIGEST_VARIABLE).isPresent()
+                ? List.of(assignment, ArchiveOptions.DIGEST_VARIABLE + "=")
+                : List.of(assignment);
     }
 
     private static Optional<String> text(Value value) {
