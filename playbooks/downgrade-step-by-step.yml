@@ -45,9 +45,14 @@
   hosts: etcd
   become: true
   vars: *rollback
-  strategy: {serial: 1}
+  strategy:
+    serial: 1
+    before: "{{etcd_before_member}}"
+    after: "{{etcd_after_member}}"
   defaults:
     etcd_unit: etcd
+    etcd_before_member: ""
+    etcd_after_member: ""
   tasks:
     # Most tasks describe a state and do nothing the second time. A stop and a restart need a condition for that.
     - name: Read the running version

@@ -28,7 +28,11 @@
 - name: Members that are down
   hosts: etcd
   become: true
-  serial: 1
+  defaults: {etcd_before_member: "", etcd_after_member: ""}
+  strategy:
+    serial: 1
+    before: "{{etcd_before_member}}"
+    after: "{{etcd_after_member}}"
   tasks:
     - when: move.down
       block:
@@ -48,9 +52,12 @@
 - name: Move
   hosts: etcd
   become: true
+  defaults: {etcd_before_member: "", etcd_after_member: ""}
   strategy:
     serial: 1
     last: etcd.is_leader
+    before: "{{etcd_before_member}}"
+    after: "{{etcd_after_member}}"
   tasks:
     - when: move.restarts && !move.down
       block:

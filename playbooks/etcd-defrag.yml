@@ -67,8 +67,12 @@
   strategy:
     serial: 1
     last: etcd.is_leader
+    before: "{{etcd_before_member}}"
+    after: "{{etcd_after_member}}"
   defaults:
     etcd_compact: false
+    etcd_before_member: ""
+    etcd_after_member: ""
   tasks:
     - name: Check whether defragmenting is needed
       etcd.defrag:

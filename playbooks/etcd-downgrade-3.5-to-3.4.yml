@@ -33,6 +33,8 @@
     etcd_allow_learners: false # true: change learners too
     etcd_allow_packaged: false # true: also replace binaries owned by a package that is not held
     etcd_any_patch: false # true: accept patch releases with known bugs in this step; for testing
+    etcd_before_member: ""
+    etcd_after_member: ""
   if_stopped: |-
     no member was restarted
   tasks:
@@ -72,6 +74,8 @@
   strategy:
     serial: 1
     last: etcd.is_leader
+    before: "{{etcd_before_member}}"
+    after: "{{etcd_after_member}}"
   if_stopped: |-
     the cluster can run with mixed versions in the meantime
     a member whose binary has been replaced runs the previous version until it is restarted

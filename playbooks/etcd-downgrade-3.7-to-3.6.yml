@@ -26,6 +26,8 @@
     etcd_allow_learners: false # true: change learners too
     etcd_allow_packaged: false # true: also replace binaries owned by a package that is not held
     etcd_any_patch: false # true: accept patch releases with known bugs in this step; for testing
+    etcd_before_member: ""
+    etcd_after_member: ""
   if_stopped: |-
     no member was restarted; a downgrade that has been enabled stays so until it is finished or rolled back
   tasks:
@@ -61,6 +63,8 @@
   strategy:
     serial: 1
     last: etcd.is_leader
+    before: "{{etcd_before_member}}"
+    after: "{{etcd_after_member}}"
   if_stopped: |-
     the cluster can run with mixed versions in the meantime, and a downgrade stays enabled
     a member whose binary has been replaced runs the previous version until it is restarted

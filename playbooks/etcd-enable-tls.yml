@@ -33,9 +33,12 @@
 - name: Offer TLS
   hosts: etcd
   become: true
+  defaults: {etcd_before_member: "", etcd_after_member: ""}
   strategy:
     serial: 1
     last: etcd.is_leader
+    before: "{{etcd_before_member}}"
+    after: "{{etcd_after_member}}"
   tasks:
     - when: tls.offers
       block:
@@ -59,9 +62,12 @@
 - name: Encrypt the peer traffic
   hosts: etcd
   become: true
+  defaults: {etcd_before_member: "", etcd_after_member: ""}
   strategy:
     serial: 1
     last: etcd.is_leader
+    before: "{{etcd_before_member}}"
+    after: "{{etcd_after_member}}"
   tasks:
     - when: tls.encrypts
       block:
@@ -80,9 +86,12 @@
 - name: Require TLS
   hosts: etcd
   become: true
+  defaults: {etcd_before_member: "", etcd_after_member: ""}
   strategy:
     serial: 1
     last: etcd.is_leader
+    before: "{{etcd_before_member}}"
+    after: "{{etcd_after_member}}"
   tasks:
     - when: tls.closes
       block:

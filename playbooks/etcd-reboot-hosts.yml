@@ -36,9 +36,12 @@
 - name: Roll
   hosts: etcd
   become: true
+  defaults: {etcd_before_member: "", etcd_after_member: ""}
   strategy:
     serial: 1
     last: etcd.is_leader
+    before: "{{etcd_before_member}}"
+    after: "{{etcd_after_member}}"
   vars:
     etcd_update_packages: true
     etcd_reboot_only_if_needed: true

@@ -25,6 +25,8 @@
   defaults: &defaults # the inventory or -e can override these
     etcd_certificates: certificates
     etcd_drop_old_authority: false
+    etcd_before_member: ""
+    etcd_after_member: ""
   tasks:
     - name: Check the new certificates
       etcd.renewal_preflight:
@@ -56,6 +58,8 @@
   strategy:
     serial: 1
     last: etcd.is_leader
+    before: "{{etcd_before_member}}"
+    after: "{{etcd_after_member}}"
   tasks:
     - name: Put the new files there
       etcd.certificate_files:

@@ -23,6 +23,8 @@
   defaults: &defaults # the inventory or -e can override these
     tune: heartbeat,disk,options
     etcd_options: {}
+    etcd_before_member: ""
+    etcd_after_member: ""
   tasks:
     - name: Validate the tune variable
       assert:
@@ -55,6 +57,8 @@
   strategy:
     serial: 1
     last: etcd.is_leader
+    before: "{{etcd_before_member}}"
+    after: "{{etcd_after_member}}"
   defaults: *defaults
   tasks:
     - name: Set the heartbeat interval and election timeout
@@ -113,6 +117,8 @@
   strategy:
     serial: 1
     last: etcd.is_leader
+    before: "{{etcd_before_member}}"
+    after: "{{etcd_after_member}}"
   defaults: *defaults
   tasks:
     - name: Set the heartbeat interval and election timeout

@@ -64,11 +64,15 @@
   strategy:
     serial: 1
     last: etcd.is_leader
+    before: "{{etcd_before_member}}"
+    after: "{{etcd_after_member}}"
   defaults:
     etcd_target: "{{etcd_to}}"
     etcd_step_version: "{{etcd_target}}"
     etcd_archive: ""
     etcd_image_archive: ""
+    etcd_before_member: ""
+    etcd_after_member: ""
   if_stopped: |-
     the cluster can run with mixed versions in the meantime, and a downgrade stays enabled
     a member whose binary has been replaced runs the previous version until it is restarted

@@ -62,8 +62,12 @@
     serial: 1
     order: etcd.answers # members that are down go first
     last: etcd.is_leader
+    before: "{{etcd_before_member}}"
+    after: "{{etcd_after_member}}"
   defaults:
     etcd_old_archive: ""
+    etcd_before_member: ""
+    etcd_after_member: ""
   tasks:
     - import_tasks: check-passwords.yml
       when: "!auth.skipped && auth.users"

@@ -9,6 +9,8 @@ import dev.rappel.engine.inventory.read.InventoryReader;
 import dev.rappel.engine.plan.PlannedOutcome;
 import dev.rappel.engine.plan.TaskPlan;
 import dev.rappel.engine.plan.resolve.CallResolver;
+import dev.rappel.engine.playbook.model.Hook;
+import dev.rappel.engine.playbook.model.Play;
 import dev.rappel.engine.playbook.model.PlaybookErrorCode;
 import dev.rappel.engine.playbook.read.PlaybookContext;
 import dev.rappel.engine.playbook.read.PlaybookReader;
@@ -90,5 +92,32 @@ final class ShippedPlaybooksTest {
                 .tasks()
                 .getFirst();
         return task.hostPlans().getFirst().iterations().getFirst();
+    }
+
+    /** A member that joins was never in service, and one that leaves does not come back. */
+    @Test
+    void every_roll_of_etcd_has_both_hooks() throws IOException {
+        Path hook = Files.writeString(directory.resolve("hook.yml"), "- debug: {msg: hello}\n");
+        Inventory cluster = InventoryReader.read(
+                new SourceText(
+                        "hosts.ini",
+                        "[etcd]\none\n[etcd:vars]\netcd_before_member=%1$s\netcd_after_member=%1$s\n".formatted(hook)),
+                new DiagnosticCollector());
+        PlaybookContext request = PlaybookContext.of(Modules.installed()).with(cluster);
+        try (Stream<Path> files = Files.list(PLAYBOOKS)) {
+            List<Play> rolls = files.filter(
+                            file -> file.toString().endsWith(".yml") && !file.endsWith("etcd-replace-member.yml"))
+                    .flatMap(file -> new PlaybookReader(request, new DiagnosticCollector()).read(file).stream())
+                    .flatMap(playbook -> playbook.plays().stream())
+                    .filter(play ->
+                            play.pattern().equals("etcd") && play.strategy().rolls())
+                    .toList();
+
+            assertThat(rolls)
+                    .hasSizeGreaterThan(20)
+                    .allSatisfy(play -> assertThat(Hook.values())
+                            .as(play.span().at())
+                            .allMatch(each -> play.indexesOf(each).size() == 1));
+        }
     }
 }
