@@ -1,6 +1,5 @@
 package dev.rappel.ansible.task;
 
-import dev.rappel.ansible.bridge.AnsibleBridge;
 import dev.rappel.ansible.bridge.InstalledModule;
 import dev.rappel.ansible.fallback.FallbackArguments;
 import dev.rappel.ansible.fallback.FallbackModule;
@@ -72,11 +71,12 @@ final class FallbackTask {
 
     /** Compiles a task whose module Rappel lacks. */
     ModuleArguments.Compiled ofUnknownModule(boolean becomeByDefault) throws Refusal {
+        Optional<String> own = ownSpelling();
+        // With ansible-core, the name may still be that of a module in the playbook's library.
         requireAnsible(
-                isNever(action.name()),
+                isNever(action.name()) || (own.isPresent() && lacksAnsible()),
                 () -> Refusal.unsupported("the module `" + action.name() + "`", action.span())
-                        .help(DidYouMean.question(
-                                        action.name(), modules.ansibleModules().keySet())
+                        .help(own.or(() -> similarModules(List.of()))
                                 .orElse("`rappel modules --ansible` lists the supported modules")));
         Optional<SynchronizeTask> synchronize = Optional.empty();
         if (isSynchronize()) {
@@ -86,6 +86,33 @@ final class FallbackTask {
                     new SynchronizeTask(delegate.map(JinjaExpression::evaluable), user.evaluable(), action.span()));
         }
         return compile(List.of(action.name()), Optional.empty(), synchronize);
+    }
+
+    /** Returns the help for a name such as {@code etcd_health}, which differs from one of Rappel's only in its separators. */
+    private Optional<String> ownSpelling() {
+        String written = lastPart(action.name()).replace('-', '_');
+        String qualified = action.name().replace('-', '_').replace('.', '_');
+        return namespacedModules()
+                .filter(name -> List.of(written, qualified).contains(name.replace('.', '_')))
+                .findFirst()
+                .map(name -> "Rappel's module is `" + name + "`; `rappel modules " + name + "` shows its arguments");
+    }
+
+    private Optional<String> similarModules(List<String> installedNames) {
+        return DidYouMean.question(
+                action.name(),
+                Stream.of(modules.ansibleModules().keySet().stream(), namespacedModules(), installedNames.stream())
+                        .flatMap(names -> names)
+                        .toList());
+    }
+
+    /** Returns the native modules that Ansible's language can call too. */
+    private Stream<String> namespacedModules() {
+        return modules.all().stream().map(ModuleSpec::name).filter(name -> name.contains("."));
+    }
+
+    private boolean lacksAnsible() {
+        return !playbook.bridge().isRehearsal() && playbook.bridge().remedy().isPresent();
     }
 
     private boolean isSynchronize() {
@@ -119,11 +146,10 @@ final class FallbackTask {
     }
 
     private void requireAnsible(boolean isNever, Supplier<Refusal> refusal) throws Refusal {
-        AnsibleBridge bridge = playbook.bridge();
         if (isNever) {
             throw refusal.get();
-        } else if (!bridge.isRehearsal() && bridge.remedy().isPresent()) {
-            throw refusal.get().help(bridge.remedy().get());
+        } else if (lacksAnsible()) {
+            throw refusal.get().help(playbook.bridge().remedy().orElseThrow());
         }
     }
 
@@ -300,10 +326,8 @@ final class FallbackTask {
             case InstalledModule.Missing(List<String> builtin) ->
                 Optional.of(unsupported
                         .note("the installed ansible-core does not have it either")
-                        .help(DidYouMean.question(
-                                        action.name(),
-                                        Stream.concat(modules.ansibleModules().keySet().stream(), builtin.stream())
-                                                .toList())
+                        .help(ownSpelling()
+                                .or(() -> similarModules(builtin))
                                 .orElse("check the spelling, or install its collection with `ansible-galaxy`")));
             case InstalledModule.Found found -> {
                 found.files().forEach(playbook::addSource);

@@ -13,10 +13,10 @@ import dev.rappel.engine.module.ArgumentTextKind;
 import dev.rappel.engine.module.DeclaredArgument;
 import dev.rappel.engine.module.ModuleSpec;
 import dev.rappel.engine.playbook.model.TemplatedValue;
+import dev.rappel.engine.registry.ArgumentSynonyms;
 import dev.rappel.engine.registry.ModuleUseErrorCode;
 import dev.rappel.engine.text.Diagnostic;
 import dev.rappel.engine.text.DiagnosticCollector;
-import dev.rappel.engine.text.DidYouMean;
 import dev.rappel.engine.text.SourceSpan;
 import dev.rappel.engine.value.DeferredLookups;
 import dev.rappel.engine.value.EvaluationResult;
@@ -200,9 +200,9 @@ final class ModuleArguments {
         }
         Refusal unknown =
                 Refusal.unsupported("the argument `" + key.text() + "` of `" + action.name() + "`", key.span());
-        List<String> declared =
-                module.spec().arguments().stream().map(DeclaredArgument::name).toList();
-        return DidYouMean.question(key.text(), declared).map(unknown::help).orElse(unknown);
+        return ArgumentSynonyms.question(module.spec(), key.text())
+                .map(unknown::help)
+                .orElse(unknown);
     }
 
     private void add(String name, YamlNode node) throws Refusal {

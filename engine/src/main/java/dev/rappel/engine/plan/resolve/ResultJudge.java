@@ -211,15 +211,20 @@ public record ResultJudge(TaskEvaluation iteration) {
                         .why(error);
             }
         }
-        String why = rules().failedWhen().isEmpty()
-                ? text(result, "msg")
-                : "`failed_when` is true: "
-                        + rules().failedWhen().stream().map(Expression::text).collect(Collectors.joining(" and "));
-
-        String status = result.fields().get("rc") instanceof Value.Int rc ? " with status " + rc.number() : "";
-        return Failure.of(Failure.Kind.FAILED, title + " failed" + status)
-                .why(why)
-                .help(
+        Optional<String> status = result.fields().get("rc") instanceof Value.Int rc
+                ? Optional.of("status " + rc.number())
+                : Optional.empty();
+        String condition = rules().failedWhen().stream()
+                .map(expression -> expression.text().strip().replaceAll("\\s*\\n\\s*", " "))
+                .collect(Collectors.joining(" and "));
+        Failure failure = rules().failedWhen().isEmpty()
+                ? Failure.of(
+                                Failure.Kind.FAILED,
+                                title + " failed" + status.map(" with "::concat).orElse(""))
+                        .why(text(result, "msg"))
+                : Failure.of(Failure.Kind.FAILED, title + " failed because `failed_when` is true: " + condition)
+                        .why(status.map("the command exited with "::concat).orElse(""));
+        return failure.help(
                         testsVersion(result)
                                 ? "if the project needs another version of Ansible, select its rules, such as with --ansible-version 2.18"
                                 : text(result, "help"))

@@ -14,6 +14,7 @@ import dev.rappel.engine.playbook.model.TemplatedNodeFactory;
 import dev.rappel.engine.playbook.model.TemplatedValue;
 import dev.rappel.engine.playbook.model.TemplatedValueReader;
 import dev.rappel.engine.playbook.model.TypeInference;
+import dev.rappel.engine.registry.ArgumentSynonyms;
 import dev.rappel.engine.registry.ModuleUseErrorCode;
 import dev.rappel.engine.template.Template;
 import dev.rappel.engine.text.Diagnostic;
@@ -118,6 +119,7 @@ final class ArgumentReader {
     /** Returns the closest match for an unknown argument name. */
     private Optional<DeclaredArgument> closestArgument(YamlNode.Scalar name) {
         return AnsibleArguments.intended(module.name(), name.text())
+                .or(() -> ArgumentSynonyms.find(module, name.text()))
                 .or(() -> DidYouMean.closest(name.text(), names()))
                 .flatMap(module::argument);
     }
@@ -277,7 +279,7 @@ final class ArgumentReader {
                 .label("unknown argument");
         Optional<String> instead =
                 AnsibleArguments.intended(module.name(), name.text()).map(own -> "write `" + own + "`");
-        Optional<String> question = DidYouMean.question(name.text(), known);
+        Optional<String> question = ArgumentSynonyms.question(module, name.text());
         if (instead.isPresent()) {
             unknown = unknown.help(instead.get());
         } else if (question.isPresent()) {

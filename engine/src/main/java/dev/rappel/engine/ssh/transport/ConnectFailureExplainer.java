@@ -17,6 +17,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -26,9 +27,14 @@ import java.util.stream.Stream;
  * @param name the host's name in the inventory
  * @param jump the jump host, if any
  * @param arguments extra ssh arguments for this host
+ * @param environment the environment variables of this process
  */
 public record ConnectFailureExplainer(
-        String name, SshSettings settings, Optional<String> jump, List<String> arguments) {
+        String name,
+        SshSettings settings,
+        Optional<String> jump,
+        List<String> arguments,
+        Map<String, String> environment) {
     /** The label for password authentication in the list of methods tried. */
     static final String PASSWORD = "the password";
 
@@ -232,7 +238,7 @@ public record ConnectFailureExplainer(
                         + ", but "
                         + first.at()
                         + " has "
-                        + first.key().fingerprint())
+                        + first.key().fingerprint() + ignoredVariable())
                 .help("if the host was reinstalled: "
                         + (first.file().equals(KnownHostsCommand.SOURCE)
                                 ? "update the source that KnownHostsCommand reads"
@@ -264,7 +270,7 @@ public record ConnectFailureExplainer(
                         + (files.isEmpty() ? "any file" : join(files))
                         + certificateProblem
                                 .map(d -> "; its certificate was rejected: " + d)
-                                .orElse(""))
+                                .orElse("") + ignoredVariable())
                 .help("if "
                         + presented.fingerprint()
                         + " is correct (ssh-keygen -lf /etc/ssh/ssh_host_"
@@ -272,6 +278,17 @@ public record ConnectFailureExplainer(
                         + "_key.pub on the host): "
                         + addKeyCommand(presented))
                 .evidence(List.of("received: " + presented));
+    }
+
+    /** Returns a remark for a user who has turned off Ansible's check of host keys, and may expect the same here. */
+    private String ignoredVariable() {
+        return Stream.of("ANSIBLE_HOST_KEY_CHECKING", "ANSIBLE_SSH_HOST_KEY_CHECKING")
+                .filter(variable ->
+                        environment.getOrDefault(variable, "").strip().matches("(?i)n|no|off|0|0\\.0|false|f"))
+                .findFirst()
+                .map(variable ->
+                        ". Rappel ignores " + variable + ", but honours StrictHostKeyChecking in ~/.ssh/config")
+                .orElse("");
     }
 
     /** Returns the command that adds the host's key to known_hosts. */

@@ -237,10 +237,9 @@ public final class SshConnector implements ConnectionFactory, AutoCloseable {
         }
     }
 
-    private static ConnectFailureExplainer explainer(
-            SshTarget target, SshSettings settings, Optional<SshConnection> via) {
+    private ConnectFailureExplainer explainer(SshTarget target, SshSettings settings, Optional<SshConnection> via) {
         return new ConnectFailureExplainer(
-                target.name(), settings, via.map(w -> w.target().name()), target.arguments());
+                target.name(), settings, via.map(w -> w.target().name()), target.arguments(), local.environment());
     }
 
     private SshConnection logIn(SshTarget target, SshSettings settings, Route route, long until)
