@@ -191,7 +191,7 @@ public final class Main implements Callable<Integer>, SignalHandling.Source {
         // picocli applies a model transformer only to a command that is created this way.
         (all ? COMMANDS : named).forEach(command -> commandLine.addSubcommand(new CommandLine(command)));
         commandLine
-                .setParameterExceptionHandler((e, arguments) -> UsageError.report(e))
+                .setParameterExceptionHandler((e, arguments) -> UsageError.report(e, List.of(arguments)))
                 .setExecutionExceptionHandler((e, command, parsed) -> reportFailure(e, command.getErr()))
                 // `-e @FILE` and `-l @FILE` are handled by the options themselves.
                 .setExpandAtFiles(false)

@@ -1,5 +1,6 @@
 package dev.rappel.cli;
 
+import dev.rappel.cli.help.HelpText;
 import dev.rappel.cli.terminal.ExitCode;
 import dev.rappel.engine.text.DidYouMean;
 import java.io.PrintWriter;
@@ -15,22 +16,34 @@ final class UsageError {
     private UsageError() {}
 
     /** Prints the error and a hint, and returns the exit code. */
-    static int report(ParameterException e) {
+    static int report(ParameterException e, List<String> arguments) {
         CommandLine command = e.getCommandLine();
         PrintWriter err = command.getErr();
         List<String> unmatched =
-                e instanceof UnmatchedArgumentException arguments ? arguments.getUnmatched() : helpTopic(command);
+                e instanceof UnmatchedArgumentException rejected ? rejected.getUnmatched() : helpTopic(command);
+        Optional<String> intended = command.getParent() == null && e instanceof UnmatchedArgumentException
+                ? new IntendedCommand(command, arguments).hint()
+                : Optional.empty();
         Optional<String> word = unmatched.stream().findFirst().filter(first -> !first.startsWith("-"));
         String noun = command.getSubcommands().isEmpty() ? "unexpected argument" : "unknown command";
-        String message = Optional.ofNullable(e.getMessage()).orElse("invalid arguments");
+        String message = intended.isPresent()
+                ? "the first argument must be a command"
+                : Optional.ofNullable(e.getMessage()).orElse("invalid arguments");
         err.println(
                 "rappel: " + word.map(wrong -> noun + " `" + wrong + "`").orElse(message.replaceFirst("^Error: ", "")));
-        Optional<String> hint = AnsibleOptionHints.hintFor(unmatched)
-                .or(() -> word.flatMap(wrong -> DidYouMean.question(wrong, subcommands(command))));
-        if (hint.isEmpty() && word.isEmpty()) {
+        List<String> hints = intended.or(() -> word.flatMap(wrong -> DidYouMean.question(wrong, subcommands(command))))
+                .map(List::of)
+                .orElseGet(() -> AnsibleOptionHints.hintsFor(command.getCommandName(), unmatched));
+        if (hints.isEmpty() && word.isEmpty()) {
             UnmatchedArgumentException.printSuggestions(e, err);
         }
-        err.println("  help: " + hint.orElse(command.getCommandSpec().qualifiedName() + " --help"));
+        hints.forEach(hint -> err.println("  help: " + hint));
+        if (hints.isEmpty()) {
+            err.println("  help: " + command.getCommandSpec().qualifiedName() + " --help");
+            if (!command.getSubcommands().isEmpty() && unmatched.stream().noneMatch(first -> first.startsWith("-"))) {
+                err.print(HelpText.commands(command.getCommandSpec()));
+            }
+        }
         err.flush();
         return ExitCode.USAGE.number();
     }

@@ -7,9 +7,12 @@ import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 final class MainTest {
     private final StringWriter out = new StringWriter();
@@ -18,7 +21,12 @@ final class MainTest {
     @Test
     void a_missing_command_is_a_usage_error_with_help() {
         assertThat(run()).isEqualTo(64);
-        assertThat(err.toString()).isEqualTo("rappel: missing command\n  help: rappel --help\n");
+        assertThat(err.toString())
+                .startsWith("rappel: missing command\n  help: rappel --help\n")
+                .containsSubsequence("Commands:", "  exec ", "  plan ", "  run ")
+                .doesNotContain("__complete");
+        assertThat(errorOf("frobnicate")).containsSubsequence("unknown command `frobnicate`", "Commands:");
+        assertThat(errorOf("lab")).containsSubsequence("missing lab command", "Commands:", "  up ");
     }
 
     @Test
@@ -40,15 +48,60 @@ final class MainTest {
         assertThat(err.toString()).endsWith("unexpected argument `7K3`\n  help: rappel status --help\n");
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        all -m ping                       | exec all -m ping
+        -i hosts web -b -a uptime         | exec -i hosts web -b -a uptime
+        run -mping                        |
+        ansible all -m ping               | exec all -m ping
+        -i hosts site.yml                 | run -i hosts site.yml
+        --inventory=hosts -C site.yml     | run --inventory=hosts -C site.yml
+        site.yml -i hosts -e @vars.yml    | run site.yml -i hosts -e @vars.yml
+        ansible-playbook site.yml         | run site.yml
+        apply change.json                 | run change.json
+        -i hosts plan site.yml            | plan -i hosts site.yml
+        web --list-hosts -i hosts         | inventory --list-hosts web -i hosts
+        exce all -m ping                  |
+        """)
+    void a_line_without_a_command_gets_the_one_that_was_meant(String line, @Nullable String meant) {
+        if (meant == null) {
+            assertThat(errorOf(line)).doesNotContain("did you mean `rappel");
+            return;
+        }
+        assertThat(errorOf(line))
+                .endsWith("  help: did you mean `rappel " + meant + "`?\n")
+                .hasLineCount(2);
+        assertThat(Main.commandLine().parseArgs(meant.split(" ", -1)).hasSubcommand())
+                .isTrue();
+    }
+
     @Test
-    void ansible_playbook_options_get_a_hint() {
-        assertThat(run("run", "--check", "p.yml")).isEqualTo(64);
-        assertThat(err.toString()).isEqualTo("""
-            rappel: Unknown option: '--check'
-              help: `rappel plan` shows what a run would do
-            """);
-        assertThat(run("roll.yml", "-i", "hosts.yml")).isEqualTo(64);
-        assertThat(err.toString()).endsWith("specify a command: `rappel plan roll.yml`\n");
+    void the_suggested_command_repeats_no_secret() {
+        for (String line : List.of(
+                "site.yml -e pin=hunter2",
+                "-epin=hunter2 site.yml",
+                "--extra-vars=pin=hunter2 site.yml",
+                "all -m user -a password=hunter2")) {
+            assertThat(errorOf(line)).contains("Fill in the masked values").doesNotContain("hunter2");
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        run p.yml --step                       | --confirm
+        run p.yml --start-at-task=Restart      | rappel resume
+        run p.yml --step --start-at-task First | --tags
+        run p.yml -T30                         | ansible_timeout
+        run p.yml --become-password-file f     | ansible_become_password
+        run p.yml --flush-cache                | never cached
+        run all -m ping                        | rappel exec
+        plan p.yml --check                     | `rappel plan` changes nothing
+        plan p.yml --list-tasks                | rappel run PLAYBOOK --list-tasks
+        exec all -a id --check                 | without `--yes`
+        exec all -a id -o                      | --json
+        """)
+    void an_option_of_ansible_gets_its_equivalent(String line, String hint) {
+        assertThat(errorOf(line).lines().skip(1)).anyMatch(help -> help.contains(hint));
     }
 
     @Test
@@ -113,6 +166,12 @@ final class MainTest {
     void help_is_a_command_too() {
         assertThat(run("help", "check")).isZero();
         assertThat(out.toString()).startsWith("Usage: rappel check");
+    }
+
+    private String errorOf(String line) {
+        err.getBuffer().setLength(0);
+        assertThat(run(line.split(" ", -1))).isEqualTo(64);
+        return err.toString();
     }
 
     private int run(String... args) {

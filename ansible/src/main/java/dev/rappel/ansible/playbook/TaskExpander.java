@@ -25,8 +25,10 @@ import dev.rappel.engine.value.Value;
 import dev.rappel.engine.value.YamlErrorCode;
 import dev.rappel.engine.value.YamlNode;
 import java.nio.file.Path;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Deque;
 import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.List;
@@ -50,6 +52,9 @@ final class TaskExpander {
     private final FirstContact firstContact;
     private final boolean rolls;
     private final IdentityHashMap<YamlNode, List<String>> literalTags = new IdentityHashMap<>();
+
+    /** The tags of the dynamic includes that are being expanded. A task does not inherit them, but is skipped by them. */
+    private final Deque<Set<String>> enclosingTags = new ArrayDeque<>();
 
     /** The blocks with {@code rescue} or {@code always} so far. */
     private int blockCount;
@@ -162,7 +167,12 @@ final class TaskExpander {
                 default -> {
                     if (isSelected(place)) {
                         int before = playbook.taskCount();
-                        expandSelected(task);
+                        enclosingTags.push(tags(place).known());
+                        try {
+                            expandSelected(task);
+                        } finally {
+                            enclosingTags.pop();
+                        }
                         if (playbook.taskCount() == before && place.context().isRescue()) {
                             addPlaceholder(task);
                         }
@@ -271,17 +281,27 @@ final class TaskExpander {
 
     /** Whether the tags select a task. They do not apply to handlers. */
     boolean isSelected(ExpansionPoint place) throws Refusal {
-        Set<String> tags = new HashSet<>();
+        Tags tags = tags(place);
+        if (tags.unknown().isPresent() && !playbook.context().tags().equals(TagSelection.ALL)) {
+            throw tags.unknown().get();
+        }
+        return playbook.selects(tags.known()) || place.output().isHandler();
+    }
+
+    /** @param unknown why one of the tags cannot be evaluated before the run */
+    private record Tags(Set<String> known, Optional<Refusal> unknown) {}
+
+    private Tags tags(ExpansionPoint place) {
+        Set<String> known = new HashSet<>();
+        Optional<Refusal> unknown = Optional.empty();
         for (YamlNode tag : place.context().keywords().all("tags")) {
             try {
-                tags.addAll(tagsIn(tag, place));
-            } catch (Refusal unknown) {
-                if (!playbook.context().tags().equals(TagSelection.ALL)) {
-                    throw unknown;
-                }
+                known.addAll(tagsIn(tag, place));
+            } catch (Refusal refusal) {
+                unknown = unknown.or(() -> Optional.of(refusal));
             }
         }
-        return playbook.selects(tags) || place.output().isHandler();
+        return new Tags(known, unknown);
     }
 
     private List<String> tagsIn(YamlNode tag, ExpansionPoint place) throws Refusal {
@@ -369,7 +389,9 @@ final class TaskExpander {
     }
 
     private void add(ExpansionPoint place, Function<TaskContext, Task> builder) {
-        Task task = builder.apply(place.context().within(meta.notEnded(place)));
+        Set<String> tags = new HashSet<>(tags(place).known());
+        enclosingTags.forEach(tags::addAll);
+        Task task = builder.apply(place.context().within(meta.notEnded(place))).withTags(tags);
         playbook.count(task);
         place.output().add(task);
     }

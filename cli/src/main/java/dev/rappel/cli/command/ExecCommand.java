@@ -7,6 +7,7 @@ import dev.rappel.cli.session.InventoryOptions;
 import dev.rappel.cli.session.PlaybookOptions;
 import dev.rappel.cli.session.PlaybookRunOptions;
 import dev.rappel.engine.plan.AdHocTask;
+import dev.rappel.engine.plan.Plan;
 import dev.rappel.engine.text.Failure;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -65,5 +66,19 @@ public final class ExecCommand implements Callable<Integer> {
         PlaybookOptions options = PlaybookOptions.of(new AdHocTask(pattern, module, arguments), hosts, ansible);
         return new PlanAndRun(spec, connectionOptions, runOptions)
                 .reportingFailures(run -> run.execute(List.of(), options, false, _ -> {}));
+    }
+
+    /**
+     * Whether the plan is that of an {@code exec} whose results are all there is to print. One that interrupts a service
+     * or continues a run is shown like a playbook.
+     */
+    static boolean isBrief(Plan plan, ConnectingCommandOptions options) {
+        return plan.request().task().isPresent()
+                && !(options.verbose() || options.diff() || options.json())
+                && !(plan.isNoOp() || plan.blocked() || plan.resumed().isResumed())
+                && plan.plays().stream()
+                        .flatMap(play -> play.tasks().stream())
+                        .flatMap(task -> task.hostPlans().stream())
+                        .allMatch(host -> host.interruptions().isEmpty());
     }
 }

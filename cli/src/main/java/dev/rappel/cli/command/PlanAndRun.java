@@ -45,7 +45,6 @@ import dev.rappel.engine.value.Value;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
-import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -258,7 +257,7 @@ final class PlanAndRun {
             throws Failure, InterruptedException {
         Plan plan = made.plan();
         OutputSanitizer style = OutputCapabilities.out(secrets());
-        PlanText text = new PlanText(style, work.verbose(), ZoneId.systemDefault());
+        PlanText text = work.planText(style);
         boolean noOp = plan.isNoOp();
         boolean printsResults = made.printsMessages() || plan.request().task().isPresent();
         // With nothing to approve, the plan would only print the results a second time.
@@ -267,11 +266,12 @@ final class PlanAndRun {
                 && (noOp
                         ? printsResults && !plan.mayChangeOnFailure()
                         : plan.isReadOnly() && (plan.blocked() || !needsApproval(plan)));
-        if (!output.json() && !resultsOnly) {
+        boolean brief = ExecCommand.isBrief(plan, work);
+        if (!output.json() && !resultsOnly && (!brief || needsApproval(plan))) {
             output.text(text.lines(plan, made.took()));
             output.text(UnknownHostsText.lines(style, made.warnings()));
             output.text(List.of(text.end(plan, Optional.empty())));
-        } else if (plan.isReadOnly()) {
+        } else if (plan.isReadOnly() || brief) {
             output.warnings(plan.plays().stream()
                     .flatMap(play -> play.warnings().stream())
                     .toList());
@@ -300,7 +300,7 @@ final class PlanAndRun {
             if (plan.hasPendingWork()) {
                 interruption().resumeWith(new NextCommands(plan, secrets()).resume(files.name()));
             }
-            ended = resultsOnly ? execution.runForResults(made, files) : execution.run(made, files);
+            ended = resultsOnly || brief ? execution.runForResults(made, files) : execution.run(made, files);
         }
         if (resultsOnly && !plan.isReadOnly() && ended.failure().isEmpty()) {
             output.text(List.of(text.end(plan, Optional.empty())));

@@ -12,15 +12,10 @@ import dev.rappel.cli.session.SavedPlan;
 import dev.rappel.cli.session.StateDirectory;
 import dev.rappel.cli.terminal.CommandOutput;
 import dev.rappel.cli.terminal.ExitCode;
-import dev.rappel.cli.terminal.OutputCapabilities;
 import dev.rappel.engine.fleet.Shard;
 import dev.rappel.engine.plan.Plan;
 import dev.rappel.engine.plan.saved.PlanFile;
-import dev.rappel.engine.plan.saved.PlanJson;
 import dev.rappel.engine.platform.OutputFile;
-import dev.rappel.engine.report.OutputSanitizer;
-import dev.rappel.engine.report.PlanText;
-import dev.rappel.engine.report.UnknownHostsText;
 import dev.rappel.engine.secret.KnownSecrets;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.text.LocalPaths;
@@ -29,7 +24,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
-import java.time.ZoneId;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
@@ -123,10 +117,11 @@ public final class PlanCommand implements Callable<Integer> {
         }
         Optional<String> each = fleetOptions.fleet();
         if (each.isPresent()) {
-            return new FleetPlanCommand(output, connectionOptions, parallel)
+            return new FleetPlanCommand(output, connectionOptions)
                     .plan(
                             new FleetInput(files, options, each.get(), connectionOptions.become()),
                             fleetOptions.shard().orElse(Shard.ALL),
+                            parallel,
                             this::destination,
                             detailed)
                     .number();
@@ -135,13 +130,10 @@ public final class PlanCommand implements Callable<Integer> {
         try (PlanCreation planning = new PlanCreation(output, connectionOptions, connectionOptions.become())) {
             return switch (planning.plan(files, fleetOptions.single(options))) {
                 case PlanCreation.Result.Failed failed -> failed.code().number();
-                case PlanCreation.Result.Created made -> {
-                    Optional<Path> saved = save(made.plan(), output);
-                    show(made, saved, output);
-                    UnfinishedRunWarning.print(made.plan(), output);
-                    yield (made.isBlockedByUnreachableHost() ? ExitCode.UNREACHABLE : code(made.plan(), detailed))
+                case PlanCreation.Result.Created made ->
+                    new PlanReport(output, connectionOptions)
+                            .print(made, save(made.plan(), output), detailed)
                             .number();
-                }
             };
         }
     }
@@ -174,18 +166,6 @@ public final class PlanCommand implements Callable<Integer> {
         } catch (IOException | InvalidPathException noSuchFile) {
             return false;
         }
-    }
-
-    private void show(PlanCreation.Result.Created made, Optional<Path> saved, CommandOutput output) {
-        if (output.json()) {
-            output.line(new PlanJson(output.secrets()).write(made.plan()));
-            return;
-        }
-        OutputSanitizer style = OutputCapabilities.out(output.secrets());
-        PlanText text = new PlanText(style, connectionOptions.verbose(), ZoneId.systemDefault());
-        output.text(text.lines(made.plan(), made.took()));
-        output.text(UnknownHostsText.lines(style, made.warnings()));
-        output.text(List.of(text.end(made.plan(), saved.map(Path::toString))));
     }
 
     static ExitCode code(Plan plan, boolean detailed) {

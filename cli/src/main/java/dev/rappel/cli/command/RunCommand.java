@@ -2,21 +2,30 @@ package dev.rappel.cli.command;
 
 import dev.rappel.cli.fleet.FleetInput;
 import dev.rappel.cli.fleet.FleetOptions;
+import dev.rappel.cli.fleet.FleetPlanCommand;
 import dev.rappel.cli.fleet.RolloutOptions;
 import dev.rappel.cli.help.Examples;
 import dev.rappel.cli.help.OptionGroup;
 import dev.rappel.cli.help.OptionGroup.Heading;
+import dev.rappel.cli.session.AppliedPlanMarker;
 import dev.rappel.cli.session.ConnectingCommandOptions;
 import dev.rappel.cli.session.PaceOptions;
 import dev.rappel.cli.session.PlaybookOptions;
 import dev.rappel.cli.session.PlaybookRunOptions;
 import dev.rappel.cli.session.SavedPlan;
+import dev.rappel.cli.terminal.CommandOutput;
 import dev.rappel.cli.terminal.ExitCode;
 import dev.rappel.engine.fleet.ClusterPlans;
+import dev.rappel.engine.fleet.Shard;
+import dev.rappel.engine.journal.NextCommands;
+import dev.rappel.engine.report.HostNameRanges;
 import dev.rappel.engine.text.Failure;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -51,6 +60,8 @@ import picocli.CommandLine.Spec;
 @Examples("""
     # Plan, ask for approval, and run
     rappel run etcd-rolling-restart -i hosts.yml
+    # Only show the plan, with complete diffs
+    rappel run site.yml -i hosts.yml --check --diff
     # Run a plan that has been reviewed
     rappel run change.json --yes
     # Every cluster of a fleet: first one, then a quarter at a time
@@ -77,6 +88,9 @@ public final class RunCommand implements Callable<Integer> {
     private PlaybookRunOptions runOptions = new PlaybookRunOptions();
 
     @Mixin
+    private PreviewOptions previewOptions = new PreviewOptions();
+
+    @Mixin
     private FleetOptions fleetOptions = new FleetOptions();
 
     @Mixin
@@ -101,10 +115,18 @@ public final class RunCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws Failure, InterruptedException {
-        return new PlanAndRun(spec, connectionOptions, runOptions)
-                .reportingFailures(run -> metricsFile == null
-                        ? call(run)
-                        : run.metrics().exportAfter(() -> call(run), metricsFile, run.output()));
+        return new PlanAndRun(spec, connectionOptions, runOptions).reportingFailures(this::callWithMetrics);
+    }
+
+    private ExitCode callWithMetrics(PlanAndRun run) throws Failure, InterruptedException {
+        if (metricsFile == null) {
+            return call(run);
+        } else if (previewOptions.mode() != PreviewOptions.Mode.RUN) {
+            // Monitoring would take the preview for a successful run.
+            run.output().warnings(List.of(metricsFile + " is not written, because nothing is run"));
+            return call(run);
+        }
+        return run.metrics().exportAfter(() -> call(run), metricsFile, run.output());
     }
 
     private ExitCode call(PlanAndRun run) throws Failure, InterruptedException {
@@ -114,6 +136,7 @@ public final class RunCommand implements Callable<Integer> {
         if (savedFleet.isPresent()) {
             try (ClusterPlans _ = savedFleet.get().plans()) {
                 SavedPlan.warnOfUncompared(savedFleet.get().uncomparable(), run.output());
+                warnIfApplied(savedFleet.get(), run.output());
                 return runFleet(
                         run,
                         FleetInput.of(files.getFirst(), savedFleet.get().request(), options, run.secrets()),
@@ -132,7 +155,7 @@ public final class RunCommand implements Callable<Integer> {
         }
         PlaybookOptions selected = fleetOptions.single(options);
         if (saved.isEmpty()) {
-            return run.execute(files, selected, false, _ -> {});
+            return runPlaybooks(run, files, selected, false, _ -> {});
         }
         SavedPlan plan = saved.get();
         if (fleetOptions.selectsClusters()) {
@@ -141,16 +164,73 @@ public final class RunCommand implements Callable<Integer> {
                     .help(SavedPlan.runCommand(plan.file()) + ", or plan again");
         }
         run.applies(plan.plan());
-        return run.execute(
+        return runPlaybooks(
+                run,
                 plan.playbooks(),
                 plan.options(options, run.secrets()),
                 plan.plan().request().become(),
                 now -> plan.check(now, run.output()));
     }
 
-    private ExitCode runFleet(PlanAndRun run, FleetInput input, Optional<ClusterPlans.Saved> saved)
+    private ExitCode runPlaybooks(
+            PlanAndRun run,
+            List<Path> playbooks,
+            PlaybookOptions selected,
+            boolean savedBecome,
+            PlanAndRun.Condition condition)
+            throws Failure, InterruptedException {
+        RunPreview preview = new RunPreview(run.output(), connectionOptions);
+        boolean become = savedBecome || connectionOptions.become();
+        return switch (previewOptions.mode()) {
+            case SYNTAX_CHECK -> preview.checkSyntax(playbooks, selected, become);
+            case LIST -> preview.list(playbooks, selected, become, previewOptions.listed());
+            case DRY_RUN ->
+                preview.dryRun(playbooks, selected, become, now -> {
+                    run.suggest(List.of(new NextCommands(now, run.secrets()).plan()));
+                    condition.check(now);
+                });
+            case RUN -> run.execute(playbooks, selected, savedBecome, condition);
+        };
+    }
+
+    private ExitCode runFleet(PlanAndRun run, FleetInput given, Optional<ClusterPlans.Saved> saved)
             throws Failure, InterruptedException {
         paceOptions.requireAbsentInFleet();
-        return run.fleet(rolloutOptions).run(input, fleetOptions.shard(), Optional.ofNullable(name), saved);
+        RunPreview preview = new RunPreview(run.output(), connectionOptions);
+        FleetInput input = new FleetInput(
+                given.playbooks(), given.options(), given.each(), given.become() || connectionOptions.become());
+        Optional<Shard> shard = fleetOptions.shard();
+        return switch (previewOptions.mode()) {
+            case SYNTAX_CHECK -> preview.checkSyntax(input);
+            case LIST ->
+                preview.list(
+                        input,
+                        saved.map(ClusterPlans.Saved::request),
+                        shard.orElse(Shard.ALL),
+                        previewOptions.listed());
+            case DRY_RUN -> {
+                if (name != null) {
+                    run.output()
+                            .warnings(List.of(
+                                    "a dry run plans every cluster afresh, even if a run named " + name + " exists"));
+                }
+                yield preview.endDryRun(new FleetPlanCommand(run.output(), connectionOptions)
+                        .dryRun(input, shard.orElse(Shard.ALL), saved, rolloutOptions));
+            }
+            case RUN -> run.fleet(rolloutOptions).run(input, shard, Optional.ofNullable(name), saved);
+        };
+    }
+
+    /** A run of the given name is continued, so what it has already applied is no surprise. */
+    private void warnIfApplied(ClusterPlans.Saved saved, CommandOutput output) {
+        Map<String, List<String>> clusters = new TreeMap<>();
+        AppliedPlanMarker.runsByCluster(saved)
+                .forEach((cluster, run) ->
+                        clusters.computeIfAbsent(run, _ -> new ArrayList<>()).add(cluster));
+        output.warnings(clusters.entrySet().stream()
+                .filter(run -> !run.getKey().equals(name))
+                .map(run -> saved.file() + " was already applied to " + HostNameRanges.brief(run.getValue())
+                        + " by run " + run.getKey())
+                .toList());
     }
 }

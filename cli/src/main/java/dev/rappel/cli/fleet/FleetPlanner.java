@@ -1,5 +1,6 @@
 package dev.rappel.cli.fleet;
 
+import dev.rappel.cli.session.AppliedPlanMarker;
 import dev.rappel.cli.session.PlanCreation;
 import dev.rappel.engine.fleet.ChangeShape;
 import dev.rappel.engine.fleet.ClusterPlans;
@@ -10,6 +11,7 @@ import dev.rappel.engine.fleet.FleetPlan;
 import dev.rappel.engine.fleet.FleetRequest;
 import dev.rappel.engine.fleet.HostMembersProbe;
 import dev.rappel.engine.fleet.HostMembersProbe.Share;
+import dev.rappel.engine.fleet.SkipReason;
 import dev.rappel.engine.journal.RecordedRun;
 import dev.rappel.engine.plan.Plan;
 import dev.rappel.engine.plan.check.LocalInputs;
@@ -55,6 +57,10 @@ final class FleetPlanner {
     private final RestoreSources restores;
     private Optional<ClusterRunner> runner = Optional.empty();
     private Optional<ClusterPlans> saved = Optional.empty();
+
+    /** The run that has applied the saved plan, by cluster. */
+    private Map<String, String> appliedBy = Map.of();
+
     /** The clusters whose plans write on the control machine and change no host. */
     private final Set<String> localWriters = ConcurrentHashMap.newKeySet();
 
@@ -72,15 +78,17 @@ final class FleetPlanner {
         this.view = view;
     }
 
-    /**
-     * Makes this planner part of a run: a plan that changes nothing needs no approval, so its checks run at once.
-     *
-     * @param savedPlans the plans that the clusters must still match, if the run is that of a saved plan
-     */
-    FleetPlanner forRun(ClusterRunner checks, Optional<ClusterPlans> savedPlans, EarlierRuns earlierRuns) {
+    /** Makes this planner part of a run: a plan that changes nothing needs no approval, so its checks run at once. */
+    FleetPlanner forRun(ClusterRunner checks, EarlierRuns earlierRuns) {
         this.runner = Optional.of(checks);
-        this.saved = savedPlans;
         this.earlier = earlierRuns;
+        return this;
+    }
+
+    /** Refuses the clusters that no longer match a saved plan, if there is one. */
+    FleetPlanner matching(Optional<ClusterPlans.Saved> savedPlan) {
+        this.saved = savedPlan.map(ClusterPlans.Saved::plans);
+        this.appliedBy = savedPlan.map(AppliedPlanMarker::runsByCluster).orElse(Map.of());
         return this;
     }
 
@@ -228,7 +236,7 @@ final class FleetPlanner {
             boolean local = !cluster.isStarted() && plan.mayChange() && made.scope() == WriteScope.CONTROL_MACHINE;
             // The plan that the operator has approved is the saved one, or the one that was shown.
             if (local && localWritesApproved && (saved.isPresent() || localWriters.contains(cluster.name()))) {
-                sessions.requireApproved(saved.orElse(plans).get(cluster.name()), plan);
+                requireApproved(cluster, saved.orElse(plans), plan);
             }
             if (local) {
                 localWriters.add(cluster.name());
@@ -247,7 +255,7 @@ final class FleetPlanner {
                 return new Decision(cluster.unchanged(), results);
             }
             if (saved.isPresent() && !cluster.isStarted()) {
-                sessions.requireApproved(saved.get().get(cluster.name()), plan);
+                requireApproved(cluster, saved.get(), plan);
             }
             Map<String, Share> ids = clusterIds(made);
             clusterIds.put(cluster.name(), ids);
@@ -266,6 +274,22 @@ final class FleetPlanner {
                     cluster.refused(sessions.secrets().mask(failure))
                             .withRollbackAmong(resumed.map(RecordedRun::next).orElse(List.of())),
                     results);
+        }
+    }
+
+    private void requireApproved(ClusterRecord cluster, ClusterPlans approved, Plan now) throws Failure {
+        Optional<Plan> plan = approved.get(cluster.name());
+        try {
+            sessions.requireApproved(plan, now);
+        } catch (Failure stale) {
+            String run = appliedBy.get(cluster.name());
+            // The differences from a plan that has been applied are its own changes, so they are not listed.
+            throw run == null
+                    ? stale
+                    : Failure.of(Failure.Kind.STALE, "the plan was already applied to the cluster")
+                            .why("run " + run + " finished it")
+                            .help("to change the cluster again, create a new plan")
+                            .reason(SkipReason.ALREADY_APPLIED);
         }
     }
 

@@ -1,6 +1,7 @@
 package dev.rappel.cli.fleet;
 
 import dev.rappel.cli.metrics.CommandMetrics;
+import dev.rappel.cli.session.AppliedPlanMarker;
 import dev.rappel.cli.session.ConnectingCommandOptions;
 import dev.rappel.cli.session.History;
 import dev.rappel.cli.session.PlaybookOptions;
@@ -117,8 +118,8 @@ public final class FleetRun {
         if (inventory.isEmpty()) {
             return ExitCode.INVALID;
         }
-        try (FleetView view = FleetView.of(
-                        output, connectionOptions.verbose(), inventory.get().warnings());
+        try (FleetView view =
+                        FleetView.of(output, connectionOptions, inventory.get().warnings());
                 ClusterSessions sessions =
                         new ClusterSessions(inventory.get(), connectionOptions, output, view::problems);
                 ClusterPlans plans = ClusterPlans.temporary(output.secrets());
@@ -186,7 +187,8 @@ public final class FleetRun {
                     ? new Reassessment(checks).forResume(records, policy.parallel())
                     : new Reassessment(checks).forRepeat(records, policy.parallel());
             FleetPlanner planner = new FleetPlanner(sessions, plans, RestoreSources.of(sessions, survey.plays()), view)
-                    .forRun(runner, job.saved().map(ClusterPlans.Saved::plans), this::earlierRun);
+                    .forRun(runner, this::earlierRun)
+                    .matching(job.saved());
             FleetPlan plan = plan(
                     planner,
                     state.start().request(),
@@ -207,6 +209,9 @@ public final class FleetRun {
             FleetLog opened = log(name);
             // Another shard may have started the run in the meantime.
             requireSameRun(opened.start(start), start, checks);
+            job.saved()
+                    .ifPresent(saved -> AppliedPlanMarker.write(
+                            opened.directory(), saved.request().plan()));
             signals.resumeWith(new NextCommands(start.request().plan(), output.secrets()).resume(name));
             if (job.retriesFailed()) {
                 opened.resume(new FleetEntry.Resumed(Instant.now(), policy, start.revision()));

@@ -1,5 +1,6 @@
 package dev.rappel.cli.fleet;
 
+import dev.rappel.cli.session.ConnectingCommandOptions;
 import dev.rappel.cli.session.SavedPlan;
 import dev.rappel.cli.terminal.CommandOutput;
 import dev.rappel.cli.terminal.OutputCapabilities;
@@ -23,7 +24,6 @@ import dev.rappel.engine.text.DiagnosticCollector;
 import dev.rappel.engine.text.Failure;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.time.ZoneId;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
@@ -44,6 +44,7 @@ final class FleetTextView implements FleetView {
     private final boolean verbose;
     private final OutputSanitizer style;
     private final FleetText text;
+    private final FleetPlanText planText;
     private final boolean live;
     private final Optional<Thread> ticker;
     private final SequencedSet<String> running = new LinkedHashSet<>();
@@ -56,12 +57,13 @@ final class FleetTextView implements FleetView {
 
     private int total;
 
-    FleetTextView(CommandOutput output, boolean verbose, List<Diagnostic> warnings) {
+    FleetTextView(CommandOutput output, ConnectingCommandOptions options, List<Diagnostic> warnings) {
         this.printedProblems = new CopyOnWriteArrayList<>(warnings);
         this.output = output;
-        this.verbose = verbose;
+        this.verbose = options.verbose();
         this.style = OutputCapabilities.out(output.secrets());
         this.text = new FleetText(style);
+        this.planText = new FleetPlanText(style, options.planText(style));
         this.live = OutputCapabilities.isTerminal() && !OutputCapabilities.isDumb();
         this.ticker = live
                 ? Optional.of(Threads.start("progress", () -> Threads.repeatUntilInterrupted(TICK, this::drawBar)))
@@ -118,7 +120,6 @@ final class FleetTextView implements FleetView {
     public void plan(FleetPlan plan, ClusterPlans plans, Optional<RolloutPolicy> policy, boolean firstRun)
             throws Failure {
         hideBar();
-        FleetPlanText planText = new FleetPlanText(style, verbose, ZoneId.systemDefault());
         print(planText.head(plan));
         for (List<String> group : plan.groups()) {
             print(planText.group(group, plans.get(group.getFirst()).orElseThrow()));

@@ -1,5 +1,6 @@
 package dev.rappel.cli.fleet;
 
+import dev.rappel.cli.session.ConnectingCommandOptions;
 import dev.rappel.cli.terminal.CommandOutput;
 import dev.rappel.engine.event.Event;
 import dev.rappel.engine.fleet.ClusterPlans;
@@ -20,8 +21,8 @@ import java.util.Optional;
 /** Displays a fleet command. Its methods are called from the threads of several clusters. */
 interface FleetView extends Rollout.Listener, AutoCloseable {
     /** @param warnings those that the command has printed so far */
-    static FleetView of(CommandOutput output, boolean verbose, List<Diagnostic> warnings) {
-        return output.json() ? new FleetJsonView(output) : new FleetTextView(output, verbose, warnings);
+    static FleetView of(CommandOutput output, ConnectingCommandOptions options, List<Diagnostic> warnings) {
+        return output.json() ? new FleetJsonView(output) : new FleetTextView(output, options, warnings);
     }
 
     void problems(DiagnosticCollector problems);

@@ -30,12 +30,7 @@ public record HelpPage(
 
     public static HelpPage of(CommandSpec command) {
         List<Section> sections = new ArrayList<>();
-        sections.add(new Section(
-                "Commands",
-                subcommands(command)
-                        .map(subcommand -> new Item(
-                                subcommand.name(), description(subcommand).getFirst()))
-                        .toList()));
+        sections.add(commands(command));
         sections.add(new Section(
                 "Arguments",
                 command.positionalParameters().stream()
@@ -63,6 +58,15 @@ public record HelpPage(
                 List.copyOf(sections),
                 examples == null ? List.of() : examples.value().lines().toList(),
                 List.of(command.usageMessage().footer()));
+    }
+
+    static Section commands(CommandSpec command) {
+        return new Section(
+                "Commands",
+                subcommands(command)
+                        .map(subcommand -> new Item(
+                                subcommand.name(), description(subcommand).getFirst()))
+                        .toList());
     }
 
     /** Returns the subcommands that have a help page. */

@@ -8,6 +8,7 @@ import dev.rappel.engine.text.TerminalCapabilities.TextStyle;
 import java.util.ArrayList;
 import java.util.List;
 import picocli.CommandLine.Help;
+import picocli.CommandLine.Model.CommandSpec;
 
 /** Renders {@code --help}. Unlike picocli's renderer, it wraps only at spaces, so that paths stay whole. */
 public final class HelpText {
@@ -27,12 +28,21 @@ public final class HelpText {
     }
 
     public static String render(Help help) {
-        KnownSecrets none = new KnownSecrets();
-        TerminalCapabilities out = OutputCapabilities.out(none).terminal();
-        int width = out.wraps() ? Math.min(out.width(), MAX_WIDTH) : DEFAULT_WIDTH;
-        return new HelpText(
-                        new OutputSanitizer(new TerminalCapabilities(out.colour(), out.charset(), width, true), none))
-                .render(HelpPage.of(help.commandSpec()));
+        return on(OutputCapabilities.out(new KnownSecrets())).render(HelpPage.of(help.commandSpec()));
+    }
+
+    /** Renders only the list of a command's subcommands, for standard error. */
+    public static String commands(CommandSpec command) {
+        HelpText text = on(OutputCapabilities.err(new KnownSecrets()));
+        text.section(HelpPage.commands(command));
+        return String.join("\n", text.lines) + "\n";
+    }
+
+    private static HelpText on(OutputSanitizer stream) {
+        TerminalCapabilities terminal = stream.terminal();
+        int width = terminal.wraps() ? Math.min(terminal.width(), MAX_WIDTH) : DEFAULT_WIDTH;
+        return new HelpText(new OutputSanitizer(
+                new TerminalCapabilities(terminal.colour(), terminal.charset(), width, true), stream.secrets()));
     }
 
     private String render(HelpPage page) {

@@ -14,6 +14,7 @@ public @interface OptionGroup {
     /** The headings, in the order of the help. */
     enum Heading {
         GENERAL("Options"),
+        PREVIEW("Preview options"),
         INVENTORY("Inventory options"),
         PLAYBOOK("Playbook options"),
         PACE("Pace options"),

@@ -37,9 +37,7 @@ record PlaybookInputs(List<Path> playbooks, Optional<Path> rollback, PlaybookOpt
         }
         LoadedPlaybooks loaded = LoadedPlaybooks.of(
                 Stream.concat(playbooks.stream(), rollback.stream()).toList(), options);
-        if (!loaded.problems().hasErrors()) {
-            loaded.misplaced().forEach(loaded.problems()::add);
-        }
+        loaded.requirePlaybooks();
         ReportedFailure.throwIfErrors(loaded.problems(), output);
         return Stream.concat(
                         loaded.plays().stream().flatMap(play -> play.names().secrets().stream()),

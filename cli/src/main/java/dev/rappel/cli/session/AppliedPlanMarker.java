@@ -1,12 +1,21 @@
 package dev.rappel.cli.session;
 
+import dev.rappel.engine.fleet.ClusterPlans;
+import dev.rappel.engine.fleet.ClusterRecord;
+import dev.rappel.engine.fleet.FleetLog;
+import dev.rappel.engine.fleet.RecordedFleet;
 import dev.rappel.engine.plan.Plan;
+import dev.rappel.engine.text.Failure;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
 
 /**
- * An empty file in the directory of a run, whose name identifies the saved plan that the run applies. The journal
+ * An empty file in the directory of a run or a fleet run, whose name identifies the saved plan that the run applies. The journal
  * cannot tell: it holds the plan that was created to check the saved one, which has another ID.
  */
 public final class AppliedPlanMarker {
@@ -22,6 +31,29 @@ public final class AppliedPlanMarker {
 
     static boolean exists(Path run, Plan saved) {
         return Files.exists(file(run, saved));
+    }
+
+    /** Returns the fleet run that has finished applying a saved plan, for each cluster where that was not undone. */
+    public static Map<String, String> runsByCluster(ClusterPlans.Saved saved) {
+        History history = History.ofThisUser();
+        Map<String, String> runs = new TreeMap<>();
+        try {
+            for (Path directory : history.state().fleetRuns()) {
+                Optional<RecordedFleet> fleet =
+                        exists(directory, saved.request().plan()) ? FleetLog.read(directory) : Optional.empty();
+                for (ClusterRecord cluster : fleet.map(RecordedFleet::clusters).orElse(List.of())) {
+                    history.runs()
+                            .latestOf(new StateDirectory(directory), cluster.runs())
+                            .filter(latest ->
+                                    latest.run().isDone() && !latest.run().isUndo())
+                            .ifPresent(_ ->
+                                    runs.put(cluster.name(), fleet.orElseThrow().name()));
+                }
+            }
+        } catch (Failure unreadable) {
+            // The history only improves a message: a stale plan is refused without it too.
+        }
+        return runs;
     }
 
     /** The time of its creation identifies a plan better than its three-character ID does. */

@@ -5,11 +5,14 @@ import dev.rappel.cli.help.OptionGroup.Heading;
 import dev.rappel.cli.terminal.TerminalQuestions;
 import dev.rappel.engine.inventory.config.AnsibleConfig;
 import dev.rappel.engine.inventory.config.AnsibleSetting;
+import dev.rappel.engine.report.OutputSanitizer;
+import dev.rappel.engine.report.PlanText;
 import dev.rappel.engine.ssh.HostConnections;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.value.DurationText;
 import dev.rappel.engine.value.Value;
 import java.time.Duration;
+import java.time.ZoneId;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
@@ -51,6 +54,12 @@ public final class ConnectingCommandOptions {
             description =
                     "Also show unchanged tasks, full diffs and the output of running commands. -vv and -vvv mean the same.")
     private boolean[] verbose = {};
+
+    @OptionGroup(Heading.OUTPUT)
+    @Option(
+            names = {"-D", "--diff"},
+            description = "Show a plan's diffs in full. By default, long ones are shortened.")
+    private boolean diff;
 
     @OptionGroup(Heading.OUTPUT)
     @Option(names = "--json", description = "Print JSON Lines on standard output.")
@@ -96,6 +105,15 @@ public final class ConnectingCommandOptions {
 
     public boolean verbose() {
         return verbose.length > 0;
+    }
+
+    public boolean diff() {
+        return diff;
+    }
+
+    /** Returns the renderer of plans, with the detail that the options ask for. */
+    public PlanText planText(OutputSanitizer style) {
+        return new PlanText(style, verbose(), diff, ZoneId.systemDefault());
     }
 
     int verbosity() {

@@ -17,6 +17,7 @@ import dev.rappel.engine.text.Diagnostic;
 import dev.rappel.engine.text.DiagnosticCollector;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.text.SourceText;
+import dev.rappel.engine.value.NamedSecrets;
 import java.nio.file.Path;
 import java.util.Collections;
 import java.util.List;
@@ -82,6 +83,25 @@ public record LoadedPlaybooks(
                 .toList();
     }
 
+    /** Registers the {@code -e} values that are secret because of their names. */
+    void registerExtraSecrets(KnownSecrets secrets) {
+        request.extra().forEach(extra -> NamedSecrets.register(extra.name(), extra.value(), secrets));
+    }
+
+    /** Returns the inventory, for a command that needs hosts. */
+    public Inventory requireInventory() throws Failure {
+        return request.inventory()
+                .orElseThrow(() -> Failure.of(Failure.Kind.USAGE, "no inventory was given, so there are no hosts")
+                        .help("pass one with -i INVENTORY"));
+    }
+
+    /** Reports the {@link #misplaced} files, unless there are other errors. */
+    public void requirePlaybooks() {
+        if (!problems.hasErrors()) {
+            misplaced().forEach(problems::add);
+        }
+    }
+
     /** Registers the secrets that the files hold, as far as they can be found without a host. */
     void registerSecrets(KnownSecrets secrets) throws Failure {
         GuardSecrets.register(this, secrets);
@@ -103,7 +123,7 @@ public record LoadedPlaybooks(
      * Returns an error for each inventory, variable file or role passed where a playbook is required.
      * Such a file has no plays, so running it would appear to succeed.
      */
-    public List<Diagnostic> misplaced() {
+    private List<Diagnostic> misplaced() {
         return kinds.entrySet().stream()
                 .filter(e -> e.getValue() != DocumentKind.PLAYBOOK && e.getValue() != DocumentKind.TASKS)
                 .map(e -> misplaced(e.getKey(), e.getValue()))

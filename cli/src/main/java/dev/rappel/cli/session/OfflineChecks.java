@@ -54,12 +54,30 @@ public record OfflineChecks(ConnectionSettingsByHost connections, CallResolver c
         return new OfflineChecks(connections, calls);
     }
 
+    /** Reads playbooks as a run does, but does not require that their tasks can be evaluated. */
+    public static LoadedPlaybooks read(
+            List<Path> files,
+            PlaybookOptions options,
+            boolean become,
+            ConnectingCommandOptions run,
+            KnownSecrets secrets)
+            throws Failure, InterruptedException {
+        LoadedPlaybooks loaded = LoadedPlaybooks.of(files, options, become, run.verbosity());
+        loaded.requirePlaybooks();
+        loaded.registerExtraSecrets(secrets);
+        loaded.registerSecrets(secrets);
+        return loaded;
+    }
+
     /** Reads and checks the files of {@code rappel check}. */
     public static LoadedPlaybooks check(
-            List<Path> files, PlaybookOptions options, ConnectingCommandOptions run, KnownSecrets secrets)
+            List<Path> files,
+            PlaybookOptions options,
+            boolean become,
+            ConnectingCommandOptions run,
+            KnownSecrets secrets)
             throws Failure, InterruptedException {
-        LoadedPlaybooks loaded =
-                new PlaybookLoader(files, Optional.empty(), options, run.become(), run.verbosity()).load();
+        LoadedPlaybooks loaded = new PlaybookLoader(files, Optional.empty(), options, become, run.verbosity()).load();
         DiagnosticCollector problems = loaded.problems();
         GuardSecrets.register(loaded, secrets);
         if (problems.hasErrors()) {

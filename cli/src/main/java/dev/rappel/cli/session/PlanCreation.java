@@ -25,7 +25,6 @@ import dev.rappel.engine.text.Diagnostic;
 import dev.rappel.engine.text.DiagnosticCollector;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.text.QuantityText;
-import dev.rappel.engine.value.NamedSecrets;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Duration;
@@ -230,9 +229,7 @@ public final class PlanCreation implements AutoCloseable {
         try (WaitLine _ = waiting(() -> "reading the files")) {
             loaded = LoadedPlaybooks.of(files, options, become, connectionOptions.verbosity());
         }
-        if (!loaded.problems().hasErrors()) {
-            loaded.misplaced().forEach(loaded.problems()::add);
-        }
+        loaded.requirePlaybooks();
         return loaded;
     }
 
@@ -256,28 +253,24 @@ public final class PlanCreation implements AutoCloseable {
     public Optional<PlaybookSession> open(LoadedPlaybooks loaded, PlanRequest request)
             throws Failure, InterruptedException {
         DiagnosticCollector problems = loaded.problems();
-        Optional<Inventory> inventory = loaded.request().inventory();
-        loaded.request().extra().forEach(extra -> NamedSecrets.register(extra.name(), extra.value(), output.secrets()));
+        loaded.registerExtraSecrets(output.secrets());
         GuardSecrets.register(loaded, output.secrets());
         if (problems.hasErrors()) {
             output.problems(problems);
             return Optional.empty();
         }
-        if (inventory.isEmpty()) {
-            throw Failure.of(Failure.Kind.USAGE, "no inventory was given, so there are no hosts")
-                    .help("pass one with -i INVENTORY");
-        }
+        Inventory inventory = loaded.requireInventory();
         if (request.task().isPresent() && !loaded.hasHosts()) {
             output.problems(problems);
             throw Failure.of(Failure.Kind.INVALID, "`" + request.task().get().pattern() + "` selects no hosts")
                     .help("`rappel inventory -i INVENTORY --graph` shows the hosts of each group");
         }
-        MissingLocalFileCheck.missing(loaded.playbooks(), inventory.get()).forEach(problems::add);
+        MissingLocalFileCheck.missing(loaded.playbooks(), inventory).forEach(problems::add);
         KnownSecrets secrets = output.secrets();
-        secrets.addPublicNames(PublicNames.of(request, inventory.get()));
+        secrets.addPublicNames(PublicNames.of(request, inventory));
         OfflineChecks checked;
         try (WaitLine _ = waiting(() -> "checking the tasks")) {
-            checked = OfflineChecks.run(loaded, inventory.get(), become || request.become(), secrets, scope);
+            checked = OfflineChecks.run(loaded, inventory, become || request.become(), secrets, scope);
         }
         ConnectionSettingsByHost connections = checked.connections();
         CallResolver calls = checked.calls();
@@ -287,7 +280,7 @@ public final class PlanCreation implements AutoCloseable {
         }
         PlaybookSession opened = new PlaybookSession(
                 loaded,
-                inventory.get(),
+                inventory,
                 connections.used(),
                 continuation.isPresent() ? calls.resuming(continuation.get().ledger(secrets, loaded.hosts())) : calls,
                 sandbox.isPresent() ? sandbox.get().connect() : connect(connections, request),

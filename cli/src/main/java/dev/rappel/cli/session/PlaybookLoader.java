@@ -146,6 +146,7 @@ final class PlaybookLoader {
         if (playbooks.isEmpty()) {
             inventory.ifPresent(reader::checkGuards);
         }
+        MissingPlaybookInputs.rewrite(problems, ShippedFiles.installed(), request.extra());
         if (sources.isEmpty()) {
             warnIfInventoryMissing(problems);
         }

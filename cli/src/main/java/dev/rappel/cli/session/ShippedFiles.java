@@ -1,6 +1,7 @@
 package dev.rappel.cli.session;
 
 import dev.rappel.engine.text.Failure;
+import dev.rappel.engine.text.LocalPaths;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -77,6 +78,15 @@ public record ShippedFiles(Optional<Path> home) {
     public Optional<Path> playbook(String name) {
         String file = name.endsWith(PLAYBOOK_SUFFIX) ? name : name + PLAYBOOK_SUFFIX;
         return home.map(h -> h.resolve("playbooks").resolve(file)).filter(Files::isRegularFile);
+    }
+
+    /** Whether the file is a shipped playbook, or one that they import. */
+    boolean isPlaybook(String file) {
+        return home.filter(directory -> Path.of(LocalPaths.absolute(file))
+                        .normalize()
+                        .startsWith(
+                                directory.resolve("playbooks").toAbsolutePath().normalize()))
+                .isPresent();
     }
 
     private static String name(Path path) {

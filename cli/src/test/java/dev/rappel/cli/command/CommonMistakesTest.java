@@ -88,6 +88,87 @@ final class CommonMistakesTest {
     }
 
     @Test
+    void a_repeated_fleet_plan_was_already_applied() throws Exception {
+        writePlaybook("web");
+        rappel("plan %/site.yml -i %/hosts --each cluster --out %/plan.json").expect(0);
+        rappel("plan %/site.yml -i %/hosts --each cluster --out %/other.json").expect(0);
+        String run =
+                find("fleet run  (\\S+)", rappel("run -y %/plan.json").expect(0).out());
+
+        assertThat(rappel("run -y %/plan.json").expect(0).err()).contains("was already applied to a b", run);
+        write("web1", "edited");
+        for (String option : List.of("-y", "--check")) {
+            assertThat(rappel("run %/plan.json " + option).expect(5).out())
+                    .contains("1 already applied", "run " + run + " finished it")
+                    .doesNotContain("out of date");
+        }
+        assertThat(directory.resolve("web1")).hasContent("edited");
+        assertThat(rappel("run -y %/other.json").expect(5).text())
+                .contains("out of date")
+                .doesNotContain("already applied");
+    }
+
+    @Test
+    void a_fleet_plan_is_not_applied_where_it_was_undone() throws Exception {
+        writePlaybook("web");
+        rappel("plan %/site.yml -i %/hosts --each cluster --out %/plan.json").expect(0);
+        String run =
+                find(" a  run (\\S+)", rappel("run -y %/plan.json").expect(0).out());
+        rappel("undo -y " + run).expect(0);
+
+        assertThat(rappel("run --check %/plan.json").expect(0).err()).contains("was already applied to b by");
+    }
+
+    @Test
+    void the_suggested_command_runs() throws Exception {
+        writePlaybook("web1");
+        for (String line :
+                List.of("web1 -m ping -i %/hosts", "-i %/hosts -y %/site.yml", "web --list-hosts -i %/hosts")) {
+            String meant =
+                    find("did you mean `rappel (.*)`", rappel(line).expect(64).err());
+            assertThat(rappel(meant).expect(0).out()).contains("web1");
+        }
+    }
+
+    @Test
+    void an_unknown_argument_is_matched_by_its_meaning() throws Exception {
+        for (String name : List.of("dest", "path", "directory")) {
+            write("site.yml", "- {hosts: web1, tasks: [{etcd.snapshot: {" + name + ": /backups}}]}");
+            for (String language : List.of("", " --ansible")) {
+                assertThat(rappel("check %/site.yml -i %/hosts" + language)
+                                .expect(65)
+                                .err())
+                        .contains("did you mean `folder`?", "1 error");
+            }
+        }
+    }
+
+    @Test
+    void an_ansible_playbook_is_pointed_at_the_modules_of_rappel() throws Exception {
+        String check = "check --ansible --no-ansible-core %/site.yml -i %/hosts";
+        for (String name : List.of("etcd_health", "etcd-health", "community.general.etcd_health")) {
+            write("site.yml", "- {hosts: web1, tasks: [{" + name + ": {}}]}");
+            assertThat(rappel(check).expect(65).err()).contains("`etcd.health`").doesNotContain("ansible-core");
+        }
+        write("site.yml", "- {hosts: web1, tasks: [{etcd.helth: {}}]}");
+        assertThat(rappel(check).expect(65).err()).contains("did you mean `etcd.health`");
+        write("site.yml", "- {hosts: web1, tasks: [{etcd.health: {}}]}");
+        rappel(check).expect(0);
+        rappel("modules etcd.health").expect(0);
+    }
+
+    @Test
+    void a_true_failed_when_is_named_as_the_cause() throws Exception {
+        write(
+                "site.yml",
+                "- {hosts: web1, gather_facts: false, tasks: [{command: echo a, register: r, failed_when: r.stdout == 'a'}]}");
+
+        assertThat(rappel("run -y --ansible %/site.yml -i %/hosts").expect(3).out())
+                .contains("web1: command failed because `failed_when` is true: r.stdout == 'a'")
+                .doesNotContain("failed with status");
+    }
+
+    @Test
     void the_suggested_until_fits_the_module() throws Exception {
         String check = "check %/site.yml -i %/hosts";
         for (String task : List.of("uri: {url: 'http://localhost/'}", "command: id, register: who")) {

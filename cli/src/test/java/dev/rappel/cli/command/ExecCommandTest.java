@@ -72,6 +72,21 @@ final class ExecCommandTest {
     }
 
     @Test
+    void an_approved_command_prints_its_output_and_one_more_line() throws Exception {
+        String exec = "exec web -i %/hosts -a 'echo {{cluster}}'";
+
+        assertThat(rappel(exec + " -y").expect(0).out().lines().map(String::strip))
+                .satisfiesExactly(
+                        line -> assertThat(line).endsWith("web1  rc=0"),
+                        line -> assertThat(line).isEqualTo("a"),
+                        line -> assertThat(line).endsWith("web2  rc=0"),
+                        line -> assertThat(line).isEqualTo("b"),
+                        line -> assertThat(line).startsWith("Done. 2 hosts"));
+        assertThat(rappel(exec + " -y -v").expect(0).out()).contains("Plan: 2 hosts", "journal");
+        assertThat(rappel(exec).expect(4).out()).contains("Plan: 2 hosts");
+    }
+
+    @Test
     void a_result_takes_one_line_unless_it_is_asked_for() throws Exception {
         write("conf", "a\n");
         String edit = "exec web1 -y -i %/hosts -m lineinfile -a 'path=%/conf line=b'";

@@ -13,6 +13,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -75,15 +76,20 @@ public final class AdHocResultView extends ForwardingListener {
     }
 
     private String text(Value.MapValue result, boolean allFields) {
+        return commandOutput(result).orElseGet(() -> allFields ? json.display(result) : brief(result.fields()));
+    }
+
+    /** Returns the exit status and the output, if the result is that of a command. */
+    static Optional<String> commandOutput(Value.MapValue result) {
         Map<String, Value> fields = result.fields();
         if (fields.get("rc") instanceof Value.Int status
                 && fields.get("stdout") instanceof Value.Text(String out)
                 && fields.get("stderr") instanceof Value.Text(String err)) {
-            return Stream.of("rc=" + status.written(), out, err)
+            return Optional.of(Stream.of("rc=" + status.written(), out, err)
                     .filter(part -> !part.isEmpty())
-                    .collect(Collectors.joining("\n"));
+                    .collect(Collectors.joining("\n")));
         }
-        return allFields ? json.display(result) : brief(fields);
+        return Optional.empty();
     }
 
     /** Formats the short fields as {@code name=value}, and names the others, such as all the properties of a unit. */

@@ -8,7 +8,6 @@ import dev.rappel.engine.plan.Plan;
 import dev.rappel.engine.text.QuantityText;
 import dev.rappel.engine.text.TerminalCapabilities.TextStyle;
 import dev.rappel.engine.value.DurationText;
-import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -26,10 +25,10 @@ public final class FleetPlanText {
     private final FleetText fleetText;
     private final PlanText planText;
 
-    public FleetPlanText(OutputSanitizer style, boolean verbose, ZoneId zone) {
+    public FleetPlanText(OutputSanitizer style, PlanText planText) {
         this.style = style;
         this.fleetText = new FleetText(style);
-        this.planText = new PlanText(style, verbose, zone);
+        this.planText = planText;
     }
 
     public List<String> head(FleetPlan plan) {

@@ -6,6 +6,7 @@ import dev.rappel.engine.fleet.FleetEntry;
 import dev.rappel.engine.fleet.FleetLog;
 import dev.rappel.engine.fleet.FleetState;
 import dev.rappel.engine.fleet.RecordedFleet;
+import dev.rappel.engine.fleet.SkipReason;
 import dev.rappel.engine.journal.RecordedRun;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.text.QuantityText;
@@ -38,7 +39,12 @@ public record FleetText(OutputSanitizer style) {
                 switch (kind) {
                     case UNREACHABLE -> "unreachable";
                     case LOCKED -> "locked";
-                    case STALE -> "out of date";
+                    case STALE ->
+                        cluster.failure()
+                                        .filter(failure -> failure.is(SkipReason.ALREADY_APPLIED))
+                                        .isPresent()
+                                ? "already applied"
+                                : "out of date";
                     case INVALID, USAGE -> "invalid";
                     case FAILED, PUT_BACK, STUCK -> "failed";
                     default -> "blocked";

@@ -50,8 +50,13 @@ public final class PlanText {
      * @param zone the time zone for timestamps
      */
     public PlanText(OutputSanitizer style, boolean verbose, ZoneId zone) {
+        this(style, verbose, false, zone);
+    }
+
+    /** @param completeDiffs whether to show long diffs in full, even if not verbose */
+    public PlanText(OutputSanitizer style, boolean verbose, boolean completeDiffs, ZoneId zone) {
         this.style = style;
-        this.outcomeText = new PlannedOutcomeText(style, verbose);
+        this.outcomeText = new PlannedOutcomeText(style, verbose, completeDiffs);
         this.zone = zone;
     }
 

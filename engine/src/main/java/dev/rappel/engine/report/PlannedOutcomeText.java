@@ -14,7 +14,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /** Renders the planned outcome of a task on a host, as lines that start with a symbol. */
-record PlannedOutcomeText(OutputSanitizer style, boolean verbose) {
+record PlannedOutcomeText(OutputSanitizer style, boolean verbose, boolean completeDiffs) {
     private static final int MAX_DIFF_LINES = 40;
 
     /**
@@ -158,7 +158,7 @@ record PlannedOutcomeText(OutputSanitizer style, boolean verbose) {
         }
         List<String> lines = MaskedDiff.of(before, after, style.secrets());
         List<String> shown = new ArrayList<>();
-        int limit = verbose ? lines.size() : Math.min(lines.size(), MAX_DIFF_LINES);
+        int limit = verbose || completeDiffs ? lines.size() : Math.min(lines.size(), MAX_DIFF_LINES);
         lines.subList(0, limit).forEach(l -> shown.add("    " + coloured(l)));
         if (limit < lines.size()) {
             shown.add("    " + style.text("… " + (lines.size() - limit) + " more lines (-v)"));

@@ -1,5 +1,6 @@
 package dev.rappel.engine.report;
 
+import dev.rappel.engine.event.EndState;
 import dev.rappel.engine.event.Event;
 import dev.rappel.engine.ledger.Place;
 import dev.rappel.engine.plan.Plan;
@@ -7,15 +8,19 @@ import dev.rappel.engine.plan.PlayPlan;
 import dev.rappel.engine.text.TerminalCapabilities.TextStyle;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.SequencedMap;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /**
  * Renders a run that changes nothing: only its messages, the results of its checks, and its failure. Hosts with the
  * same message share one line, and the message of a task that runs on a single host is printed as it is.
+ *
+ * <p>An {@code exec} that may change hosts is rendered here too: each host's result as it arrives, and one line at the end.
  */
 public final class ResultText implements RunText {
     private record Message(int iteration, String text) {}
@@ -29,6 +34,9 @@ public final class ResultText implements RunText {
     private Optional<Place> current = Optional.empty();
     private Optional<Plan> plan = Optional.empty();
     private boolean printed;
+
+    /** The tasks whose result has a command's output, which says more than a line about the change would. */
+    private final Set<Place> commands = new HashSet<>();
 
     public ResultText(OutputSanitizer style) {
         this.style = style;
@@ -48,6 +56,9 @@ public final class ResultText implements RunText {
     @Override
     public List<String> lines(Event event) {
         List<String> logged = log.lines(event);
+        if (isChangingAdHocTask()) {
+            return adHocLines(event, logged);
+        }
         List<String> lines = switch (event) {
             case Event.RunStarted started -> {
                 plan = Optional.of(started.plan());
@@ -68,6 +79,28 @@ public final class ResultText implements RunText {
         };
         printed |= !lines.isEmpty();
         return lines;
+    }
+
+    private boolean isChangingAdHocTask() {
+        return plan.filter(known -> known.request().task().isPresent() && !known.isNoOp() && !known.isReadOnly())
+                .isPresent();
+    }
+
+    private List<String> adHocLines(Event event, List<String> logged) {
+        if (event instanceof Event.ResultKnown known
+                && AdHocResultView.commandOutput(known.result()).isPresent()) {
+            commands.add(known.place());
+        }
+        return switch (event) {
+            case Event.PlayStarted _, Event.OrderDecided _ -> List.of();
+            case Event.TaskEnded ended
+            when commands.remove(ended.place()) && ended.note().isEmpty() -> List.of();
+            case Event.RunEnded ended
+            when ended.failure().isEmpty()
+                    && ended.state().equals(EndState.NONE)
+                    && ended.next().isEmpty() -> List.of(logged.getLast());
+            default -> logged;
+        };
     }
 
     private List<String> enter(Place place) {
@@ -116,6 +149,6 @@ public final class ResultText implements RunText {
 
     @Override
     public boolean logsProgress() {
-        return false;
+        return isChangingAdHocTask();
     }
 }

@@ -110,6 +110,30 @@ public record Task(
                 span);
     }
 
+    /** Returns a copy with these tags. */
+    public Task withTags(Set<String> others) {
+        return new Task(
+                name,
+                module,
+                arguments,
+                includes,
+                sections,
+                when,
+                register,
+                retry,
+                loop,
+                loopPause,
+                runOnce,
+                delegateTo,
+                become,
+                scope,
+                results,
+                notified,
+                throttle,
+                others,
+                span);
+    }
+
     /** Returns the facts and variables that the task may set, apart from its {@code register} variable. */
     public Set<String> assignedNames() {
         Set<String> names = new HashSet<>(results.format().factNames());
@@ -169,6 +193,11 @@ public record Task(
                                 .anyMatch(condition -> FAILED_RESULT
                                         .matcher(condition.text().strip())
                                         .matches()));
+    }
+
+    /** Whether the task runs only if it has been notified. */
+    public boolean isHandler() {
+        return includes.stream().anyMatch(include -> include.notification().isPresent());
     }
 
     /** Whether the task is written in Ansible's language. */
