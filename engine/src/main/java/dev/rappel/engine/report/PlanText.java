@@ -330,8 +330,9 @@ public final class PlanText {
         List<String> lines = new ArrayList<>();
         List<String> same = new ArrayList<>();
         List<String> sameAs = List.of();
+        RepeatedDiffs repeated = RepeatedDiffs.in(play);
         for (String host : play.hosts()) {
-            List<String> body = body(play, host, hostWidth + 4, titleWidth);
+            List<String> body = body(play, host, hostWidth + 4, titleWidth, RepeatedDiffs.NONE);
             boolean known = groups.containsKey(body);
             groups.computeIfAbsent(body, _ -> new ArrayList<>()).add(host);
             if (known && (same.isEmpty() || body.equals(sameAs))) {
@@ -346,7 +347,8 @@ public final class PlanText {
                 sameAs = body;
             } else {
                 lines.addAll(OutputSanitizer.withPrefix(
-                        "  " + style.paint(TextStyle.BOLD, cutPad(host, hostWidth)) + "  ", body));
+                        "  " + style.paint(TextStyle.BOLD, cutPad(host, hostWidth)) + "  ",
+                        body(play, host, hostWidth + 4, titleWidth, repeated)));
             }
         }
         lines.addAll(sameLines(same, sameAs, groups, hostWidth));
@@ -366,7 +368,7 @@ public final class PlanText {
                 + style.text(what));
     }
 
-    private List<String> body(PlayPlan play, String host, int margin, int titleWidth) {
+    private List<String> body(PlayPlan play, String host, int margin, int titleWidth, RepeatedDiffs repeated) {
         boolean stacked = !style.fits(margin + titleWidth + 2 + MIN_ACTS_WIDTH);
         List<String> body = new ArrayList<>();
         // The lines of a rollback, which have no module, run before its `always` tasks.
@@ -376,7 +378,7 @@ public final class PlanText {
                 .toList()) {
             String prefix = stacked ? "  " : cutPad(task.title(), titleWidth) + "  ";
             List<String> lines = task.on(host)
-                    .map(o -> outcomeText.lines(task, o, margin + OutputSanitizer.width(prefix)))
+                    .map(o -> outcomeText.lines(task, o, margin + OutputSanitizer.width(prefix), repeated))
                     .orElse(List.of());
             if (stacked && !lines.isEmpty()) {
                 body.addAll(style.wrap(margin, "", style.line(task.title())));
@@ -432,11 +434,14 @@ public final class PlanText {
                 .forEach(o -> hosts.computeIfAbsent(outcomeText.lines(task, o, margin), _ -> new ArrayList<>())
                         .add(o.host()));
         SequencedMap<String, List<String>> groups = new LinkedHashMap<>();
+        RepeatedDiffs repeated = RepeatedDiffs.in(play.withTasks(List.of(task)));
         hosts.forEach((lines, names) -> {
             if (!lines.isEmpty()) {
                 boolean everywhere =
                         names.size() > 1 && names.size() == play.hosts().size();
-                groups.put(everywhere ? "all" : HostNameRanges.brief(names), lines);
+                groups.put(
+                        everywhere ? "all" : HostNameRanges.brief(names),
+                        outcomeText.lines(task, task.on(names.getFirst()).orElseThrow(), margin, repeated));
             }
         });
         return groups;

@@ -11,11 +11,15 @@ import dev.rappel.engine.value.Value;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /** Renders the planned outcome of a task on a host, as lines that start with a symbol. */
 record PlannedOutcomeText(OutputSanitizer style, boolean verbose, boolean completeDiffs) {
     private static final int MAX_DIFF_LINES = 40;
+
+    /** A diff of up to this many lines is easier to read again than to look up. */
+    private static final int MAX_REPEATED_LINES = 10;
 
     /**
      * Renders a task's outcomes on a host, or returns an empty list if there is nothing to show. Consecutive
@@ -24,7 +28,12 @@ record PlannedOutcomeText(OutputSanitizer style, boolean verbose, boolean comple
      * @param margin the number of cells that the caller puts before each line
      */
     List<String> lines(TaskPlan task, TaskPlan.HostPlan host, int margin) {
-        List<String> lines = new ArrayList<>(outcomes(task, host, margin));
+        return lines(task, host, margin, RepeatedDiffs.NONE);
+    }
+
+    /** Like {@link #lines(TaskPlan, TaskPlan.HostPlan, int)}, but refers to the long diffs of earlier hosts. */
+    List<String> lines(TaskPlan task, TaskPlan.HostPlan host, int margin, RepeatedDiffs repeated) {
+        List<String> lines = new ArrayList<>(outcomes(task, host, margin, repeated));
         // Such an act has its own mark, and the play's heading names its guard.
         boolean marked = host.changingActs().anyMatch(act -> act.kind() == Act.Kind.INTERRUPT);
         host.interruptions().stream()
@@ -46,7 +55,7 @@ record PlannedOutcomeText(OutputSanitizer style, boolean verbose, boolean comple
                 style.line((interruption.certain() ? "interrupts " : "may interrupt ") + targets + "; " + guard));
     }
 
-    private List<String> outcomes(TaskPlan task, TaskPlan.HostPlan host, int margin) {
+    private List<String> outcomes(TaskPlan task, TaskPlan.HostPlan host, int margin, RepeatedDiffs repeated) {
         if (task.onFailure() && host.iterations().stream().noneMatch(PlannedOutcome.Blocked.class::isInstance)) {
             for (PlannedOutcome outcome : host.iterations()) {
                 if (outcome instanceof PlannedOutcome.Later(String because)) {
@@ -56,7 +65,7 @@ record PlannedOutcomeText(OutputSanitizer style, boolean verbose, boolean comple
         }
         List<List<String>> blocks = host.iterations().stream()
                 .filter(outcome -> verbose || !(task.readOnly() && outcome instanceof PlannedOutcome.Later))
-                .map(outcome -> lines(task, outcome, margin))
+                .map(outcome -> lines(task, outcome, margin, act -> repeated.printedFor(task, host.host(), act)))
                 .filter(block -> !block.isEmpty())
                 .toList();
         List<String> lines = new ArrayList<>();
@@ -71,7 +80,8 @@ record PlannedOutcomeText(OutputSanitizer style, boolean verbose, boolean comple
         return lines;
     }
 
-    private List<String> lines(TaskPlan task, PlannedOutcome outcome, int margin) {
+    private List<String> lines(
+            TaskPlan task, PlannedOutcome outcome, int margin, Function<Act, Optional<String>> printedFor) {
         return switch (outcome) {
             case PlannedOutcome.Same(Optional<String> message)
             when message.isPresent() -> style.message(margin, style.paint(TextStyle.UNKNOWN, "·") + " ", message.get());
@@ -82,7 +92,7 @@ record PlannedOutcomeText(OutputSanitizer style, boolean verbose, boolean comple
             case PlannedOutcome.Later(String because) ->
                 style.wrap(margin, style.paint(TextStyle.UNKNOWN, "?") + " ", known(because) + throughAnsible(task));
             case PlannedOutcome.Blocked _ -> List.of(style.paint(TextStyle.ERROR, "x") + " blocked, see below");
-            case PlannedOutcome.Acts acts -> acts(acts, margin);
+            case PlannedOutcome.Acts acts -> acts(acts, margin, printedFor);
         };
     }
 
@@ -94,7 +104,7 @@ record PlannedOutcomeText(OutputSanitizer style, boolean verbose, boolean comple
         return style.line(because.startsWith("known") ? because : "known after " + because);
     }
 
-    private List<String> acts(PlannedOutcome.Acts acts, int margin) {
+    private List<String> acts(PlannedOutcome.Acts acts, int margin, Function<Act, Optional<String>> printedFor) {
         List<String> lines = new ArrayList<>();
         for (Act act : acts.acts()) {
             lines.addAll(act(act, margin));
@@ -102,7 +112,7 @@ record PlannedOutcomeText(OutputSanitizer style, boolean verbose, boolean comple
                     .ifPresent(d -> lines.addAll(
                             HiddenContent.of(act).isPresent()
                                     ? List.of("    " + style.paint(TextStyle.FAINT, "(not shown: `diff: false`)"))
-                                    : difference(d)));
+                                    : unlessRepeated(difference(d), printedFor.apply(act))));
         }
         if (acts.isKnownLater()) {
             lines.add("  "
@@ -145,6 +155,13 @@ record PlannedOutcomeText(OutputSanitizer style, boolean verbose, boolean comple
             case INTERRUPT -> style.paint(TextStyle.WARNING, "!");
             case CHECK, ASK -> "=";
         };
+    }
+
+    private List<String> unlessRepeated(List<String> diff, Optional<String> printedFor) {
+        return printedFor
+                .filter(_ -> !verbose && diff.size() > MAX_REPEATED_LINES)
+                .map(host -> List.of("    " + style.paint(TextStyle.FAINT, "(same diff as " + host + ")")))
+                .orElse(diff);
     }
 
     private List<String> difference(Act.Difference difference) {

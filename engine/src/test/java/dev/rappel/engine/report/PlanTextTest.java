@@ -3,20 +3,25 @@ package dev.rappel.engine.report;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rappel.engine.ledger.Interruption;
+import dev.rappel.engine.module.Act;
 import dev.rappel.engine.plan.Plan;
 import dev.rappel.engine.plan.PlannedOutcome;
 import dev.rappel.engine.plan.PlayPlan;
 import dev.rappel.engine.plan.RewritingMember;
 import dev.rappel.engine.plan.TaskPlan;
 import dev.rappel.engine.text.TerminalCapabilities;
+import dev.rappel.engine.value.Value;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Optional;
+import java.util.TreeSet;
 import java.util.function.Function;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 final class PlanTextTest {
     private static final List<String> HOSTS = List.of("h1", "h2", "h3");
@@ -60,6 +65,47 @@ final class PlanTextTest {
                 .contains("Write  all  ? known after earlier tasks  (3 times)")
                 .doesNotContain("Read")
                 .endsWith("1 task known later (and 1 read-only).");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void a_long_diff_is_printed_once_for_hosts_whose_other_changes_differ(boolean rolls) {
+        String unit = "[Service]\n" + "Environment=A=1\n".repeat(12);
+        TaskPlan install = task(
+                "Install",
+                false,
+                host -> List.of(new PlannedOutcome.Acts(
+                        List.of(
+                                write("/env", "name=" + host + "\n"),
+                                write("/short", "short=1\n"),
+                                write("/unit", host.equals("h3") ? unit + "User=other\n" : unit)),
+                        Optional.empty(),
+                        new TreeSet<>())));
+        Plan plan = new Plan(
+                "7K3",
+                Instant.EPOCH,
+                Samples.plan().request(),
+                List.of(),
+                List.of(new PlayPlan(0, "Play", "", rolls, HOSTS, List.of(install))));
+
+        String text = text(Samples.plain(), plan);
+        assertThat(text)
+                .containsOnlyOnce("same diff")
+                .containsSubsequence(
+                        "name=h1", "[Service]", "name=h2", "short=1", "(same diff as h1)", "name=h3", "User=other");
+        assertThat(new PlanText(Samples.plain(), true, ZoneOffset.UTC).lines(plan, Duration.ZERO))
+                .filteredOn(line -> line.contains("[Service]"))
+                .hasSize(3);
+    }
+
+    private static Act write(String path, String content) {
+        return new Act(
+                Act.Kind.CREATE,
+                path,
+                "0644",
+                Optional.of(new Act.Difference(new Value.Text(""), new Value.Text(content))),
+                false,
+                List.of());
     }
 
     @Test

@@ -1,0 +1,44 @@
+package dev.rappel.engine.report;
+
+import dev.rappel.engine.module.Act;
+import dev.rappel.engine.plan.PlayPlan;
+import dev.rappel.engine.plan.TaskPlan;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Finds the diffs that a task has on several hosts, so that a plan prints each only for the first. */
+final class RepeatedDiffs {
+    static final RepeatedDiffs NONE = new RepeatedDiffs(Map.of());
+
+    private record Key(String task, String where, String subject, Optional<Act.Difference> difference) {
+        Key(TaskPlan task, Act act) {
+            this(task.title(), task.where(), act.subject(), act.difference());
+        }
+    }
+
+    private final Map<Key, String> firstHosts;
+
+    private RepeatedDiffs(Map<Key, String> firstHosts) {
+        this.firstHosts = firstHosts;
+    }
+
+    static RepeatedDiffs in(PlayPlan play) {
+        Map<Key, String> firstHosts = new HashMap<>();
+        for (TaskPlan task : play.tasks()) {
+            // A roll is printed in the order of its hosts.
+            Stream<TaskPlan.HostPlan> hosts = play.rolls()
+                    ? play.hosts().stream().flatMap(host -> task.on(host).stream())
+                    : task.hostPlans().stream();
+            hosts.forEach(host ->
+                    host.changingActs().forEach(act -> firstHosts.putIfAbsent(new Key(task, act), host.host())));
+        }
+        return new RepeatedDiffs(firstHosts);
+    }
+
+    /** Returns the earlier host for which the act's diff is printed, if there is one. */
+    Optional<String> printedFor(TaskPlan task, String host, Act act) {
+        return Optional.ofNullable(firstHosts.get(new Key(task, act))).filter(first -> !first.equals(host));
+    }
+}
