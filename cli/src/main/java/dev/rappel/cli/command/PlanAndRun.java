@@ -326,6 +326,7 @@ final class PlanAndRun {
         BlockedPlanText blocked = new BlockedPlanText(made.plan());
         if (resultsOnly) {
             output.text(ResultText.withoutRun(style, made.plan(), observedEvents(made)));
+            UnfinishedRunWarning.print(made.plan(), output);
             suggest(List.of());
             return blocked.failure();
         } else if (!output.json()) {

@@ -1,30 +1,57 @@
 package dev.rappel.cli.command;
 
+import dev.rappel.cli.session.History;
 import dev.rappel.cli.session.RunHistory;
 import dev.rappel.cli.terminal.CommandOutput;
+import dev.rappel.engine.event.NextCommand;
 import dev.rappel.engine.journal.RecordedRun;
 import dev.rappel.engine.plan.Plan;
 import dev.rappel.engine.report.NextCommandText;
+import dev.rappel.engine.text.BundledPlaybooks;
 import dev.rappel.engine.text.Failure;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
 
-/** Warns that a new plan skips the handlers that a stopped run still owes, because it finds their files unchanged. */
+/**
+ * Names the unfinished run that matters to a new plan: one that may have caused what a check has found, or one that
+ * still owes handlers, which the new plan skips because it finds their files unchanged.
+ */
 final class UnfinishedRunWarning {
     private UnfinishedRunWarning() {}
 
     static void print(Plan plan, CommandOutput output) {
-        if (plan.resumed().isResumed() || plan.blocked() || plan.isReadOnly()) {
+        if (plan.resumed().isResumed()) {
             return;
         }
         try {
-            RunHistory.ofThisUser().withFollowUpsMissedBy(plan).ifPresent(run -> print(run, output));
+            RunHistory runs = RunHistory.ofThisUser();
+            if (plan.isReadOnly() && plan.blocked()) {
+                Optional<RunHistory.Entry> entry = runs.unfinishedOnHostsOf(plan);
+                if (entry.isPresent()) {
+                    printUnfinished(entry.get().run(), History.ofThisUser().next(entry.get()), output);
+                }
+            } else if (!plan.isReadOnly() && !plan.blocked()) {
+                runs.withFollowUpsMissedBy(plan).ifPresent(run -> printMissedFollowUps(run, output));
+            }
         } catch (Failure unreadable) {
             // A plan needs no history.
         }
     }
 
-    private static void print(RecordedRun run, CommandOutput output) {
+    private static void printUnfinished(RecordedRun run, List<NextCommand> next, CommandOutput output) {
+        String state = run.state() instanceof RecordedRun.State.Running ? "is still running" : "has not finished";
+        String playbooks = run.plan().request().playbooks().stream()
+                .map(BundledPlaybooks::shorten)
+                .collect(Collectors.joining(", "));
+        List<String> lines = new ArrayList<>(
+                List.of("run %s of %s has changed these hosts and %s".formatted(run.name(), playbooks, state)));
+        lines.addAll(NextCommandText.lines(next));
+        output.warnings(List.of(String.join("\n", lines)));
+    }
+
+    private static void printMissedFollowUps(RecordedRun run, CommandOutput output) {
         List<String> lines = new ArrayList<>(List.of("run " + run.name() + " stopped after a change, before the tasks"
                 + " that follow it. A new run skips them unless it changes the host again:"));
         run.missedFollowUps().tasks().forEach(task -> lines.add("  " + task));

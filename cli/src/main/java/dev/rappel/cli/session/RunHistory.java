@@ -181,6 +181,16 @@ public record RunHistory(Path directory, Optional<Path> former) {
                 .findFirst();
     }
 
+    /** Returns the latest {@link #unfinished} run of the same inventory whose changes are still on a host of the plan. */
+    public Optional<Entry> unfinishedOnHostsOf(Plan plan) throws Failure {
+        Set<String> hosts =
+                plan.plays().stream().flatMap(play -> play.hosts().stream()).collect(Collectors.toSet());
+        return unfinished().stream()
+                .filter(entry -> PlanDirectory.inventories(entry.run().plan()).equals(PlanDirectory.inventories(plan))
+                        && entry.run().entries().stream().anyMatch(change -> hosts.contains(change.on())))
+                .findFirst();
+    }
+
     /** Returns the run that has finished applying a saved plan, unless it has been undone. */
     Optional<RecordedRun> thatApplied(Plan saved) throws Failure {
         List<Path> marked = newestFirst().stream()

@@ -65,6 +65,30 @@ final class OperatorOutputTest {
     }
 
     @Test
+    void a_failed_check_names_the_unfinished_run_of_its_inventory() throws Exception {
+        playbook("change.yml", WRITE, CHECK);
+        playbook("health.yml", "fail: {msg: down}");
+        write("other.yml", Files.readString(directory.resolve("hosts.yml")));
+        rappel("run @/change.yml -i @/hosts.yml -y --no-rollback");
+
+        String warning = rappel("run @/health.yml -i @/hosts.yml").err();
+        assertThat(warning).containsIgnoringWhitespaces("change.yml has changed these hosts and has not finished");
+        assertThat(rappel("run @/health.yml -i @/other.yml").err())
+                .contains("down")
+                .doesNotContain("not finished");
+
+        write("repaired", "");
+        String resume = warning.lines()
+                .filter(line -> line.contains("resume:"))
+                .findFirst()
+                .orElseThrow();
+        rappel(resume.replaceFirst(".*resume: +rappel ", "") + " -y");
+        assertThat(rappel("run @/health.yml -i @/hosts.yml").err())
+                .contains("down")
+                .doesNotContain("not finished");
+    }
+
+    @Test
     void a_successful_exec_hides_no_failed_run_and_other_unfinished_runs_are_named() throws Exception {
         playbook("first.yml", "shell: 'false'");
         playbook("second.yml", CHECK);
