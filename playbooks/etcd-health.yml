@@ -1,5 +1,5 @@
 # Reports the health of an etcd cluster: a table of its members, then warnings and how to fix them. Changes nothing,
-# and fails if the cluster is unhealthy.
+# and fails if the cluster is unhealthy or cannot be checked.
 #
 #   rappel run etcd-health.yml -i INVENTORY
 #
@@ -24,4 +24,11 @@
         msg: "{{status.error}}"
         help: "{{status.help}}"
       run_once: true
-      when: "!status.healthy"
+      when: "!status.healthy && status.state != 'unknown'"
+
+    - name: The cluster's health is unknown
+      fail:
+        msg: "{{status.error}}"
+        help: "{{status.help}}"
+      run_once: true
+      when: status.state == 'unknown'

@@ -27,16 +27,16 @@ public final class ClusterHealthCheck {
 
     /** Returns all problems of the cluster; empty if it is healthy. */
     public static List<ClusterProblem> findings(ClusterState state) {
-        return findings(state, List.of());
+        return findings(state, MembersOutsidePlay.UNQUERIED);
     }
 
-    /** @param unreachableHosts hosts that have left the play, and whose members therefore cannot have answered */
-    public static List<ClusterProblem> findings(ClusterState state, List<String> unreachableHosts) {
+    /** Like {@link #findings(ClusterState)}, given what is known about the members without a host in the play. */
+    public static List<ClusterProblem> findings(ClusterState state, MembersOutsidePlay outside) {
         List<ClusterProblem> found = new ArrayList<>();
         if (nonMemberHosts(state).isEmpty()) {
             state.unresponsive().forEach(s -> found.add(new ClusterProblem(s.host(), s.why(), s.help())));
         }
-        addMembersOutsidePlay(state, unreachableHosts, found);
+        found.addAll(outside.problems(state));
         found.addAll(ofAnswered(state));
         return found;
     }
@@ -142,12 +142,7 @@ public final class ClusterHealthCheck {
 
     /** Whether every member rejected the client, in which case no read can confirm the quorum. */
     private static boolean requiresLogin(ClusterState state) {
-        return !state.answered().isEmpty()
-                && state.answered().stream()
-                        .allMatch(a -> a.status().leader() != 0
-                                && a.readFailure()
-                                        .filter(ClusterHealthCheck::requiresLogin)
-                                        .isPresent());
+        return !state.answered().isEmpty() && state.answered().stream().allMatch(MemberReport.Answered::requiresLogin);
     }
 
     /**
@@ -184,36 +179,6 @@ public final class ClusterHealthCheck {
                                 .orElse("")
                         + ", ")
                 .orElse("");
-    }
-
-    /** Reports members that have no host in the play. */
-    private static void addMembersOutsidePlay(
-            ClusterState state, List<String> unreachableHosts, List<ClusterProblem> found) {
-        if (!state.isOneCluster()) {
-            return;
-        }
-        List<ListedMember> missing = state.listed().stream()
-                .filter(l -> state.byId(l.id()).isEmpty())
-                .toList();
-        if (state.unresponsive().isEmpty()) {
-            for (ListedMember listed : missing) {
-                boolean hasHost = unreachableHosts.contains(listed.name());
-                found.add(new ClusterProblem(
-                        "member " + describe(listed),
-                        hasHost ? "does not answer" : "not on any host of this play",
-                        (hasHost ? "" : "add its host to the inventory group, and to -l if used; ")
-                                + "if the member is permanently lost, run etcd-replace-member.yml -e etcd_remove="
-                                + state.uniqueName(listed)));
-            }
-        } else if (missing.size() > state.unresponsive().size()) {
-            found.add(new ClusterProblem(
-                    CLUSTER,
-                    missing.size()
-                            + " members did not respond, but only "
-                            + state.unresponsive().size()
-                            + " hosts of this play have no responding member",
-                    "add the missing hosts to the inventory"));
-        }
     }
 
     /** Checks that each member is on exactly one host and that all hosts belong to one cluster. */

@@ -6,6 +6,7 @@ import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.module.Parallel;
 import dev.rappel.engine.module.Silences;
 import dev.rappel.engine.text.Failure;
+import dev.rappel.modules.etcd.rpc.AuthStatus;
 import dev.rappel.modules.etcd.rpc.EtcdClient;
 import dev.rappel.modules.etcd.rpc.ListedMember;
 import dev.rappel.modules.etcd.rpc.MemberAlarm;
@@ -26,6 +27,8 @@ public final class ClusterQuery {
 
     private static final Duration READ_TIMEOUT = Duration.ofSeconds(3);
     private static final MinorVersion LINEARIZABLE_LIST_SINCE = new MinorVersion(3, 5);
+
+    private static final String NOT_RUNNING = "etcd is not running: ";
 
     private static final String REPORT = "report";
     private static final String STATUS = "status";
@@ -166,6 +169,9 @@ public final class ClusterQuery {
         return host.share(Question.of(what, host, connections), LIFETIME, () -> {
             try (EtcdClient rpc = MemberConnector.open(host, connections)) {
                 return call.of(rpc);
+            } catch (Failure failure) {
+                throw CrashLoopExplainer.explain(host, connections.of(host).unit(), failure)
+                        .orElse(failure);
             }
         });
     }
@@ -194,7 +200,14 @@ public final class ClusterQuery {
         return host.share(
                 Question.of(REPORT, host, connections),
                 lifetime,
-                () -> unlessSilent(host.silences(), peer, host.name(), wait, query));
+                () -> unlessSilent(
+                        host.silences(),
+                        peer,
+                        host.name(),
+                        wait,
+                        query,
+                        failure -> CrashLoopExplainer.explain(
+                                host, connections.of(host).unit(), failure)));
     }
 
     /** Queries another member at its client URL, through the connection to a host of its cluster. */
@@ -206,25 +219,41 @@ public final class ClusterQuery {
         return via.share(
                 List.of(Question.of(REPORT, via, access), name, url, clusterVersion, wait),
                 LIFETIME,
-                () -> unlessSilent(via.silences(), name + " at " + url, name, wait, query));
+                () -> unlessSilent(via.silences(), name + " at " + url, name, wait, query, _ -> Optional.empty()));
     }
 
-    /** Returns an {@link MemberReport.Unresponsive} instead of throwing if the query fails. */
+    /**
+     * Returns an {@link MemberReport.Unresponsive} instead of throwing if the query fails.
+     *
+     * @param crashLoop see {@link CrashLoopExplainer#explain}
+     */
     private static MemberReport unlessSilent(
-            Silences silences, String peer, String host, Wait wait, Parallel.Piece<MemberReport> query)
-            throws InterruptedException {
+            Silences silences,
+            String peer,
+            String host,
+            Wait wait,
+            Parallel.Piece<MemberReport> query,
+            Parallel.Work<Failure, Optional<Failure>> crashLoop)
+            throws Failure, InterruptedException {
         Optional<Failure> silence = wait == Wait.BRIEF ? silences.checkBriefly(peer, query) : Optional.empty();
         try {
             return silence.isPresent() ? unresponsive(host, silence.get(), true) : silences.await(peer, query);
         } catch (Failure e) {
-            return unresponsive(host, e, false);
+            return crashLoop
+                    .of(e)
+                    .<MemberReport>map(crash -> new MemberReport.Unresponsive(
+                            host, MemberReason.of(e), NOT_RUNNING + crash.why(), crash.help(), false, true))
+                    .orElseGet(() -> unresponsive(host, e, false));
         }
     }
 
     private static MemberReport unresponsive(String host, Failure e, boolean brief) {
         // Without the host's name, so that members that are down for one cause are reported together.
-        String why = e.is(MemberReason.NOT_RUNNING) ? "etcd is not running: " + e.why() : e.getMessage();
-        return new MemberReport.Unresponsive(host, MemberReason.of(e), why, e.help(), brief);
+        String why = e.is(MemberReason.NOT_RUNNING) ? NOT_RUNNING + e.why() : e.getMessage();
+        MemberReason reason = MemberReason.of(e);
+        String help =
+                reason == MemberReason.LOGIN_NEEDED && e.help().isEmpty() ? AuthStatus.CREDENTIALS_HELP : e.help();
+        return new MemberReport.Unresponsive(host, reason, why, help, brief);
     }
 
     /**

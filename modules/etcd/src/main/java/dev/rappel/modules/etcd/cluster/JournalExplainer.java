@@ -6,20 +6,39 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Determines from a member's systemd journal why the member is not serving. */
 public final class JournalExplainer {
     private static final int MAX_EVIDENCE_LINES = 20;
     private static final Pattern FATAL =
             Pattern.compile("\"level\":\"(fatal|panic)\"|^panic:|^fatal error:|\\b[CF] \\||invalid downgrade"
-                    + "|flag provided but not defined|error verifying flags"
+                    + "|flag provided but not defined|error verifying flags|failed to verify flags"
+                    + "|^\\S+\\.service: Failed (at step|to load environment)"
                     + "|unrecognized feature gate|shadowed by corresponding");
 
     /** Logged by systemd when it starts a unit. */
     private static final Pattern STARTING = Pattern.compile("^Starting .*\\.\\.\\.$");
 
-    /** Logged by systemd when the main process exits. */
-    private static final Pattern EXITED = Pattern.compile("^\\S+\\.service: Main process exited");
+    /** Separates two starts. A unit of {@code Type=simple} logs no {@link #STARTING}. */
+    private static final Pattern BETWEEN_STARTS = Pattern.compile(STARTING + "|^\\S+\\.service: Scheduled restart job");
+
+    /** What systemd logs about any start or stop, whatever its outcome. */
+    private static final Pattern PROGRESS =
+            Pattern.compile("^(Starting|Started|Stopping|Stopped) .*\\.$|^Failed to attach \\d+ to ");
+
+    /** Logged by systemd when a process of the unit fails. */
+    private static final Pattern EXITED = Pattern.compile("^\\S+\\.service: ((?:Main|Control) process exited.*)");
+
+    /** Logged by systemd before it reports the exit. */
+    private static final Pattern OUT_OF_MEMORY = Pattern.compile("^\\S+\\.service: .*OOM killer");
+
+    /** Follows the error in a flag, and begins some twenty indented lines. */
+    private static final String USAGE = "Usage:";
+
+    /** The time, level and package that begin a line of the plain-text log of 3.4. */
+    private static final Pattern PLAIN_PREFIX = Pattern.compile("^[\\d-]+ [\\d:.]+ [A-Z] \\| (\\S+: )?");
 
     private static final Pattern MESSAGE = Pattern.compile("\"msg\":\"((?:[^\"\\\\]|\\\\.)*)\"");
 
@@ -95,12 +114,37 @@ public final class JournalExplainer {
                 .findFirst();
         List<String> log = sinceStart(
                 lines.stream().filter(line -> !line.startsWith("why ")).toList());
-        String summary = reported.orElse(log.isEmpty() ? "status " + status : log.getFirst());
         Optional<String> fatal = reason(log);
+        List<String> readable = readable(log);
+        // A script that fails before the start prints its error first.
+        Optional<String> summary = reported.or(() -> log.stream()
+                .limit(1)
+                .filter(JournalExplainer::isPlainMessage)
+                .map(JournalExplainer::text)
+                .findFirst());
+        String why = Stream.concat(summary.stream(), fatal.stream()).distinct().collect(Collectors.joining(": "));
         return Failure.of(Failure.Kind.FAILED, unit + " on " + host + " is not serving")
-                .why(fatal.map(f -> summary + ": " + f).orElse(summary))
+                .why(why.isEmpty() ? "status " + status : why)
                 .help(fatal.flatMap(ExitExplainer::help).orElse("see `" + logCommand + "` on " + host))
-                .evidence(log.subList(Math.max(0, log.size() - MAX_EVIDENCE_LINES), log.size()));
+                .evidence(readable.subList(Math.max(0, readable.size() - MAX_EVIDENCE_LINES), readable.size()));
+    }
+
+    /** Returns the messages of a log, without JSON, etcd's usage and the source positions of a stack trace. */
+    private static List<String> readable(List<String> log) {
+        return log.stream()
+                .filter(line -> !isFiller(line))
+                .map(JournalExplainer::text)
+                .toList();
+    }
+
+    private static boolean isFiller(String line) {
+        return line.isEmpty() || line.equals(USAGE) || Character.isWhitespace(line.charAt(0));
+    }
+
+    private static boolean isPlainMessage(String line) {
+        return !isFiller(line)
+                && !line.startsWith("{")
+                && !PROGRESS.matcher(line).find();
     }
 
     /** Returns the log lines since the last start. */
@@ -120,7 +164,7 @@ public final class JournalExplainer {
     public static Optional<String> reason(List<String> log) {
         int end = log.size();
         for (int i = log.size() - 1; i >= 0; i--) {
-            if (i == 0 || STARTING.matcher(log.get(i)).find()) {
+            if (i == 0 || BETWEEN_STARTS.matcher(log.get(i)).find()) {
                 Optional<String> found = reasonOfStart(log.subList(i, end));
                 if (found.isPresent()) {
                     return found;
@@ -135,18 +179,36 @@ public final class JournalExplainer {
         return log.stream()
                 .filter(line -> FATAL.matcher(line).find())
                 .findFirst()
-                .or(() -> lastLineBeforeExit(log))
+                .or(() -> lineBeforeUsage(log))
+                .or(() -> causeOfExit(log))
                 .map(JournalExplainer::text);
     }
 
+    private static Optional<String> lineBeforeUsage(List<String> log) {
+        int usage = log.indexOf(USAGE);
+        return usage > 0 ? Optional.of(log.get(usage - 1)).filter(JournalExplainer::isPlainMessage) : Optional.empty();
+    }
+
     /**
-     * Returns the last line logged before the process exited. This is the fallback for the plain-text log of 3.4,
-     * which marks no line as fatal.
+     * Returns the last line before the process exited, since 3.4 marks no line in the journal as fatal. If that line
+     * cannot be the cause, returns how the process exited.
      */
-    private static Optional<String> lastLineBeforeExit(List<String> log) {
-        for (int i = 1; i < log.size(); i++) {
-            if (EXITED.matcher(log.get(i)).find()) {
-                return Optional.of(log.get(i - 1)).filter(line -> !line.startsWith("{"));
+    private static Optional<String> causeOfExit(List<String> log) {
+        for (int i = 0; i < log.size(); i++) {
+            Matcher exit = EXITED.matcher(log.get(i));
+            if (exit.find()) {
+                List<String> before = log.subList(0, i).reversed();
+                Optional<String> last = exit.group(1).contains("code=exited")
+                        ? before.stream()
+                                .filter(line -> !PROGRESS.matcher(line).find())
+                                .limit(1)
+                                .filter(line -> isPlainMessage(line)
+                                        || ERROR.matcher(line).find())
+                                .findFirst()
+                        : before.stream()
+                                .filter(line -> OUT_OF_MEMORY.matcher(line).find())
+                                .findFirst();
+                return last.or(() -> Optional.of(exit.group(1)));
             }
         }
         return Optional.empty();
@@ -155,7 +217,7 @@ public final class JournalExplainer {
     private static String text(String line) {
         Matcher message = MESSAGE.matcher(line);
         if (!message.find()) {
-            return line.strip();
+            return PLAIN_PREFIX.matcher(line.strip()).replaceFirst("");
         }
         Matcher error = ERROR.matcher(line);
         String reported = error.find() ? message.group(1) + ": " + error.group(1) : message.group(1);

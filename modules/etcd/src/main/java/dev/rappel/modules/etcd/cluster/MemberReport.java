@@ -37,6 +37,14 @@ public sealed interface MemberReport {
             return new Answered(host, other, clusterVersion, members, alarms, readFailure);
         }
 
+        /** Whether the member has a leader, but rejected the read for missing credentials or permissions. */
+        public boolean requiresLogin() {
+            return status.leader() != 0
+                    && readFailure
+                            .filter(failure -> failure.reason() == MemberReason.LOGIN_NEEDED)
+                            .isPresent();
+        }
+
         /** Whether the member has a leader and serves reads. */
         public boolean isHealthy() {
             return readFailure.isEmpty() && status.leader() != 0;
@@ -47,11 +55,16 @@ public sealed interface MemberReport {
      * A member that did not answer.
      *
      * @param brief whether it had been silent before, and was given only a brief wait
+     * @param crashing whether it keeps crashing, in which case the reason depends on the moment of the query
      */
-    record Unresponsive(String host, MemberReason reason, String why, String help, boolean brief)
+    record Unresponsive(String host, MemberReason reason, String why, String help, boolean brief, boolean crashing)
             implements MemberReport {
         public Unresponsive(String host, MemberReason reason, String why, String help) {
             this(host, reason, why, help, false);
+        }
+
+        public Unresponsive(String host, MemberReason reason, String why, String help, boolean brief) {
+            this(host, reason, why, help, brief, false);
         }
     }
 

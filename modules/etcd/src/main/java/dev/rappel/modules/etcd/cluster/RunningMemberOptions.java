@@ -15,6 +15,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -49,6 +50,9 @@ record RunningMemberOptions(
 
     /** How long a result is reused across cluster queries. Restarting the member invalidates it. */
     private static final Duration CACHE_TTL = Duration.ofSeconds(2);
+
+    /** The values of {@code UnitFileState} for a unit that does not start at boot. */
+    private static final Set<String> DISABLED = Set.of("disabled", "masked");
 
     private static final long MAX_FILE_SIZE = 1 << 20;
 
@@ -118,7 +122,9 @@ record RunningMemberOptions(
             String found = lines.isEmpty() || lines.getFirst().equals(unit)
                     ? unit
                     : lines.getFirst().replaceFirst("\\.service$", "");
-            throw notRunning(host.name(), found, lines.stream().skip(1).toList());
+            boolean disabled = lines.stream().skip(1).limit(1).anyMatch(DISABLED::contains);
+            throw notRunning(
+                    host.name(), found, disabled, lines.stream().skip(2).toList());
         } else if (reply.status() == 10) {
             EtcdContainer stopped = EtcdContainer.parse(reply.out()).orElseThrow();
             throw Failure.of(Failure.Kind.FAILED, "etcd is not running on " + host.name())
@@ -147,6 +153,9 @@ record RunningMemberOptions(
                     .reason(MemberReason.PROCESS_NOT_FOUND)
                     .why("the unit " + unit + " is active, but has no main process")
                     .help("set etcd_unit to the unit that runs etcd itself, or set etcd_endpoint");
+        } else if (reply.status() == 11 && !reply.err().contains("ermission denied")) {
+            throw Failure.of(Failure.Kind.FAILED, "etcd on " + host.name() + " exited while it was being queried")
+                    .help("see the member's log");
         } else if (!reply.ok() || reply.err().contains("ermission denied")) {
             throw Failure.of(Failure.Kind.REFUSED, "the configuration of etcd on " + host.name() + " cannot be read")
                     .reason(MemberReason.NO_PERMISSION)
@@ -176,7 +185,8 @@ record RunningMemberOptions(
         return new RunningMemberOptions(process, other, workingDirectory, listening, container, isolated);
     }
 
-    private static Failure notRunning(String host, String unit, List<String> journal) {
+    /** @param disabled whether the unit is out of use, as a package's is beside the unit that runs the member */
+    private static Failure notRunning(String host, String unit, boolean disabled, List<String> journal) {
         Optional<String> reason = JournalExplainer.reason(journal);
         String statusHelp = "check: systemctl status " + unit + StartLimitHelp.help(unit, journal);
         return Failure.of(Failure.Kind.FAILED, "etcd is not running on " + host)
@@ -184,7 +194,7 @@ record RunningMemberOptions(
                 .why("the unit " + unit + " has no process"
                         + reason.map(r -> ": " + r).orElse(""))
                 .help(
-                        reason.isEmpty()
+                        reason.isEmpty() && disabled
                                 ? statusHelp + "; set etcd_unit if the unit has another name"
                                 : reason.flatMap(ExitExplainer::help).orElse(statusHelp));
     }

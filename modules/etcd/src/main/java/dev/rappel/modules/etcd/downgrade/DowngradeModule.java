@@ -19,6 +19,7 @@ import dev.rappel.modules.etcd.cluster.ClusterProblem;
 import dev.rappel.modules.etcd.cluster.ClusterState;
 import dev.rappel.modules.etcd.cluster.MemberAccessByHost;
 import dev.rappel.modules.etcd.cluster.MemberReport;
+import dev.rappel.modules.etcd.cluster.MembersOutsidePlay;
 import dev.rappel.modules.etcd.version.MinorVersion;
 import java.util.List;
 import java.util.Optional;
@@ -73,7 +74,7 @@ public final class DowngradeModule implements Module<DowngradeArguments, Cluster
         return switch (args.state()) {
             case ENABLED -> enabled(state, target(args));
             case FINISHED -> finished(state, target(args));
-            case CANCELLED -> cancelled(state);
+            case CANCELLED -> cancelled(state, call);
         };
     }
 
@@ -140,12 +141,14 @@ public final class DowngradeModule implements Module<DowngradeArguments, Cluster
                 List.of(act.withEffects(List.of(new AwaitsHosts(outdated)))), state, Set.of("enabled", "target"));
     }
 
-    private static Change<ClusterState> cancelled(ClusterState state) {
+    private static Change<ClusterState> cancelled(ClusterState state, ModuleCall<DowngradeArguments> call) {
         // Unresponsive members do not block: they may be the reason for cancelling, and will catch
         // up from the
         // log.
         if (!state.hasQuorum()) {
-            List<ClusterProblem> findings = ClusterHealthCheck.findings(state);
+            List<ClusterProblem> findings = ClusterHealthCheck.findings(
+                    state,
+                    MembersOutsidePlay.excluding(call.excludedHosts().get().keySet()));
             return new Change.Blocked<>(
                     "cannot cancel the downgrade without a quorum: " + ClusterProblem.seen(findings),
                     ClusterProblem.help(findings),

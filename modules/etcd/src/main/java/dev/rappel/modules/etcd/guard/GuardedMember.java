@@ -172,11 +172,17 @@ record GuardedMember(
     }
 
     /** Why a member did not return the member list. */
-    private record Problem(MemberReason reason, String text) {
+    private record Problem(MemberReason reason, String text, String remedy) {
+        Problem(MemberReason reason, String text) {
+            this(reason, text, UnqueriedClusterRules.remedy(reason));
+        }
+
         static Problem of(ClusterState state, HostAccess host) {
             Optional<Problem> unresponsive = state.unresponsive().stream()
                     .filter(report -> report.host().equals(host.name()))
-                    .map(report -> new Problem(report.reason(), report.why()))
+                    .map(report -> report.crashing()
+                            ? new Problem(report.reason(), report.why(), report.help())
+                            : new Problem(report.reason(), report.why()))
                     .findFirst();
             return unresponsive
                     .or(() -> state.on(host.name())
@@ -352,14 +358,11 @@ record GuardedMember(
                 return new GuardVerdict.Denied(
                         GuardVerdict.Reason.PEERS_UNHEALTHY,
                         "etcd on " + host.name() + " has no quorum now: " + problem.text(),
-                        UnqueriedClusterRules.remedy(problem.reason()),
+                        problem.remedy(),
                         ModuleCall.nothing());
             }
             return evaluateUnqueried(
-                    PeerCensus.take(host, connections, state),
-                    situation,
-                    problem.text(),
-                    UnqueriedClusterRules.remedy(problem.reason()));
+                    PeerCensus.take(host, connections, state), situation, problem.text(), problem.remedy());
         }
         Set<Long> stopped = situation.stopped().stream()
                 .flatMap(other -> other instanceof GuardedMember member ? member.status().stream() : Stream.empty())

@@ -20,6 +20,7 @@ import dev.rappel.modules.etcd.cluster.ElectionWait;
 import dev.rappel.modules.etcd.cluster.MemberAccessByHost;
 import dev.rappel.modules.etcd.cluster.MemberConnector;
 import dev.rappel.modules.etcd.cluster.MemberReport;
+import dev.rappel.modules.etcd.cluster.MembersOutsidePlay;
 import dev.rappel.modules.etcd.cluster.PendingDowngradeProbe;
 import dev.rappel.modules.etcd.cluster.Poller;
 import dev.rappel.modules.etcd.consistency.DataComparator;
@@ -103,10 +104,10 @@ public final class HealthModule implements ReadOnlyModule<HealthArguments, Healt
      * Returns the cluster's problems, preceded by an entry that states whether the cluster still serves requests. If
      * the {@code quorum} argument is set, unresponsive members are reported only when the quorum is lost.
      */
-    static List<ClusterProblem> findings(ClusterState cluster, HealthArguments args) {
+    static List<ClusterProblem> findings(ClusterState cluster, HealthArguments args, MembersOutsidePlay outside) {
         List<ClusterProblem> findings = args.quorum() && cluster.hasQuorum()
                 ? ClusterHealthCheck.ofAnswered(cluster)
-                : ClusterHealthCheck.findings(cluster);
+                : ClusterHealthCheck.findings(cluster, outside);
         List<ClusterProblem> alarms =
                 ClusterHealthCheck.alarms(cluster, a -> a.isCorrupt() ? args.allowDivergence() : args.allowAlarms());
         List<ClusterProblem> spare = args.spareHosts() ? ClusterHealthCheck.nonMemberHosts(cluster) : List.of();
@@ -128,7 +129,13 @@ public final class HealthModule implements ReadOnlyModule<HealthArguments, Healt
             HostAccess host, ModuleCall<HealthArguments> call, ClusterState cluster)
             throws Failure, InterruptedException {
         HealthArguments args = call.args();
-        List<ClusterProblem> findings = findings(cluster, args);
+        List<String> excluded = List.copyOf(call.excludedHosts().get().keySet());
+        List<ClusterProblem> findings = findings(
+                cluster,
+                args,
+                args.remoteMembers() && !excluded.isEmpty()
+                        ? new MembersOutsidePlay(excluded, List.of(), true)
+                        : MembersOutsidePlay.excluding(excluded));
         if (findings.isEmpty() && !args.allowDivergence()) {
             findings = new DataComparator(host, connections(call))
                     .revisions(cluster)
@@ -182,7 +189,7 @@ public final class HealthModule implements ReadOnlyModule<HealthArguments, Healt
                 call.args().timeout(),
                 POLL_INTERVAL,
                 "a healthy cluster",
-                "the cluster is unhealthy",
+                "the cluster did not pass its health check",
                 () -> problems(host, call, query(host, call)));
         return ModuleCall.nothing();
     }

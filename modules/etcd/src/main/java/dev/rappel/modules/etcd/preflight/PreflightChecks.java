@@ -6,6 +6,7 @@ import dev.rappel.modules.etcd.cluster.ClusterHealthCheck;
 import dev.rappel.modules.etcd.cluster.ClusterProblem;
 import dev.rappel.modules.etcd.cluster.ClusterState;
 import dev.rappel.modules.etcd.cluster.MemberReport;
+import dev.rappel.modules.etcd.cluster.MembersOutsidePlay;
 import dev.rappel.modules.etcd.cluster.PendingDowngradeProbe;
 import dev.rappel.modules.etcd.config.ConfigTranslation;
 import dev.rappel.modules.etcd.config.ConfigTranslator;
@@ -51,9 +52,9 @@ final class PreflightChecks {
     }
 
     /** Returns the blockers; empty if the change can start or resume, or is already complete. */
-    static List<ClusterProblem> of(PreflightContext context, PreflightArguments args) {
+    static List<ClusterProblem> of(PreflightContext context, PreflightArguments args, MembersOutsidePlay outside) {
         PreflightChecks checks = new PreflightChecks(context, args);
-        checks.find();
+        checks.find(outside);
         return List.copyOf(new LinkedHashSet<>(checks.found));
     }
 
@@ -82,9 +83,9 @@ final class PreflightChecks {
                 : Optional.empty();
     }
 
-    private void find() {
+    private void find(MembersOutsidePlay outside) {
         if (!args.back()) {
-            health();
+            health(outside);
         }
         if (hasArrived()) {
             return;
@@ -134,7 +135,7 @@ final class PreflightChecks {
      * Checks health. For a host whose discovery failed or that lacks the unit, reports that cause
      * instead of the unresponsive member.
      */
-    private void health() {
+    private void health(MembersOutsidePlay outside) {
         Set<String> reported = new LinkedHashSet<>();
         for (HostReport seen : context.hosts()) {
             seen.problem().ifPresent(problem -> {
@@ -157,7 +158,7 @@ final class PreflightChecks {
                         AuthStatus.CREDENTIALS_HELP));
             }
         }
-        ClusterHealthCheck.findings(context.cluster()).stream()
+        ClusterHealthCheck.findings(context.cluster(), outside).stream()
                 .filter(f -> !reported.contains(f.who()))
                 .forEach(found::add);
     }
@@ -303,7 +304,11 @@ final class PreflightChecks {
                             "the cluster",
                             "a downgrade to " + d.target() + " is in progress, but this playbook's target is "
                                     + step.to(),
-                            "finish it with the playbook that started it, or roll it back: "
+                            "finish it with "
+                                    + MinorVersion.parse(d.target())
+                                            .flatMap(target -> target.next().playbookTo(target))
+                                            .orElse("the playbook that started it")
+                                    + ", or roll it back: "
                                     + MinorVersion.parse(d.target())
                                             .map(MinorVersion::next)
                                             .orElse(step.from())

@@ -16,6 +16,7 @@ import dev.rappel.modules.ResultBuilder;
 import dev.rappel.modules.etcd.cluster.ClusterProblem;
 import dev.rappel.modules.etcd.cluster.ClusterQuery;
 import dev.rappel.modules.etcd.cluster.MemberAccessByHost;
+import dev.rappel.modules.etcd.cluster.MembersOutsidePlay;
 import dev.rappel.modules.etcd.host.binary.ArchiveRequest;
 import dev.rappel.modules.etcd.host.binary.LocalReleaseCache;
 import dev.rappel.modules.etcd.host.binary.ReleaseArchive;
@@ -195,7 +196,10 @@ public record PreflightModule(MemberDiscovery discovery, LocalReleaseCache relea
 
     @Override
     public Change<State> diff(State state, ModuleCall<PreflightArguments> call) {
-        List<ClusterProblem> findings = new ArrayList<>(PreflightChecks.of(state.situation, call.args()));
+        List<ClusterProblem> findings = new ArrayList<>(PreflightChecks.of(
+                state.situation,
+                call.args(),
+                MembersOutsidePlay.excluding(call.excludedHosts().get().keySet())));
         findings.addAll(state.isolated);
         if (!findings.isEmpty()) {
             return new Change.Blocked<>(ProblemsText.seen(findings), ProblemsText.help(findings));

@@ -35,22 +35,21 @@ record VersionStep(MinorVersion from, MinorVersion to, boolean walkable, List<Cl
             found.add(new ClusterProblem(
                     "the cluster",
                     "its members run several minor versions: " + describe(runs),
-                    "move all members to the same minor version first"));
+                    sameVersionHelp(others.first(), others.last())));
         } else if (wanted.isPresent() && !others.isEmpty() && !others.contains(wanted.get())) {
             found.add(new ClusterProblem(
                     "the cluster",
                     "the playbook starts from etcd " + wanted.get() + ", but the members run " + describe(runs),
-                    "use the playbook for the running version"));
+                    firstStepHelp(others.first(), to, args)));
         }
         MinorVersion from =
                 others.isEmpty() ? wanted.filter(w -> runs.isEmpty()).orElse(to) : farthest(others, to);
         boolean near = from.equals(to) || from.isNextTo(to);
         if (!near) {
-            MinorVersion next = from.towards(to);
             found.add(new ClusterProblem(
                     "the cluster",
                     "from " + from + " to " + to + " is more than one minor version",
-                    "change to " + next + " first, or use etcd-change-version.yml for all steps"));
+                    firstStepHelp(from, to, args)));
         }
         if (!args.anyPatch()) {
             MinimumPatches minimums = MinimumPatches.of(from, to);
@@ -61,6 +60,36 @@ record VersionStep(MinorVersion from, MinorVersion to, boolean walkable, List<Cl
             members(runs, minimums, from, to, found);
         }
         return new VersionStep(from, to, near, found);
+    }
+
+    private static String sameVersionHelp(MinorVersion oldest, MinorVersion newest) {
+        return "move all members to the same minor version first"
+                + newest.playbookTo(oldest)
+                        .map(down -> ": to %s with %s, or to %s with %s"
+                                .formatted(oldest, down, newest, newest.rollbackPlaybook()))
+                        .orElse("");
+    }
+
+    /** Names the playbook that leads from the running version towards the target. */
+    private static String firstStepHelp(MinorVersion running, MinorVersion to, PreflightArguments args) {
+        MinorVersion next = running.towards(to);
+        Optional<String> playbook = running.playbookTo(next)
+                .map(step -> args.back() && running.compareTo(next) < 0 ? next.rollbackPlaybook() : step);
+        String with = playbook.map(name -> " with " + name).orElse("");
+        String help = next.equals(to)
+                ? "change to " + to + with
+                : "change to " + next + " first" + with + ", or use etcd-change-version.yml for all steps";
+        // Whoever has chosen a downgrade may mean the direction rather than the target, and likewise for an upgrade.
+        int direction = args.from()
+                .map(from -> Integer.signum(to.compareTo(MinorVersion.of(from))))
+                .orElse(0);
+        MinorVersion onward = new MinorVersion(running.major(), running.minor() + direction);
+        return args.back() || onward.equals(next)
+                ? help
+                : help
+                        + running.playbookTo(onward)
+                                .map(name -> ", or to " + onward + " with " + name)
+                                .orElse("");
     }
 
     /** Whether the step leads from 3.5 to 3.4 or back. */

@@ -5,6 +5,7 @@ import dev.rappel.modules.etcd.cluster.ClusterProblem;
 import dev.rappel.modules.etcd.cluster.ClusterState;
 import dev.rappel.modules.etcd.cluster.MemberReason;
 import dev.rappel.modules.etcd.cluster.MemberReport;
+import dev.rappel.modules.etcd.rpc.AuthStatus;
 import dev.rappel.modules.etcd.rpc.MemberStatus;
 import java.util.Comparator;
 import java.util.EnumSet;
@@ -61,9 +62,19 @@ final class SnapshotSource {
     private static Failure noneServes(ClusterState cluster) {
         List<ClusterProblem> problems =
                 cluster.reports().stream().map(SnapshotSource::problem).toList();
-        return Failure.of(Failure.Kind.REFUSED, "no member serves, so no snapshot can be taken")
+        String finding = cluster.reports().stream().allMatch(SnapshotSource::isInaccessible)
+                ? "no member could be queried"
+                : "no member serves";
+        return Failure.of(Failure.Kind.REFUSED, finding + ", so no snapshot can be taken")
                 .why(ClusterProblem.seen(problems))
                 .help(ClusterProblem.help(problems));
+    }
+
+    private static boolean isInaccessible(MemberReport report) {
+        return switch (report) {
+            case MemberReport.Unresponsive down -> !down.crashing() && ACCESS_PROBLEMS.contains(down.reason());
+            case MemberReport.Answered member -> member.requiresLogin();
+        };
     }
 
     private static ClusterProblem problem(MemberReport report) {
@@ -78,7 +89,11 @@ final class SnapshotSource {
                         .map(read -> new ClusterProblem(
                                 member.host(),
                                 "it serves no reads: " + read.why(),
-                                ACCESS_PROBLEMS.contains(read.reason()) ? "see etcd-health.yml" : RESCUE_HELP))
+                                member.requiresLogin()
+                                        ? AuthStatus.CREDENTIALS_HELP
+                                        : ACCESS_PROBLEMS.contains(read.reason())
+                                                ? "see etcd-health.yml"
+                                                : RESCUE_HELP))
                         .orElseGet(() ->
                                 new ClusterProblem(member.host(), "it is a learner", "include the host of a voter"));
         };

@@ -80,6 +80,7 @@ final class MemberRows {
 
     private static MemberRow.State state(MemberReport report) {
         return switch (report) {
+            case MemberReport.Answered answered when answered.requiresLogin() -> MemberRow.State.UNKNOWN;
             case MemberReport.Answered answered ->
                 answered.isHealthy() ? MemberRow.State.HEALTHY : MemberRow.State.UNHEALTHY;
             case MemberReport.Unresponsive unresponsive ->

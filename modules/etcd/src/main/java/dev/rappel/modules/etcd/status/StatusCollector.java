@@ -15,6 +15,7 @@ import dev.rappel.modules.etcd.cluster.MemberAccessByHost;
 import dev.rappel.modules.etcd.cluster.MemberConnector;
 import dev.rappel.modules.etcd.cluster.MemberDisk;
 import dev.rappel.modules.etcd.cluster.MemberReport;
+import dev.rappel.modules.etcd.cluster.MembersOutsidePlay;
 import dev.rappel.modules.etcd.cluster.PendingDowngradeProbe;
 import dev.rappel.modules.etcd.consistency.DataComparator;
 import dev.rappel.modules.etcd.health.SplitCheck;
@@ -73,7 +74,7 @@ record StatusCollector(HostAccess host, MemberAccessByHost connections, MemberDi
                     keys,
                     false);
         }
-        List<ClusterProblem> problems = problems(cluster, listed, host.unreachableHosts());
+        List<ClusterProblem> problems = problems(cluster, listed, List.copyOf(excludedHosts), host.unreachableHosts());
         LeaderlessMembers leaderless = LeaderlessMembers.find(host, connections, cluster);
         problems.addAll(0, leaderless.causes());
         EmptyPasswords passwords = args.checkPasswords() || EmptyPasswords.arePossible(cluster)
@@ -104,8 +105,12 @@ record StatusCollector(HostAccess host, MemberAccessByHost connections, MemberDi
 
     /** Returns the problems that {@code etcd.health} reports, and the hosts that could not be checked at all. */
     static List<ClusterProblem> problems(
-            ClusterState cluster, List<ListedMember> listed, List<String> unreachableHosts) {
-        List<ClusterProblem> problems = new ArrayList<>(ClusterHealthCheck.findings(cluster, unreachableHosts));
+            ClusterState cluster,
+            List<ListedMember> listed,
+            List<String> excludedHosts,
+            List<String> unreachableHosts) {
+        List<ClusterProblem> problems = new ArrayList<>(
+                ClusterHealthCheck.findings(cluster, new MembersOutsidePlay(excludedHosts, unreachableHosts, true)));
         for (String unreachable : unreachableHosts) {
             problems.add(new ClusterProblem(
                     unreachable,

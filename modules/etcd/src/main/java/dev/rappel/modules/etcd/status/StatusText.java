@@ -154,7 +154,7 @@ final class StatusText {
                     case HEALTHY -> live.map(MemberRow.Live::role).orElse(UNKNOWN);
                     case UNHEALTHY -> "UNHEALTHY";
                     case STOPPED -> "STOPPED";
-                    case UNKNOWN -> "NO ANSWER";
+                    case UNKNOWN -> live.map(MemberRow.Live::role).orElse("NO ANSWER");
                 },
                 live.map(known -> QuantityText.size(known.status().dbSize())).orElse(UNKNOWN),
                 live.flatMap(MemberRow.Live::dbInUse).map(QuantityText::size).orElse(UNKNOWN),

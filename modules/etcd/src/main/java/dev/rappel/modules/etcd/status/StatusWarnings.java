@@ -23,7 +23,8 @@ import java.util.stream.Stream;
 /** Derives the warnings of a cluster from its status. Performs no I/O. */
 final class StatusWarnings {
     private static final String DOWNGRADE = "a downgrade is enabled";
-    private static final String CONTINUE = "to continue: run the playbook that started it; to cancel: ";
+    private static final String CONTINUE =
+            "to continue: resume the run that `rappel status` shows, or run its playbook again; ";
 
     private StatusWarnings() {}
 
@@ -98,7 +99,7 @@ final class StatusWarnings {
                         Kind.DOWNGRADE,
                         List.of(),
                         DOWNGRADE + ", to " + target,
-                        CONTINUE + target.next().rollbackPlaybook()));
+                        CONTINUE + "to cancel: " + target.next().rollbackPlaybook()));
     }
 
     private static Optional<StatusWarning> mixedVersions(StatusReport status) {
@@ -108,8 +109,9 @@ final class StatusWarnings {
                         Kind.MIXED_VERSIONS,
                         List.of(),
                         "the members run different versions",
-                        "run the playbook that started the change again, or etcd-change-version.yml -e etcd_target=%s -e etcd_archives=DIR"
-                                .formatted(versions.getLast().written())))
+                        CONTINUE
+                                + "to move all members to %1$s: etcd-change-version.yml -e etcd_target=%1$s -e etcd_archives=DIR"
+                                        .formatted(versions.getLast().written())))
                 : Optional.empty();
     }
 

@@ -8,6 +8,7 @@ import java.util.Optional;
  * members.
  */
 public record MinorVersion(long major, long minor) implements Comparable<MinorVersion> {
+    private static final MinorVersion OLDEST = new MinorVersion(3, 4);
     private static final MinorVersion NEWEST = new MinorVersion(3, 7);
 
     /** The first 3.4 patch release that supports a downgrade from 3.5 (etcd.io/docs: downgrade to 3.4). */
@@ -28,7 +29,7 @@ public record MinorVersion(long major, long minor) implements Comparable<MinorVe
      * metadata behind, which the next 3.5 would trust (etcd-io/etcd#13514).
      */
     public static boolean isOneWay(VersionNumber release) {
-        return of(release).equals(new MinorVersion(3, 4)) && release.patch() < FIRST_DOWNGRADE_PATCH;
+        return of(release).equals(OLDEST) && release.patch() < FIRST_DOWNGRADE_PATCH;
     }
 
     /** Whether the two minor versions are adjacent. */
@@ -47,6 +48,18 @@ public record MinorVersion(long major, long minor) implements Comparable<MinorVe
      */
     public MinorVersion towards(MinorVersion other) {
         return new MinorVersion(major, minor + Integer.signum(other.compareTo(this)));
+    }
+
+    /** Returns the bundled playbook of the step from this version to another; empty if there is none. */
+    public Optional<String> playbookTo(MinorVersion other) {
+        return isNextTo(other) && isSupported() && other.isSupported()
+                ? Optional.of(
+                        "etcd-%s-%s-to-%s.yml".formatted(compareTo(other) < 0 ? "upgrade" : "downgrade", this, other))
+                : Optional.empty();
+    }
+
+    private boolean isSupported() {
+        return compareTo(OLDEST) >= 0 && compareTo(NEWEST) <= 0;
     }
 
     /** Returns the bundled playbook that rolls a downgraded cluster back to this version. */

@@ -2,15 +2,17 @@
 # $1 is its unit. RunningMemberOptions parses the output and explains each exit status.
 need cat readlink tr grep sed head tail date stat ls timeout
 show() {
-  unit=${1%.service}.service main='' group='' began=0 state='' active=''
+  unit=${1%.service}.service main='' group='' began=0 state='' active='' install=''
   while IFS= read -r l; do # systemd 219 knows no --value
     case $l in MainPID=*) main=${l#*=} ;; ControlGroup=*) group=${l#*=} ;; Id=*) unit=${l#*=} ;;
-      LoadState=*) state=${l#*=} ;; ActiveState=*) active=${l#*=} ;;
+      LoadState=*) state=${l#*=} ;; ActiveState=*) active=${l#*=} ;; UnitFileState=*) install=${l#*=} ;;
       ExecMainStartTimestampMonotonic=*) began=${l#*=} ;; esac
   done <<X
-$(systemctl show -p Id -p MainPID -p ControlGroup -p LoadState -p ActiveState -p ExecMainStartTimestampMonotonic "$1" 2>/dev/null)
+$(systemctl show -p Id -p MainPID -p ControlGroup -p LoadState -p ActiveState -p UnitFileState -p ExecMainStartTimestampMonotonic "$1" 2>/dev/null)
 X
 }
+# Root may read any process, so it has exited.
+unreadable() { if [ "$(id -u)" = 0 ]; then exit 11; else exit 4; fi; }
 pid='' container=''
 show "$1"
 if [ "$state" = not-found ]; then
@@ -47,8 +49,8 @@ if [ "$main" = 0 ]; then
   pid=
   find_unit_container "$unit" || case $active in # of the same moment as the PID
     active) exit 8 ;;
-    inactive) echo "$unit"; exit 3 ;; # A unit that was merely stopped has no error in its journal.
-    *) echo "$unit"; journalctl -q -o cat --no-pager -n 200 -u "$unit" 2>/dev/null; exit 3 ;;
+    inactive) printf '%s\n' "$unit" "$install"; exit 3 ;; # A unit that was merely stopped has no error in its journal.
+    *) printf '%s\n' "$unit" "$install"; journalctl -q -o cat --no-pager -n 200 -u "$unit" 2>/dev/null; exit 3 ;;
   esac
 elif [ -z "$container" ] || [ -z "$pid" ]; then
   find_etcd "$main" "$group"
@@ -58,16 +60,17 @@ embedded=
 [ -n "$pid" ] || embedded=$(embedded_data "$main")
 if [ -n "$embedded" ] && [ -f "$embedded/config" ]; then pid=$main; fi
 if [ -z "$pid" ]; then
-    cat "/proc/$main/environ" >/dev/null || exit 4 # without permission, the search finds nothing
+    cat "/proc/$main/environ" >/dev/null || unreadable # without permission, the search finds nothing
     etcd_elsewhere
     exit 5
 fi
-stat=$(cat "/proc/$pid/stat") || exit 4
+stat=$(cat "/proc/$pid/stat") || unreadable
 # shellcheck disable=SC2086 # split into fields
 set -- ${stat##*)}
 cwd=$(readlink "/proc/$pid/cwd")
 told=$(tr '\0' '\n' <"/proc/$pid/environ" | grep '^ETCD_')
-words=$(tr '\0' '\n' <"/proc/$pid/cmdline") || exit 4
+words=$(tr '\0' '\n' <"/proc/$pid/cmdline") || unreadable
+[ -n "$words" ] || exit 11 # a zombie
 printf '%s\n%s\n' "$pid ${20}" "$cwd"
 if [ -n "$embedded" ]; then # k3s writes this file at each start
   printf 'env\nargs\netcd\n--config-file=%s/config\n' "$embedded"

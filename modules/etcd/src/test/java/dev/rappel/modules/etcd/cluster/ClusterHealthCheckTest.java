@@ -78,9 +78,31 @@ final class ClusterHealthCheckTest {
     void the_member_of_an_unreachable_host_is_not_missing_from_the_inventory() {
         List<MemberReport> seen = new ArrayList<>(cluster(3, 1).reports());
         seen.remove(2);
-        List<ClusterProblem> found = ClusterHealthCheck.findings(new ClusterState(seen, Map.of()), List.of("h3"));
+        List<ClusterProblem> found = ClusterHealthCheck.findings(
+                new ClusterState(seen, Map.of()), new MembersOutsidePlay(List.of(), List.of("h3"), true));
         assertThat(ClusterProblem.seen(found)).contains("member h3", "does not answer");
         assertThat(ClusterProblem.help(found)).doesNotContain("inventory");
+    }
+
+    @Test
+    void members_that_a_limit_leaves_out_are_never_offered_for_removal() {
+        ClusterState second = new ClusterState(cluster(3, 1).reports().subList(1, 2), Map.of());
+        List<String> excluded = List.of("h1", "h3");
+
+        assertThat(ClusterHealthCheck.findings(second, MembersOutsidePlay.excluding(excluded)))
+                .singleElement()
+                .satisfies(problem -> {
+                    assertThat(problem.seen()).endsWith("-l leaves out h1, h3");
+                    assertThat(problem.help())
+                            .contains("without -l", "--stop-after 1")
+                            .doesNotContain("etcd_remove");
+                });
+        for (MembersOutsidePlay outside :
+                List.of(MembersOutsidePlay.UNQUERIED, new MembersOutsidePlay(excluded, List.of(), true))) {
+            assertThat(ClusterProblem.help(ClusterHealthCheck.findings(second, outside)))
+                    .contains("without -l")
+                    .doesNotContain("etcd_remove");
+        }
     }
 
     @Test

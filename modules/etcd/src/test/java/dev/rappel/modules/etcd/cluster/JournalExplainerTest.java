@@ -6,6 +6,8 @@ import dev.rappel.engine.module.ScriptResult;
 import dev.rappel.engine.text.Failure;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 final class JournalExplainerTest {
     @Test
@@ -151,5 +153,37 @@ final class JournalExplainerTest {
                         "etcd.service",
                         new ScriptResult(3, "why it exited right after starting\npanic: oh\n", "")))
                 .hasMessage("etcd.service on n2 is not serving: it exited right after starting: panic: oh");
+    }
+
+    /** The lines are those of 3.4.45, 3.5.33, 3.6.14 and 3.7.1, and of systemd 252; {@code ~} separates them. */
+    @ParameterizedTest
+    @CsvSource(delimiter = '#', quoteCharacter = '`', textBlock = """
+        invalid value "abc" for flag -max-wals: parse error~Usage:~~  etcd [flags]~    Run the proxy.~ # exited # invalid value "abc" for flag -max-wals: parse error
+        {"level":"warn","msg":"failed to verify flags","error":"bad timers"} # exited # failed to verify flags: bad timers
+        2027-01-02 03:40:28.435201 C | etcdmain: listen tcp: address already in use # exited # listen tcp: address already in use
+        etcd.service: Failed at step EXEC spawning /usr/bin/etcd: No such file # exited # etcd.service: Failed at step EXEC spawning /usr/bin/etcd: No such file
+        Failed to attach 1648 to compat systemd cgroup /system.slice # exited # Main process exited, code=exited
+        {"level":"info","msg":"starting"} # exited # Main process exited, code=exited
+        ready to serve client requests # killed # Main process exited, code=killed
+        """)
+    void a_failed_start_is_explained_by_the_line_with_the_cause(String lines, String code, String cause) {
+        String log = "Starting etcd.service - etcd...\n%s\netcd.service: Main process exited, code=%s\n"
+                .formatted(lines.replace('~', '\n'), code);
+        Failure failure = JournalExplainer.failure("n2", "etcd.service", new ScriptResult(3, log, ""));
+
+        assertThat(failure.why()).isEqualTo(cause);
+        assertThat(String.join("\n", failure.evidence()))
+                .contains(cause)
+                .doesNotContain("\"level\"", "Usage:", "Run the proxy");
+    }
+
+    @Test
+    void the_starts_of_a_simple_unit_are_told_apart() {
+        assertThat(JournalExplainer.reason(List.of(
+                        "panic: fixed since",
+                        "etcd.service: Scheduled restart job, restart counter is at 1.",
+                        "Started etcd.service - etcd.",
+                        "panic: why it is down")))
+                .contains("panic: why it is down");
     }
 }

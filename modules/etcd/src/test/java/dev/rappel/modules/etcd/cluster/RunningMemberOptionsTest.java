@@ -9,9 +9,13 @@ import dev.rappel.engine.text.Failure;
 import dev.rappel.testkit.LocalHost;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Where a member's options come from, and the messages about a member that does not run. */
 @Tag("shell")
@@ -73,7 +77,44 @@ final class RunningMemberOptionsTest {
     void a_cleanly_stopped_member_has_no_fatal_message() {
         Failure down = down("inactive");
         assertThat(down.why()).isEqualTo("the unit etcd has no process");
-        assertThat(down.help()).contains("systemctl status etcd", "etcd_unit");
+        assertThat(down.help()).isEqualTo("check: systemctl status etcd");
+    }
+
+    @Test
+    void only_a_disabled_unit_may_be_the_wrong_one() {
+        assertThat(query("printf 'MainPID=0\\nActiveState=inactive\\nUnitFileState=disabled\\n'", "")
+                        .help())
+                .contains("etcd_unit");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "activating, auto-restart, 1, 0, true",
+        "activating, start, 2, 0, true",
+        "active, running, 2, 999999999999999, true",
+        "active, running, 2, -60000000, false",
+        "activating, start, 1, 0, false",
+        "activating, auto-restart, 0, 0, false",
+        "failed, failed, 5, 0, false"
+    })
+    void a_unit_that_systemd_keeps_restarting_explains_a_failed_query(
+            String active, String sub, int restarts, long began, boolean crashing) throws Exception {
+        LocalHost host = host(
+                "printf '%%s\\n' ActiveState=%s SubState=%s NRestarts=%d ExecMainStartTimestampMonotonic=%d"
+                        .formatted(active, sub, restarts, began),
+                TOO_OLD);
+        for (MemberReason reason :
+                List.of(MemberReason.NO_PERMISSION, MemberReason.TLS, MemberReason.CONNECTION_REFUSED)) {
+            Optional<Failure> crash = CrashLoopExplainer.explain(
+                    host, "etcd", Failure.of(Failure.Kind.FAILED, "no answer").reason(reason));
+
+            assertThat(crash.isPresent()).isEqualTo(crashing);
+            crash.ifPresent(failure -> {
+                assertThat(failure.why()).startsWith("the unit etcd keeps crashing: discovery failed");
+                assertThat(failure.help()).contains("etcd-downgrade-cancel.yml");
+                assertThat(failure.reason()).isEqualTo(reason);
+            });
+        }
     }
 
     @Test
@@ -104,7 +145,11 @@ final class RunningMemberOptionsTest {
     }
 
     private static Failure query(String show, String log) {
-        LocalHost host = new LocalHost() {
+        return catchThrowableOfType(Failure.class, () -> RunningMemberOptions.of(host(show, log), "etcd"));
+    }
+
+    private static LocalHost host(String show, String log) {
+        return new LocalHost() {
             @Override
             public ScriptResult run(Script script) throws InterruptedException {
                 String before = """
@@ -117,6 +162,5 @@ final class RunningMemberOptionsTest {
                         before + script.text(), script.parameters(), script.environment(), script.deadline()));
             }
         };
-        return catchThrowableOfType(Failure.class, () -> RunningMemberOptions.of(host, "etcd"));
     }
 }

@@ -18,6 +18,7 @@ import dev.rappel.modules.etcd.cluster.ClusterState;
 import dev.rappel.modules.etcd.cluster.MemberAccess;
 import dev.rappel.modules.etcd.cluster.MemberReason;
 import dev.rappel.modules.etcd.cluster.MemberReport;
+import dev.rappel.modules.etcd.cluster.MembersOutsidePlay;
 import dev.rappel.modules.etcd.rpc.MemberAlarm;
 import dev.rappel.modules.etcd.rpc.MemberStatus;
 import java.time.Duration;
@@ -64,8 +65,8 @@ final class LivingClusterTest {
     void a_dead_member_is_left_out_where_a_quorum_is_enough() {
         ClusterState state = Trace34.at(Moment.STARTED_WITHOUT_SWITCH).cluster();
 
-        assertThat(HealthModule.findings(state, health(true))).isEmpty();
-        assertThat(ClusterProblem.seen(HealthModule.findings(state, health(false))))
+        assertThat(findings(state, health(true))).isEmpty();
+        assertThat(ClusterProblem.seen(findings(state, health(false))))
                 .isEqualTo("the cluster: still serving, 2 of 3 voters are healthy;" + " h1: etcd is not running on h1");
     }
 
@@ -88,7 +89,7 @@ final class LivingClusterTest {
                                 Optional.of(new MemberReport.ReadFailure(MemberReason.TIMEOUT, "no answer in time")))),
                 two.units());
 
-        assertThat(ClusterProblem.seen(HealthModule.findings(state, health(false))))
+        assertThat(ClusterProblem.seen(findings(state, health(false))))
                 .startsWith("the cluster: the quorum is lost, and the cluster serves no requests; h1, h2: away");
     }
 
@@ -98,11 +99,12 @@ final class LivingClusterTest {
         ClusterState all = Trace34.at(Moment.STARTED_WITHOUT_SWITCH).cluster();
         ClusterState others = new ClusterState(List.copyOf(all.answered()), all.units());
 
-        assertThat(HealthModule.findings(others, health(true))).isEmpty();
-        List<ClusterProblem> found = HealthModule.findings(others, health(false));
+        assertThat(findings(others, health(true))).isEmpty();
+        List<ClusterProblem> found = findings(others, health(false));
         assertThat(ClusterProblem.seen(found)).contains("not on any host of this play");
         assertThat(ClusterProblem.help(found))
-                .contains("permanently lost, run etcd-replace-member.yml -e etcd_remove=");
+                .contains("etcd-health.yml shows whether the member is lost")
+                .doesNotContain("etcd_remove");
     }
 
     @Test
@@ -120,11 +122,8 @@ final class LivingClusterTest {
         HealthArguments cure =
                 new HealthArguments(Duration.ZERO, false, true, false, false, false, true, MemberAccess.DEFAULTS);
 
-        assertThat(ClusterProblem.seen(HealthModule.findings(state, health(false))))
-                .contains("alarm NOSPACE");
-        assertThat(HealthModule.findings(state, cure))
-                .extracting(ClusterProblem::who)
-                .containsExactly("the cluster", "h1");
+        assertThat(ClusterProblem.seen(findings(state, health(false)))).contains("alarm NOSPACE");
+        assertThat(findings(state, cure)).extracting(ClusterProblem::who).containsExactly("the cluster", "h1");
     }
 
     @Test
@@ -132,10 +131,10 @@ final class LivingClusterTest {
         HealthArguments cure =
                 new HealthArguments(Duration.ZERO, true, true, false, false, false, true, MemberAccess.DEFAULTS);
 
-        assertThat(HealthModule.findings(alarmed(MemberAlarm.CORRUPT), cure))
+        assertThat(findings(alarmed(MemberAlarm.CORRUPT), cure))
                 .extracting(ClusterProblem::who)
                 .containsExactly("the cluster", "h2", "h3");
-        assertThat(ClusterProblem.help(HealthModule.findings(alarmed(MemberAlarm.CORRUPT), cure)))
+        assertThat(ClusterProblem.help(findings(alarmed(MemberAlarm.CORRUPT), cure)))
                 .contains("etcd-replace-member.yml");
     }
 
@@ -144,8 +143,8 @@ final class LivingClusterTest {
         HealthArguments replace =
                 new HealthArguments(Duration.ZERO, true, false, true, false, false, true, MemberAccess.DEFAULTS);
 
-        assertThat(HealthModule.findings(alarmed(MemberAlarm.CORRUPT), replace)).isEmpty();
-        assertThat(HealthModule.findings(alarmed("NOSPACE"), replace)).isNotEmpty();
+        assertThat(findings(alarmed(MemberAlarm.CORRUPT), replace)).isEmpty();
+        assertThat(findings(alarmed("NOSPACE"), replace)).isNotEmpty();
     }
 
     private static ClusterState alarmed(String kind) {
@@ -174,5 +173,9 @@ final class LivingClusterTest {
                 Duration.ZERO,
                 Duration.ZERO,
                 MemberAccess.DEFAULTS));
+    }
+
+    private static List<ClusterProblem> findings(ClusterState state, HealthArguments args) {
+        return HealthModule.findings(state, args, MembersOutsidePlay.UNQUERIED);
     }
 }

@@ -9,6 +9,7 @@ import dev.rappel.modules.etcd.cluster.ClusterState;
 import dev.rappel.modules.etcd.cluster.MemberAccess;
 import dev.rappel.modules.etcd.cluster.MemberReason;
 import dev.rappel.modules.etcd.cluster.MemberReport;
+import dev.rappel.modules.etcd.cluster.MembersOutsidePlay;
 import dev.rappel.modules.etcd.host.TestMember;
 import dev.rappel.modules.etcd.host.binary.ArchiveOptions;
 import dev.rappel.modules.etcd.host.member.DiscoveredMember;
@@ -22,11 +23,15 @@ import dev.rappel.modules.etcd.rpc.DowngradeStatus;
 import dev.rappel.modules.etcd.rpc.ListedMember;
 import dev.rappel.modules.etcd.rpc.MemberAlarm;
 import dev.rappel.modules.etcd.rpc.MemberStatus;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 final class PreflightChecksTest {
     private List<PackagedBinary> packaged = List.of();
@@ -96,8 +101,32 @@ final class PreflightChecksTest {
     @Test
     void another_version_than_the_playbook_is_for_is_refused() {
         versions.replaceAll(_ -> "3.5.33");
-        List<ClusterProblem> found = PreflightChecks.of(situation(), arguments("3.6.14", Optional.of("3.7"), false));
+        List<ClusterProblem> found = problems(situation(), arguments("3.6.14", Optional.of("3.7"), false));
         assertThat(ClusterProblem.seen(found)).contains("starts from etcd 3.7, but the members run h1 3.5.33");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        3.7.1  | 3.5 | 3.4.45 | change to 3.6 first with etcd-downgrade-3.7-to-3.6.yml, or use etcd-change-version.yml for all steps
+        3.5.33 | 3.6 | 3.7.4  | change to 3.6 first with etcd-upgrade-3.5-to-3.6.yml, or use etcd-change-version.yml for all steps
+        3.5.33 | 3.7 | 3.6.14 | change to 3.6 with etcd-upgrade-3.5-to-3.6.yml, or to 3.4 with etcd-downgrade-3.5-to-3.4.yml
+        3.7.1  | 3.5 | 3.6.14 | change to 3.6 with etcd-downgrade-3.7-to-3.6.yml
+        """)
+    void the_playbook_of_another_step_names_the_right_one(String running, String from, String to, String help) {
+        versions.replaceAll(_ -> running);
+        assertThat(ClusterProblem.help(problems(situation(), arguments(to, Optional.of(from), false))))
+                .isEqualTo(help);
+        assertThat(Pattern.compile("etcd-\\S+\\.yml").matcher(help).results())
+                .allSatisfy(name ->
+                        assertThat(Path.of("../../playbooks", name.group())).exists());
+    }
+
+    @Test
+    void a_rollback_across_two_versions_names_the_first_rollback() {
+        versions.replaceAll(_ -> "3.5.33");
+        back = true;
+        assertThat(ClusterProblem.help(problems(situation(), arguments("3.7", Optional.of("3.6"), false))))
+                .startsWith("change to 3.6 first with etcd-back-to-3.6.yml");
     }
 
     @Test
@@ -107,7 +136,7 @@ final class PreflightChecksTest {
                 .singleElement()
                 .satisfies(f -> assertThat(f.help()).contains("3.4.32"));
         assertThat(to("3.4.32")).isEmpty();
-        assertThat(PreflightChecks.of(situation(), arguments("3.4.31", Optional.empty(), true)))
+        assertThat(problems(situation(), arguments("3.4.31", Optional.empty(), true)))
                 .isEmpty();
     }
 
@@ -239,7 +268,7 @@ final class PreflightChecksTest {
                 Optional.empty(),
                 Optional.empty(),
                 Optional.empty());
-        assertThat(PreflightChecks.of(situation, arguments("3.7.4", Optional.empty(), false)))
+        assertThat(problems(situation, arguments("3.7.4", Optional.empty(), false)))
                 .isEmpty();
     }
 
@@ -263,7 +292,7 @@ final class PreflightChecksTest {
                         h, MemberReason.LOGIN_NEEDED, "user name is empty", "give `user`"))
                 .toList();
         PreflightContext situation = situation();
-        List<ClusterProblem> found = PreflightChecks.of(
+        List<ClusterProblem> found = problems(
                 new PreflightContext(
                         situation.hosts(),
                         new ClusterState(unresponsive, Map.of()),
@@ -357,7 +386,7 @@ final class PreflightChecksTest {
     }
 
     private List<ClusterProblem> to(String version) {
-        return PreflightChecks.of(situation(), arguments(version, Optional.empty(), false));
+        return problems(situation(), arguments(version, Optional.empty(), false));
     }
 
     private PreflightArguments arguments(String to, Optional<String> from, boolean anyPatch) {
@@ -435,5 +464,9 @@ final class PreflightChecksTest {
         fixed.ifPresent(directory -> lines.add("fixed " + directory));
         others.forEach(other -> lines.add("other " + other));
         return TestMember.of(lines.toArray(String[]::new));
+    }
+
+    private static List<ClusterProblem> problems(PreflightContext context, PreflightArguments args) {
+        return PreflightChecks.of(context, args, MembersOutsidePlay.UNQUERIED);
     }
 }

@@ -56,9 +56,10 @@ final class SnapshotSourceTest {
 
     @Test
     void a_wrong_password_is_no_reason_to_stop_members() {
-        assertThat(refusal(new MemberReport.Unresponsive("h1", MemberReason.LOGIN_NEEDED, "denied", "set the password"))
-                        .help())
-                .isEqualTo("set the password");
+        Failure refusal =
+                refusal(new MemberReport.Unresponsive("h1", MemberReason.LOGIN_NEEDED, "denied", "set the password"));
+        assertThat(refusal.what()).startsWith("no member could be queried");
+        assertThat(refusal.help()).isEqualTo("set the password");
     }
 
     @Test

@@ -113,7 +113,7 @@ final class StatusReportTest {
                                 metrics(),
                                 cluster.leader().map(MemberReport.Answered::status))));
         List<ListedMember> known = cluster.listed().isEmpty() || !cluster.isOneCluster() ? stored : cluster.listed();
-        List<ClusterProblem> problems = StatusCollector.problems(cluster, known, List.of());
+        List<ClusterProblem> problems = StatusCollector.problems(cluster, known, List.of(), List.of());
         return new StatusReport(
                 NOW,
                 cluster,
@@ -238,7 +238,7 @@ final class StatusReportTest {
     void an_unreachable_host_is_a_problem_even_if_its_member_answers() {
         answer(1, 2, 3);
         assertThat(status().isHealthy()).isTrue();
-        assertThat(StatusCollector.problems(status().cluster(), listed, List.of("etcd3")))
+        assertThat(StatusCollector.problems(status().cluster(), listed, List.of(), List.of("etcd3")))
                 .extracting(ClusterProblem::who)
                 .containsExactly("etcd3");
     }
@@ -335,7 +335,13 @@ final class StatusReportTest {
         reports.clear();
         readFailure = Optional.of(new MemberReport.ReadFailure(MemberReason.LOGIN_NEEDED, "user name is empty"));
         answer(1, 2, 3);
-        assertThat(text()).startsWith("cluster abc could not be checked");
+        assertThat(text())
+                .startsWith("cluster abc could not be checked")
+                .contains("leader")
+                .doesNotContain("UNHEALTHY", "NO ANSWER");
+        assertThat(ClusterProblem.help(status().problems()))
+                .contains("etcd_auth_password")
+                .doesNotContain("restore");
     }
 
     @ParameterizedTest
