@@ -53,3 +53,20 @@
         msg: clients connect to {{creation.endpoints}}
       run_once: true
       when: creation.needed
+
+    # Only the hosts are known to have etcdctl and to reach the endpoints.
+    - name: Try the cluster with TLS
+      debug:
+        msg: |-
+          on any of its hosts:
+          sudo /usr/local/bin/etcdctl --endpoints='{{creation.endpoints}}' --cacert=/etc/etcd/pki/ca.pem --cert=/etc/etcd/pki/peer.pem --key=/etc/etcd/pki/peer-key.pem endpoint health
+      run_once: true
+      when: creation.needed && creation.endpoints.startsWith('https:')
+
+    - name: Try the cluster without TLS
+      debug:
+        msg: |-
+          on any of its hosts:
+          /usr/local/bin/etcdctl --endpoints='{{creation.endpoints}}' endpoint health
+      run_once: true
+      when: creation.needed && creation.endpoints.startsWith('http:')

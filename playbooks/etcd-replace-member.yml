@@ -82,6 +82,8 @@
   hosts: etcd
   become: true
   ignore_unreachable: true
+  defaults:
+    etcd_remove: ""
   tasks:
     - name: Check the cluster health
       etcd.health:
@@ -91,8 +93,11 @@
       run_once: true
       register: after
 
+    # In a plan, `after` is observed before any change, so it cannot decide this alone.
     - name: No membership change needed
       debug:
-        msg: every reachable host of this run has a member, and etcd_remove names none of the {{after.members}} members
+        msg: every host has a voting member, and etcd_remove is not set
       run_once: true
-      when: after.ids == before.ids && after.voters == before.voters
+      when: >-
+        (dyn(etcd_remove) == null || string(etcd_remove) == '')
+        && before.voters == size(groups['etcd']) && after.ids == before.ids

@@ -8,6 +8,7 @@ import static dev.rappel.e2e.etcd.setup.ClusterUrls.RENEW;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rappel.e2e.etcd.Command;
+import dev.rappel.e2e.etcd.Operator;
 import dev.rappel.e2e.etcd.TestRoll;
 import dev.rappel.e2e.etcd.TestSite;
 import dev.rappel.e2e.etcd.restore.RecoveryIT;
@@ -67,7 +68,9 @@ final class CreateIT {
         TestRoll roll = withCertificates(members);
         ClusterUrls urls = new ClusterUrls(roll);
         assertThat(roll.rappel("plan", CREATE, "--out", "saved.json").status()).isZero();
-        assertThat(roll.runSaved("saved.json").status()).isZero();
+        var created = roll.runSaved("saved.json");
+        assertThat(created.status()).isZero();
+        assertPrintedEtcdctlWorks(roll, created.out(), members);
         urls.assertIssuedFor(0);
         urls.assertPeersAt("https", 0);
         urls.assertClientsNeedCertificates();
@@ -86,6 +89,34 @@ final class CreateIT {
                                 .doesNotContain("PRIVATE KEY", secret));
             }
         }
+    }
+
+    @Test
+    void a_cluster_without_tls_is_planned_briefly_and_can_be_tried() throws Exception {
+        TestRoll roll = site.emptyHosts(3);
+        String output = run(roll, 0, CREATE, "-e", "etcd_tls=false");
+        assertThat(output).containsOnlyOnce("[Service]");
+        assertPrintedEtcdctlWorks(roll, output, 3);
+
+        Path replace = shipped("etcd-replace-member");
+        assertThat(roll.rappel("plan", replace).out()).contains("No membership change needed");
+        assertThat(roll.withInventoryOf("etcd1", "etcd2", "etcd3", "etcd4")
+                        .rappel("plan", replace)
+                        .out())
+                .contains("Add each new host")
+                .doesNotContain("No membership change needed");
+        assertThat(roll.rappel("plan", replace, "-e", "etcd_remove=etcd3").out())
+                .contains("Remove the departing member")
+                .doesNotContain("No membership change needed");
+    }
+
+    private static void assertPrintedEtcdctlWorks(TestRoll roll, String output, int members) throws Exception {
+        String command = Operator.remedy(output, "(sudo )?/usr/local/bin/etcdctl( --\\S+)+ endpoint health")
+                .group();
+        assertThat(exec(roll, "etcd1", "env -i PATH=/usr/bin:/bin " + command + " 2>&1")
+                        .lines())
+                .filteredOn(line -> line.contains("is healthy"))
+                .hasSize(members);
     }
 
     @Test
