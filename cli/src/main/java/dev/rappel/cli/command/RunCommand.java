@@ -185,7 +185,7 @@ public final class RunCommand implements Callable<Integer> {
             case SYNTAX_CHECK -> preview.checkSyntax(playbooks, selected, become);
             case LIST -> preview.list(playbooks, selected, become, previewOptions.listed());
             case DRY_RUN ->
-                preview.dryRun(playbooks, selected, become, now -> {
+                preview.dryRun(playbooks, selected, become, paceOptions.pace(), now -> {
                     run.suggest(List.of(new NextCommands(now, run.secrets()).plan()));
                     condition.check(now);
                 });

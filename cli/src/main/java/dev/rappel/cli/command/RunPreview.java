@@ -14,6 +14,8 @@ import dev.rappel.engine.fleet.FleetRequest;
 import dev.rappel.engine.fleet.Shard;
 import dev.rappel.engine.report.HostNameRanges;
 import dev.rappel.engine.report.OutputSanitizer;
+import dev.rappel.engine.run.PaceRules;
+import dev.rappel.engine.run.control.Pace;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.text.QuantityText;
 import dev.rappel.engine.text.TerminalCapabilities.TextStyle;
@@ -101,7 +103,8 @@ record RunPreview(CommandOutput output, ConnectingCommandOptions connectionOptio
     }
 
     /** @param condition what a run would require of the plan */
-    ExitCode dryRun(List<Path> playbooks, PlaybookOptions options, boolean become, PlanAndRun.Condition condition)
+    ExitCode dryRun(
+            List<Path> playbooks, PlaybookOptions options, boolean become, Pace pace, PlanAndRun.Condition condition)
             throws Failure, InterruptedException {
         try (PlanCreation planning = new PlanCreation(output, connectionOptions, become)) {
             return switch (planning.plan(playbooks, options)) {
@@ -110,6 +113,8 @@ record RunPreview(CommandOutput output, ConnectingCommandOptions connectionOptio
                     // As in a run, a blocker takes precedence over staleness.
                     if (!made.plan().blocked()) {
                         condition.check(made.plan());
+                        // A dry run asks nothing, so it needs no terminal.
+                        new PaceRules(made.plan(), made.session().loaded().plays()).check(pace, true);
                     }
                     yield endDryRun(new PlanReport(output, connectionOptions).print(made, Optional.empty(), false));
                 }

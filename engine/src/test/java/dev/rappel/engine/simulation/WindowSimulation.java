@@ -66,7 +66,7 @@ final class WindowSimulation {
     }
 
     private Trace stop(Pace pace, int step) throws InterruptedException, IOException {
-        StopCause cause = StopCause.values()[random.nextInt(StopCause.values().length)];
+        StopCause cause = List.of(StopCause.values()).get(random.nextInt(StopCause.values().length));
         AtomicInteger steps = new AtomicInteger();
         return run(empty, pace, (runner, _) -> {
             if (steps.getAndIncrement() == step) {

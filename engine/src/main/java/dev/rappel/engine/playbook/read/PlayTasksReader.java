@@ -103,8 +103,11 @@ final class PlayTasksReader {
             sequence.flush(List.of(), List.of());
         }
         for (Hook hook : Hook.values()) {
-            add(play.hook(hook), _ -> true, sequence);
-            sequence.flush(List.of(), List.of(BlockSection.of(hook)));
+            // A flush for an absent hook would turn a handler that is still pending into one.
+            if (!play.hook(hook).isEmpty()) {
+                add(play.hook(hook), _ -> true, sequence);
+                sequence.flush(List.of(), List.of(BlockSection.of(hook)));
+            }
         }
         TaskSequence.Built built = sequence.build(
                 Stream.concat(ofRoles.orElse(List.of()).stream(), own.stream()).toList());
