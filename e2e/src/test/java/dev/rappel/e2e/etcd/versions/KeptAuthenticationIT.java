@@ -150,7 +150,8 @@ final class KeptAuthenticationIT {
         String output = Operator.run(roll, 3, Playbook34.SHIPPED, Playbook34.to(last, KEEP));
         assertThat(output)
                 .contains("which etcd does not support", "etcd1: it accepts an empty password for app")
-                .doesNotContain("possible restart", "warning[")
+                .contains("? only on failure !? may interrupt")
+                .doesNotContain("warning[")
                 .containsPattern("stays: .*Stop a member that accepts an empty password");
         assertThat(Operator.exec(roll, "etcd1", "pgrep -x etcd || :")).isEmpty();
 
