@@ -105,8 +105,10 @@ final class Refused34IT {
                     .contains("etcdctl downgrade cancel");
             assertThat(refused.status()).isEqualTo(BLOCKED);
             unanswered("downgrade", "cancel");
-            LocalCommand.Result free = plan();
-            assertThat(free.status()).as(free.out() + free.err()).isZero();
+            // The plan now gets past the preflight checks, to a binary that is too old to start.
+            assertThat(plan().out())
+                    .doesNotContain("a downgrade is enabled")
+                    .contains("3.4.23 cannot start on 3.5 data");
         } finally {
             first.put(Playbook34.release(Playbook34.OLD).etcdctl(), tool, "0755", "root:root");
         }
