@@ -1,5 +1,6 @@
 package dev.rappel.cli.session;
 
+import dev.rappel.engine.platform.DurableFiles;
 import dev.rappel.engine.platform.RandomHex;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -44,6 +45,7 @@ final class DigestKeyFile {
         try {
             Files.write(temporary, key, StandardOpenOption.WRITE, StandardOpenOption.SYNC);
             publish(temporary, file);
+            DurableFiles.flushName(file);
         } catch (FileAlreadyExistsException raced) {
             // Another process was first; all use its key.
         } finally {

@@ -1,6 +1,7 @@
 package dev.rappel.engine.fleet;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.rappel.engine.platform.DurableFiles;
 import dev.rappel.engine.secret.KnownSecrets;
 import dev.rappel.engine.secret.SecretsFile;
 import dev.rappel.engine.text.Failure;
@@ -135,6 +136,9 @@ public final class FleetLog implements AutoCloseable {
                 file.seek(reader.position);
                 file.write(line.getBytes(StandardCharsets.UTF_8));
                 file.getFD().sync();
+                if (reader.position == 0) {
+                    DurableFiles.flushName(file(directory));
+                }
             }
             return reader.catchUp(file);
         } catch (IOException e) {

@@ -3,6 +3,7 @@ package dev.rappel.engine.journal;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.rappel.engine.event.Event;
+import dev.rappel.engine.platform.DurableFiles;
 import dev.rappel.engine.secret.KnownSecrets;
 import dev.rappel.engine.secret.SecretsFile;
 import dev.rappel.engine.text.Failure;
@@ -43,6 +44,7 @@ final class FileJournal extends Journal {
         try {
             Files.createFile(file, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
             Files.write(reserveFile(file), new byte[RESERVED_BYTES]);
+            DurableFiles.flushName(file);
             // Not a FileChannel: interrupting one thread would close it for all.
             return new FileJournal(file, new FileOutputStream(file.toFile(), true), secrets);
         } catch (IOException e) {

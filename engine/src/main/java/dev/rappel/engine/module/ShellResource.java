@@ -5,15 +5,23 @@ import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Objects;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
-/** Loads shell code from resources. */
+/** Loads shell code from resources. A line {@code # include: FILE} stands for that library of this package. */
 public final class ShellResource {
+    private static final Pattern INCLUDE = Pattern.compile("(?m)^# include: (\\S+)\n");
+
+    /** The functions {@code flush PATH…} and {@code replace_files NEW TARGET…}, for scripts that are not resources. */
+    public static final String DURABLE = compact(ShellResource.class, "durable.sh");
+
     private ShellResource() {}
 
     /** Loads a script from the package of the given class. */
     public static String text(Class<?> owner, String file) {
         try (InputStream in = owner.getResourceAsStream(file)) {
-            return new String(Objects.requireNonNull(in, file).readAllBytes(), StandardCharsets.UTF_8);
+            return INCLUDE.matcher(new String(Objects.requireNonNull(in, file).readAllBytes(), StandardCharsets.UTF_8))
+                    .replaceAll(line -> Matcher.quoteReplacement(compact(ShellResource.class, line.group(1))));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -6,7 +6,6 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.PosixFilePermissions;
 
 /**
@@ -57,10 +56,9 @@ public final class AtomicFile {
             // Not a channel, which fails in a thread that has been interrupted.
             try (FileOutputStream out = new FileOutputStream(part.toFile())) {
                 out.write(content);
-                out.getFD().sync();
             }
             Files.setPosixFilePermissions(part, PosixFilePermissions.fromString(mode));
-            Files.move(part, file, StandardCopyOption.ATOMIC_MOVE);
+            DurableFiles.replace(part, file);
         } finally {
             Files.deleteIfExists(part);
         }

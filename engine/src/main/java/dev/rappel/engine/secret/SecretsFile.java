@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.rappel.engine.platform.DurableFiles;
 import dev.rappel.engine.text.Failure;
 import java.io.FileOutputStream;
 import java.io.IOException;
@@ -13,7 +14,6 @@ import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.HashSet;
 import java.util.List;
@@ -56,7 +56,7 @@ public final class SecretsFile {
     /** Follows a document that has been moved. Any file of the document that it replaces is removed. */
     public static void move(Path from, Path to) throws IOException {
         if (Files.exists(beside(from))) {
-            Files.move(beside(from), beside(to), StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+            DurableFiles.replace(beside(from), beside(to));
         } else {
             delete(to);
         }
@@ -98,6 +98,7 @@ public final class SecretsFile {
     private boolean create() throws IOException {
         try {
             Files.createFile(file, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
+            DurableFiles.flushName(file);
             return true;
         } catch (FileAlreadyExistsException exists) {
             return false;

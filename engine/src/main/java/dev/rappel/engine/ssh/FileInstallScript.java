@@ -1,6 +1,7 @@
 package dev.rappel.engine.ssh;
 
 import dev.rappel.engine.host.HostFileDigest;
+import dev.rappel.engine.module.ShellResource;
 import dev.rappel.engine.ssh.shell.ShellProcessId;
 
 /**
@@ -33,7 +34,7 @@ final class FileInstallScript {
     // that
     // databases issue on every write. The SELinux context is copied from the replaced file, or else
     // restored from the policy for the path.
-    private static final String PLACE = HostFileDigest.SCRIPT + """
+    private static final String PLACE = HostFileDigest.SCRIPT + ShellResource.DURABLE + """
         word=$1 target=$2 hash=$3 size=$4 mode=$5 owner=$6
         fail() { echo "$word fail $1"; exit 1; }
         # Its access control list, if it has one, while nobody can read what is in it.
@@ -51,9 +52,6 @@ final class FileInstallScript {
               fail "$said"
           fi
         }
-        # Without an option, the sync of uutils (Ubuntu since 25.10) flushes the whole machine,
-        # and whoever writes there waits. That of GNU makes the new name durable without one only.
-        flush() { case $(sync --version) in *GNU*) sync "$1" ;; *) sync -d "$1" ;; esac 2>/dev/null; }
         # $1 what brings the bytes to $part.
         place() {
           folder=${target%/*}
@@ -83,14 +81,12 @@ final class FileInstallScript {
             selinux=new
             if [ -e "$target" ]; then chcon --reference="$target" "$part" 2>/dev/null && selinux=kept; fi
           fi
-          said=$(sync -d "$part" 2>&1) || fail "$said"
           whole=$(stamp "$part")
-          said=$(mv -fT "$part" "$target" 2>&1) || fail "$said"
+          said=$(replace_files "$part" "$target" 2>&1) || fail "$said"
           trap - EXIT
           rmdir -- "$own"
           [ "$selinux" != new ] || restorecon "$target" 2>/dev/null
           [ "$size" -le 4194304 ] || placed "$target" "$whole" "$hash"
-          flush "${folder:-/}"
           echo "$word done"
         }
         """;

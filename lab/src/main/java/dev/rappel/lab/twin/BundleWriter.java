@@ -1,6 +1,7 @@
 package dev.rappel.lab.twin;
 
 import dev.rappel.engine.module.Sha256;
+import dev.rappel.engine.platform.DurableFiles;
 import dev.rappel.engine.text.Failure;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
@@ -14,7 +15,6 @@ import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.security.DigestOutputStream;
@@ -136,16 +136,9 @@ public final class BundleWriter implements AutoCloseable {
             Blob json = append(out -> out.write(ManifestJson.write(manifest)));
             commit(BundleFormat.MANIFEST_PREFIX + json.sha256(), json.size());
             file.write(new byte[2 * BLOCK]);
-            file.getFD().sync();
-            Files.move(partial, target, StandardCopyOption.ATOMIC_MOVE);
+            DurableFiles.replace(partial, target);
         } catch (IOException e) {
             throw unwritable(target, e);
-        }
-        try (FileChannel directory = FileChannel.open(target.resolveSibling("."))) {
-            // The rename survives a power loss only once the directory is synced.
-            directory.force(true);
-        } catch (IOException _) {
-            // The bundle is complete. Some file systems cannot sync a directory, and a drop box cannot be opened.
         }
     }
 

@@ -5,18 +5,16 @@ import dev.rappel.engine.download.HttpDownload;
 import dev.rappel.engine.host.LocalFileDigest;
 import dev.rappel.engine.module.FileContent;
 import dev.rappel.engine.module.Sha256;
+import dev.rappel.engine.platform.DurableFiles;
 import dev.rappel.engine.platform.UserCacheDirectory;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.modules.net.UrlParts;
 import java.io.IOException;
-import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
@@ -149,12 +147,10 @@ public final class DownloadCache {
                         .why("expected " + sha256 + ", got " + actual)
                         .reason(Reason.WRONG_DIGEST);
             }
-            try (FileChannel written = FileChannel.open(part, StandardOpenOption.WRITE)) {
-                written.force(true);
-            }
+
             Path file = path(url, sha256);
             Files.createDirectories(file.getParent());
-            Files.move(part, file, StandardCopyOption.ATOMIC_MOVE);
+            DurableFiles.replace(part, file);
             return new FileContent.Local(file, sha256, Files.size(file));
         } finally {
             Files.deleteIfExists(part);

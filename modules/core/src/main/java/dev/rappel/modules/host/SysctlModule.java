@@ -8,6 +8,7 @@ import dev.rappel.engine.module.ModuleSpec;
 import dev.rappel.engine.module.ObservationMethod;
 import dev.rappel.engine.module.ScriptResult;
 import dev.rappel.engine.module.Sha256;
+import dev.rappel.engine.module.ShellResource;
 import dev.rappel.engine.module.Step;
 import dev.rappel.engine.module.Undo;
 import dev.rappel.engine.text.Failure;
@@ -101,7 +102,7 @@ public final class SysctlModule implements Module<SysctlArguments, SysctlModule.
      * Writes the file unless it was modified in the meantime. $1 file, $2 new content, $3 expected
      * current content (empty if the file may be missing).
      */
-    private static final String WRITE = """
+    private static final String WRITE = ShellResource.DURABLE + """
         f=$(readlink -m -- "$1") || exit
         if [ -e "$f" ]; then [ "$(cat -- "$f"; echo .)" = "$3." ] || exit 0
         elif [ -n "$3" ]; then exit 0
@@ -110,7 +111,7 @@ public final class SysctlModule implements Module<SysctlArguments, SysctlModule.
         t=$f.rappel.$$ new=
         # A copy has the owner, the mode and the SELinux label.
         if [ -e "$f" ]; then cp -a -- "$f" "$t"; else new=yes && (umask 022 && : > "$t"); fi &&
-          printf %s "$2" > "$t" && mv -f -- "$t" "$f" || { rm -f -- "$t"; exit 1; }
+          printf %s "$2" > "$t" && replace_files "$t" "$f" || { rm -f -- "$t"; exit 1; }
         [ -z "$new" ] || ! command -v restorecon > /dev/null || restorecon -- "$f"
         """;
 

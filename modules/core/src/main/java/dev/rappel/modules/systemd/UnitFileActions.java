@@ -17,13 +17,16 @@ import java.util.List;
 final class UnitFileActions {
     private UnitFileActions() {}
 
-    private static final String COMMON = BackupScripts.FUNCTIONS + """
+    private static final String COMMON = BackupScripts.WRITING_FUNCTIONS + """
         record=/etc/systemd/system/$1.$2
         tab=$(printf '\\t')
         links() {
           find /etc/systemd/system /run/systemd/system /etc/rc[0-6S].d -type l -printf '%p\\t%l\\n' 2>/dev/null | sort
         }
-        changed() { links | comm -3 "$backup" - > "$backup.changed.new" && mv -f "$backup.changed.new" "$backup.changed"; }
+        changed() { links | comm -3 "$backup" - > "$backup.changed.new" && replace_files "$backup.changed.new" "$backup.changed"; }
+        flush_links() {
+          while IFS= read -r l; do l=${l#"$tab"}; flush "${l%%"$tab"*}"; done < "$backup.changed"
+        }
         """;
 
     /**
@@ -33,11 +36,11 @@ final class UnitFileActions {
     static final String CHANGE = COMMON + """
         umask 022
         allocate "$record"
-        links > "$backup" || exit
+        links > "$backup" && flush "$backup" || exit
         systemctl --quiet ${3:+"$3"} "$2" -- "$1" || exit
         # What was said to hold until the next boot is somewhere else; the unit itself may be gone by now.
         case $2 in disable | unmask) systemctl --quiet --runtime "$2" -- "$1" 2>/dev/null ;; esac
-        changed
+        changed && flush_links
         """;
 
     /** Restores the recorded links. $1 unit, $2 the action to roll back. */
@@ -56,6 +59,7 @@ final class UnitFileActions {
           if [ -e "$path" ] || [ -L "$path" ]; then continue; fi
           mkdir -p -- "${path%/*}" && ln -s -- "${l#*"$tab"}" "$path" || exit
         done < "$backup.changed"
+        flush_links
         discard
         """;
 

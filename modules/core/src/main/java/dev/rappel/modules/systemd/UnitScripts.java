@@ -1,5 +1,7 @@
 package dev.rappel.modules.systemd;
 
+import dev.rappel.engine.module.ShellResource;
+
 /** The scripts that change and watch units. Each operation takes one round trip. */
 final class UnitScripts {
     private UnitScripts() {}
@@ -8,7 +10,7 @@ final class UnitScripts {
      * Writes a drop-in. $1 unit, $2 name, $3 content. An existing file keeps its owner and mode, because it may contain a
      * password.
      */
-    static final String DROP_IN = """
+    static final String DROP_IN = ShellResource.DURABLE + """
         d=/etc/systemd/system/$1.d
         old=$d/$2 new=$d/.$2.new.$$
         [ "$(cat -- "$old" 2>/dev/null && echo .)" != "$3." ] || exit 0
@@ -21,14 +23,15 @@ final class UnitScripts {
         }
         umask 022
         mkdir -p -- "$d" || exit
-        write "$3" && mv -f -- "$new" "$old" || { rm -f -- "$new"; exit 1; }
+        write "$3" && replace_files "$new" "$old" || { rm -f -- "$new"; exit 1; }
         """;
 
     /** Removes the temporary files of a drop-in, and its directory if that is empty. $1 unit, $2 name. */
-    static final String CLEAN_UP_DROP_IN = """
+    static final String CLEAN_UP_DROP_IN = ShellResource.DURABLE + """
         d=/etc/systemd/system/$1.d
         rm -f -- "$d/.$2.new".*
         rmdir -- "$d" 2>/dev/null || :
+        flush "$d"
         """;
 
     static final String RELOAD = "systemctl daemon-reload\n";

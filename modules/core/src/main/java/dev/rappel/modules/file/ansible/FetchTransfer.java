@@ -4,6 +4,7 @@ import dev.rappel.engine.module.Effect;
 import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.module.Script;
 import dev.rappel.engine.module.Sha256;
+import dev.rappel.engine.platform.DurableFiles;
 import dev.rappel.engine.platform.OutputFile;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.modules.QueryModule;
@@ -16,7 +17,6 @@ import java.nio.channels.FileChannel;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
@@ -54,7 +54,7 @@ record FetchTransfer(HostPath source, String sha256, Path local) implements Effe
             if (exists) {
                 copyPermissions(target, part);
             }
-            Files.move(part, target, StandardCopyOption.ATOMIC_MOVE);
+            DurableFiles.replace(part, target);
         } finally {
             Files.deleteIfExists(part);
         }
@@ -87,7 +87,6 @@ record FetchTransfer(HostPath source, String sha256, Path local) implements Effe
                     var _ = channel.write(chunk);
                 }
             } while (chunk.limit() == CHUNK_BYTES);
-            channel.force(true);
         }
         return chunks;
     }

@@ -119,8 +119,6 @@ final class DownloadScripts {
         fi
         [ "${want:-$is}" = "$is" ] || fail "checksum mismatch: got $algorithm $is, expected $want"
         { [ -z "$7" ] || chown -- "$7" "$part"; } && chmod -- "$6" "$part" || exit
-        # Without -d uutils (Ubuntu since 25.10) flushes the whole machine.
-        sync -d -- "$part" 2>/dev/null || :
         rm -f -- "$part.rc"
         set -- "$part" "$dest"
         """ + PathChangeSteps.NOTE_AND_MOVE + """

@@ -25,22 +25,25 @@ public final class BackupScripts {
     /** The shell functions that locate, create and delete backups. */
     public static final String FUNCTIONS = load("backup-store.sh");
 
+    /** {@link #FUNCTIONS}, and those that flush what a script has changed. */
+    public static final String WRITING_FUNCTIONS = FUNCTIONS + ShellResource.DURABLE;
+
     /** The shell function {@code report STATUS SUBJECT}. */
     public static final String REPORT = load("report.sh");
 
     /** The shell functions of an inspection: {@code report}, and {@code forecast KIND SUBJECT VALUE}. */
     public static final String INSPECTION_FUNCTIONS = REPORT + load("forecast.sh");
 
-    /** {@link #FUNCTIONS}, {@link #REPORT} and {@code preserve PATH}. */
-    public static final String UNDO_FUNCTIONS = FUNCTIONS + REPORT + load("save.sh");
+    /** {@link #WRITING_FUNCTIONS}, {@link #REPORT} and {@code preserve PATH}. */
+    public static final String UNDO_FUNCTIONS = WRITING_FUNCTIONS + REPORT + load("save.sh");
 
     /** Notes the hash of the staged file $1 as the new content of $2, for content that is unknown in advance. */
-    public static final String NOTE_WRITTEN = "(\n" + FUNCTIONS + load("note-written.sh") + ") || exit\n";
+    public static final String NOTE_WRITTEN = "(\n" + WRITING_FUNCTIONS + load("note-written.sh") + ") || exit\n";
 
     /** Notes the creation time of the file $1, which is being copied to $6. */
     static final String NOTE_SOURCE = "(\n" + FUNCTIONS + load("note-source.sh") + ")\n";
 
-    private static final String BACK_UP = FUNCTIONS + load("back-up.sh");
+    private static final String BACK_UP = WRITING_FUNCTIONS + load("back-up.sh");
     private static final String TIDY = FUNCTIONS + BackupIndex.FUNCTIONS + load("tidy.sh");
     private static final Duration DEADLINE = Duration.ofMinutes(5);
 

@@ -1,5 +1,6 @@
 package dev.rappel.modules.file.path;
 
+import dev.rappel.engine.module.ShellResource;
 import dev.rappel.engine.module.Step;
 import java.util.Optional;
 
@@ -13,7 +14,7 @@ public record HostContent(HostPath source, HostPath dest, String sha256) impleme
      * Copies a file. $1 source, $2 temporary path, $3 destination, $4 mode, $5 uid:gid or empty, $6 the
      * final destination.
      */
-    private static final String COPY = BackupScripts.NOTE_SOURCE + """
+    private static final String COPY = BackupScripts.NOTE_SOURCE + ShellResource.DURABLE + """
         rm -f -- "$2"
         umask 077
         cp -- "$1" "$2" && { [ -z "$5" ] || chown -- "$5" "$2"; } && chmod -- "$4" "$2" || {
@@ -21,9 +22,7 @@ public record HostContent(HostPath source, HostPath dest, String sha256) impleme
           rm -f -- "$2"
           exit $rc
         }
-        # Without -d uutils (Ubuntu since 25.10) flushes the whole machine.
-        sync -d -- "$2" 2>/dev/null || :
-        [ "$2" != "$3" ] || exit 0
+        [ "$2" != "$3" ] || { flush "$2"; exit; }
         shift
         """ + PathChangeSteps.MOVE;
 

@@ -2,6 +2,7 @@ package dev.rappel.modules.file.path;
 
 import dev.rappel.engine.module.HostLocale;
 import dev.rappel.engine.module.Script;
+import dev.rappel.engine.module.ShellResource;
 import dev.rappel.engine.module.Step;
 import dev.rappel.engine.value.FileMode;
 import dev.rappel.engine.value.Value;
@@ -24,7 +25,7 @@ public final class PathChangeSteps {
      * Creates a directory and its missing parents. $1 path, $2 mode, $3 uid:gid. Permissions are set on the deepest
      * directory first, because no other user can read or replace that directory while its parents are still private.
      */
-    static final String CREATE_DIRECTORY = """
+    static final String CREATE_DIRECTORY = ShellResource.DURABLE + """
         mode=$2 ids=$3 a=${1%/*}
         set -- "$1"
         while [ -n "$a" ] && [ ! -e "$a" ]; do set -- "$@" "$a"; a=${a%/*}; done
@@ -34,15 +35,18 @@ public final class PathChangeSteps {
           [ "$(stat -L -c %u:%g -- "$d")" = "$ids" ] || chown -- "$ids" "$d" || exit
           chmod -- "$mode" "$d" || exit
         done
+        flush "$1"
         """;
 
     /**
      * Sets permissions. $1 path, $2 mode, $3 uid:gid. chown clears setuid bits, so chmod runs last.
      */
-    static final String SET_PERMISSIONS = """
+    static final String SET_PERMISSIONS = ShellResource.DURABLE + """
         [ -e "$1" ] || exit 0
         [ "$(stat -L -c %u:%g -- "$1")" = "$3" ] || chown -- "$3" "$1" || exit
-        chmod -- "$2" "$1"
+        chmod -- "$2" "$1" || exit
+        # A file of the kernel cannot be flushed.
+        flush "$1" 2>/dev/null || :
         """;
 
     /** Sets the owner of a link. $1 link, $2 uid:gid. */
@@ -82,8 +86,8 @@ public final class PathChangeSteps {
     /** The shell function {@code make_link LINK TARGET}. */
     static final String MAKE_LINK = BackupScripts.load("link.sh");
 
-    private static final String LINK = BackupScripts.FUNCTIONS + MAKE_LINK + "make_link \"$1\" \"$2\"\n";
-    private static final String MOVE_ASIDE = BackupScripts.FUNCTIONS + BackupScripts.load("move-aside.sh");
+    private static final String LINK = BackupScripts.WRITING_FUNCTIONS + MAKE_LINK + "make_link \"$1\" \"$2\"\n";
+    private static final String MOVE_ASIDE = BackupScripts.WRITING_FUNCTIONS + BackupScripts.load("move-aside.sh");
 
     /** Runs the read-only validation command given as parameters. */
     static final String VALIDATE = HostLocale.SCRIPT + """
@@ -98,14 +102,13 @@ public final class PathChangeSteps {
      * Moves a file into place. $1 temporary file, $2 destination. Fixes the SELinux label, which
      * depends on the path.
      */
-    public static final String MOVE = """
+    public static final String MOVE = ShellResource.DURABLE + """
         selinux=
         if [ -e /sys/fs/selinux/enforce ]; then
           [ -e "$2" ] && chcon --reference="$2" -- "$1" 2>/dev/null || selinux=new
         fi
-        mv -f -T -- "$1" "$2" || exit
+        replace_files "$1" "$2" || exit
         [ -z "$selinux" ] || restorecon -- "$2" 2>/dev/null || :
-        sync -d -- "${2%/*}/" 2>/dev/null || :
         """;
 
     /** Like {@link #MOVE}, for content whose hash was unknown when the change began. */

@@ -1,5 +1,6 @@
 # shellcheck shell=sh disable=SC2154
 # Backs up the entries of the directory $1 that an extraction replaces. Their names start at $3.
+# include: durable.sh
 allocate "$notes"
 cd -- "$1" || exit
 shift 2
@@ -8,4 +9,4 @@ if ! printf './%s\0' "$@" | tar --xattrs --xattrs-include='*' --no-recursion -cf
   discard
   exit 1
 fi
-mv -f -T -- "$backup.new" "$backup.tar"
+replace_files "$backup.new" "$backup.tar"

@@ -11,4 +11,4 @@ findmnt -lno TARGET | while IFS= read -r mounted; do
 done || { clean_up; exit 1; }
 # An earlier act of this change may have backed up the original.
 if exists "$backup"; then backup=$backup.$$; fi
-mv -T -- "$1" "$backup"
+replace_files "$1" "$backup"

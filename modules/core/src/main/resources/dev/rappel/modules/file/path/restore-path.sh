@@ -9,7 +9,7 @@ make_way() { [ "$now" = absent ] || { is_disposable && ! is_forced "$subject"; }
 
 if [ "$before" = absent ]; then
   if is_disposable || is_forced "$subject"; then
-    make_way && rm -f -- "$path" || exit
+    make_way && rm -f -- "$path" && flush "$path" || exit
   elif [ "$now" != absent ]; then
     report kept "$subject"
   fi
@@ -20,7 +20,7 @@ fi
 if ! exists "$backup" && ! is_original "$path" && [ "${before%%:*}" = file ]; then
   # The backup of another change will do if it has the same content.
   twin=$(find_other is_original) && allocate "$path" && cp -a -- "$twin" "$backup.copy" &&
-    mv -T -- "$backup.copy" "$backup"
+    replace_files "$backup.copy" "$backup"
 fi
 
 if is_unreplaced; then
@@ -30,7 +30,7 @@ elif has_backup; then
   identify "$backup"
   if [ "$now" = other ] || [ "$now" != "$fingerprint" ]; then make_way || exit; fi
   if [ -L "$path" ] || [ -d "$backup" ]; then rm -f -- "$path" || exit; fi
-  mv -f -T -- "$backup" "$path" || exit
+  replace_files "$backup" "$path" || exit
 elif is_original "$path"; then
   :
 elif [ "${before%%:*}" = link ]; then
@@ -43,4 +43,6 @@ else
 fi
 discard || exit
 has_owner || chown -h -- "$ids" "$path" || exit
-has_mode || chmod -- "$mode" "$path"
+has_mode || chmod -- "$mode" "$path" || exit
+# Also if an earlier attempt has restored the path, and was killed before its flush.
+flush "$path"

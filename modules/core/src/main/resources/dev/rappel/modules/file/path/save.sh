@@ -11,5 +11,6 @@ preserve() (
   while exists "$saved" && { [ -L "$1" ] || [ ! "$1" -ef "$saved" ]; }; do saved=$saved~; done
   exists "$saved" || { [ -f "$1" ] && [ ! -L "$1" ] && ln -- "$1" "$saved" 2>/dev/null; } ||
     mv -T -- "$1" "$saved" || exit
+  flush "$saved" || exit
   report saved "$saved"
 )

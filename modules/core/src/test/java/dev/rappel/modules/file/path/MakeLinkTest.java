@@ -12,7 +12,7 @@ import org.junit.jupiter.api.io.TempDir;
 final class MakeLinkTest {
     @Test
     void a_link_is_relabelled_once_it_is_in_place(@TempDir Path directory) throws Exception {
-        String script = BackupScripts.FUNCTIONS + PathChangeSteps.MAKE_LINK + """
+        String script = BackupScripts.WRITING_FUNCTIONS + PathChangeSteps.MAKE_LINK + """
             store=$1/backup
             restorecon() { echo "relabel ${2##*/} -> $(readlink "$2")"; return 1; }
             make_link "$1/current" v2

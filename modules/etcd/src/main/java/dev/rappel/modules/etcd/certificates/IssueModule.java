@@ -13,6 +13,7 @@ import dev.rappel.engine.module.Sha256;
 import dev.rappel.engine.module.Undo;
 import dev.rappel.engine.platform.AtomicFile;
 import dev.rappel.engine.platform.DirectoryDeleter;
+import dev.rappel.engine.platform.DurableFiles;
 import dev.rappel.engine.platform.PemReader;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.value.PlannedFiles;
@@ -24,7 +25,6 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -218,7 +218,7 @@ public record IssueModule(MemberDiscovery discovery)
             SigningCa.Issued ca = SigningCa.generate(Instant.now());
             AtomicFile.writeSecret(draft.resolve(args.caKeyFile().getFileName()), ca.key());
             AtomicFile.writePublic(draft.resolve(args.caCertFile().getFileName()), ca.certificate());
-            Files.move(draft, directory, StandardCopyOption.ATOMIC_MOVE);
+            DurableFiles.replace(draft, directory);
         } catch (IOException e) {
             if (!Files.exists(args.caKeyFile())) {
                 throw e;

@@ -1,5 +1,6 @@
 package dev.rappel.modules.etcd.snapshot;
 
+import dev.rappel.engine.platform.DurableFiles;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.channels.OverlappingFileLockException;
@@ -9,7 +10,6 @@ import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.time.Instant;
@@ -139,10 +139,7 @@ final class SnapshotClaim implements AutoCloseable {
 
     /** Gives the partial file its final name, durably. */
     void publish() throws IOException {
-        Files.move(partialFile(), file, StandardCopyOption.ATOMIC_MOVE);
-        try (FileChannel directory = FileChannel.open(file.resolveSibling("."), StandardOpenOption.READ)) {
-            directory.force(true);
-        }
+        DurableFiles.replace(partialFile(), file);
     }
 
     /** Releases the name, and deletes the snapshot unless it was published. */

@@ -1,9 +1,11 @@
 # Puts new files, which lie beside the old ones, in their places, all within a moment: etcd reads certificate and key
 # anew for each connection. The old ones are kept
+# include: durable.sh
+# include: attributes.sh
 for f do
-  cp -p -- "$f" "${f%/*}/.${f##*/}.rappel-before" || exit
+  shift
+  at=${f%/*}/.${f##*/}
+  cp -p -- "$f" "$at.rappel-before" && flush "$at.rappel-before" && take_attributes "$f" "$at.rappel-new" || exit
+  set -- "$@" "$at.rappel-new" "$f"
 done
-for f do
-  mv -f -- "${f%/*}/.${f##*/}.rappel-new" "$f" || exit
-done
-sync -f -- "$1" 2>/dev/null || sync
+replace_files "$@"

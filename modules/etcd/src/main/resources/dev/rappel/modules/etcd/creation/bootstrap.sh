@@ -1,6 +1,7 @@
 # shellcheck shell=sh
 # Starts a new member without waiting for a quorum, and ends its right to bootstrap once it has a WAL
 # $1: its unit; $2: its WAL directory; $3: the bootstrap file; $4: that file's next text; $5: seconds to wait.
+# include: durable.sh
 unit=$1 wal=$2 file=$3
 has_wal() {
   for segment in "$wal"/*.wal; do [ ! -f "$segment" ] || return 0; done
@@ -26,7 +27,4 @@ until has_wal; do
   sleep 0.1
 done
 umask 022
-printf %s "$4" >"$file.new" || exit
-sync -d -- "$file.new" 2>/dev/null || sync
-mv -f -- "$file.new" "$file" || exit
-sync -d -- "${file%/*}" 2>/dev/null || sync
+printf %s "$4" >"$file.new" && replace_files "$file.new" "$file"

@@ -1,6 +1,7 @@
 # shellcheck shell=sh
 # Moves a stopped member's data to a new directory, and prints that.
 # $1 the data directory, $2 the WAL directory, either of which may be empty; $3 the new directory's name up to the date
+# include: durable.sh
 kept=$3$(date +%Y%m%d-%H%M%S)
 if [ -n "$1" ] && [ -d "$1/member" ]; then mv -T -- "$1/member" "$kept" || exit; fi
 # The WAL directory may be a mount point, which cannot be renamed, and etcd empties it when a new member starts there.
@@ -9,4 +10,5 @@ if [ -n "$2" ]; then
     if [ -f "$segment" ]; then mkdir -p -- "$kept/wal" && mv -- "$segment" "$kept/wal/" || exit; fi
   done
 fi
+flush "$kept/wal" ${1:+"$1"} ${2:+"$2"}
 [ ! -d "$kept" ] || printf '%s\n' "$kept"

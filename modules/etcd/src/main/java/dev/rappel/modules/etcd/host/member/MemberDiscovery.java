@@ -280,11 +280,11 @@ public final class MemberDiscovery {
         /** A later record for the same file replaces an earlier one. */
         private void past(String[] part) {
             Optional<String> before =
-                    part[2].equals("-") ? Optional.empty() : Optional.of(decodeBase64(part[2].substring(1)));
+                    part[2].startsWith("=") ? Optional.of(decodeBase64(part[2].substring(1))) : Optional.empty();
             past.removeIf(p -> p.minor().equals(part[0]) && p.path().equals(part[3]));
             Optional<MinorVersion> to =
                     Optional.ofNullable(translationTargets.get(part[0])).flatMap(MinorVersion::parse);
-            past.add(new TranslatedFile(part[0], to, part[3], part[1], before));
+            past.add(new TranslatedFile(part[0], to, part[3], part[1], before, part[2].equals("!")));
         }
 
         private List<DataDirectory> dataDirectories() {

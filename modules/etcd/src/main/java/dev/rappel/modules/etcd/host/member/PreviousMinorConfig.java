@@ -16,7 +16,7 @@ import java.util.Optional;
 /**
  * Restores the configuration that a member had under a previous minor version. Translating down and
  * up again loses options that the older version lacks, so the original files are restored instead,
- * unless one has been edited since.
+ * unless one has been edited since, or its backup is lost.
  *
  * @param files the files that still need restoring
  */
@@ -37,6 +37,9 @@ public record PreviousMinorConfig(List<TranslatedFile> files) {
         List<TranslatedFile> all = written(member, from, to);
         List<TranslatedFile> files = new ArrayList<>();
         for (TranslatedFile kept : all) {
+            if (kept.lost()) {
+                return Optional.empty();
+            }
             TranslatedFile past = withCurrentImage(member, kept);
             if (text(member, past.path()).equals(past.before())) {
                 continue;
@@ -75,7 +78,7 @@ public record PreviousMinorConfig(List<TranslatedFile> files) {
                 .map(text -> text(member, past.path())
                         .map(now -> withImageOf(member, past.path(), text, now))
                         .orElse(text));
-        return new TranslatedFile(past.minor(), past.to(), past.path(), past.sha256(), before);
+        return new TranslatedFile(past.minor(), past.to(), past.path(), past.sha256(), before, past.lost());
     }
 
     private static boolean isAsWritten(DiscoveredMember member, TranslatedFile past) {

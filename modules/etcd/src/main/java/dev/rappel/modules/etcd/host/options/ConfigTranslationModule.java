@@ -222,7 +222,7 @@ public final class ConfigTranslationModule implements Module<ConfigTranslationAr
     }
 
     /**
-     * Warns if the configuration was edited since the downgrade. It is then translated instead of
+     * Warns if the configuration was edited since the downgrade, or its backup is lost. It is then translated instead of
      * restored, and may lack some of the original options.
      */
     @Override
@@ -232,7 +232,19 @@ public final class ConfigTranslationModule implements Module<ConfigTranslationAr
         if (from.isEmpty() || PreviousMinorConfig.of(member, from.get(), to).isPresent()) {
             return Optional.empty();
         }
-        List<String> kept = PreviousMinorConfig.written(member, from.get(), to).stream()
+        List<DiscoveredMember.TranslatedFile> written = PreviousMinorConfig.written(member, from.get(), to);
+        List<String> lost = written.stream()
+                .filter(DiscoveredMember.TranslatedFile::lost)
+                .map(p -> backupPath(p.path(), to))
+                .toList();
+        if (!lost.isEmpty()) {
+            return Optional.of(new Message(
+                    new Value.Text("the backup for etcd " + to
+                            + " is missing or damaged, so the configuration may lack some of its original options: "
+                            + String.join(", ", lost)),
+                    0));
+        }
+        List<String> kept = written.stream()
                 .filter(p -> p.before().isPresent())
                 .filter(p -> !ConfigFileInstaller.found(member, p.path())
                         .map(FoundText::text)

@@ -1,5 +1,7 @@
 # Puts a staged program in the place of an installed one. $1 its path, $2 the staged one, $3 where
 # the old one stays
+# include: durable.sh
+# include: attributes.sh
 new=$1.rappel-new
 rm -f -- "$new"
 # It may have been a link before, which then stayed beside it. Where that leads by now is another matter.
@@ -7,12 +9,7 @@ from=$2
 if [ -L "$2.link" ] && [ "$(sha256sum < "$2.link")" = "$(sha256sum < "$2")" ]; then from=$2.link; fi
 # Another name for the same file costs nothing; on another file system it must be a copy.
 { ln -P -- "$from" "$new" 2>/dev/null || nice -n 10 cp -P -- "$from" "$new"; } || exit
-if [ ! -L "$new" ]; then
-  chown "$(stat -L -c %u:%g -- "$1")" -- "$new" && chmod "$(stat -L -c %a -- "$1")" -- "$new" || exit
-  if [ -e /sys/fs/selinux/enforce ]; then chcon --reference="$1" -- "$new" || exit; fi
-fi
-# Without -d uutils flushes all disks, which takes etcd's breath away.
-sync -d -- "$new" 2>/dev/null || sync
+[ -L "$new" ] || take_attributes "$1" "$new" || exit
 # The name may be a link to a folder of one version, which somebody may turn to another one later: so both stay, the
 # link under a name of its own. Where it leads to that other name already, the old program stays as it is.
 rm -f -- "$3.link"
@@ -21,4 +18,4 @@ if [ ! -L "$1" ] || [ ! "$1" -ef "$3" ]; then
   rm -f -- "$3"
   ln -L -- "$1" "$3" 2>/dev/null || nice -n 10 cp -p -- "$1" "$3" || exit
 fi
-mv -f -T -- "$new" "$1"
+flush "$3" && replace_files "$new" "$1"

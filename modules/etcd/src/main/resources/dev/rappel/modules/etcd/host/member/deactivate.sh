@@ -1,8 +1,9 @@
 # Puts the old program back. $1 its path, $2 where it stayed, and where $1 was a link that beside it; $3 stays, where
 # $2 was there before
+# include: durable.sh
 rm -f -- "$1.rappel-new"
 if [ -L "$2.link" ]; then
-  mv -f -T -- "$2.link" "$1" || exit
+  replace_files "$2.link" "$1" || exit
   # The link may lead to that very name.
   [ "$3" = stays ] || [ "$(readlink -f -- "$1")" = "$(readlink -f -- "$2")" ] || rm -f -- "$2"
 elif [ -L "$1" ] && [ "$1" -ef "$2" ]; then :
@@ -11,7 +12,7 @@ elif [ "$1" -ef "$2" ]; then
   [ "$3" = stays ] || rm -f -- "$2"
 elif [ -e "$2" ]; then
   if [ "$3" = stays ]; then
-    { ln -P -- "$2" "$1.rappel-new" 2>/dev/null || cp -pP -- "$2" "$1.rappel-new"; } && mv -f -T -- "$1.rappel-new" "$1"
-  else mv -f -T -- "$2" "$1"
+    { ln -P -- "$2" "$1.rappel-new" 2>/dev/null || cp -pP -- "$2" "$1.rappel-new"; } && replace_files "$1.rappel-new" "$1"
+  else replace_files "$2" "$1"
   fi
 fi

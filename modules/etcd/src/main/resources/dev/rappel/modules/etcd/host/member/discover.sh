@@ -414,12 +414,20 @@ fi
 # What was written when the configuration was brought to another minor, and what stood there before.
 for f in /var/lib/rappel/etcd/config/"$id".*; do
   [ -f "$f" ] || continue
-  minor=${f#*"/config/$id."}
+  minor=${f#*"/config/$id."} original=
   while read -r sum p; do
     if [ "$sum" = to ]; then say went "$minor $p"; continue; fi
+    if [ "$sum" = kept ]; then original=$p; continue; fi
     was=${p%/*}/.${p##*/}.rappel-$minor
-    if [ -f "$was" ]; then was="=$(base64 -w0 < "$was")"; else was=-; fi
+    if [ -z "$original" ]; then
+      # Released versions noted no digest, and a power cut could empty their backup.
+      if [ -s "$was" ]; then was="=$(base64 -w0 < "$was")"; elif [ -f "$was" ]; then was=!; else was=-; fi
+    else
+      [ "$(sha256sum 2>/dev/null < "$was")" = "$original  -" ] || was=$p
+      if [ "$(sha256sum 2>/dev/null < "$was")" = "$original  -" ]; then was="=$(base64 -w0 < "$was")"; else was=!; fi
+    fi
     say past "$minor $sum $was $p"
+    original=
   done < "$f"
 done
 places='data-dir|ETCD_DATA_DIR|trusted-ca-file|TRUSTED_CA_FILE'

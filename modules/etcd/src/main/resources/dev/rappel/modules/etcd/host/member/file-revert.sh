@@ -1,6 +1,7 @@
 # shellcheck shell=sh
 # Functions for reverting one file. Their parameters: $1 the file, $2 its SHA-256 before the change, $3 that after it,
 # $4 its backup, if it needs one. "-" is the digest of a file that does not exist.
+# include: durable.sh
 digest() {
   sum=-
   [ ! -f "$1" ] || sum=$(openssl dgst -sha256 -r < "$1" 2>/dev/null || sha256sum < "$1")
@@ -38,6 +39,6 @@ preserve() {
     exit 0
   fi
   saved=${1%/*}/.${1##*/}.rappel-modified-$(printf %.8s "$current")
-  cp -p -- "$1" "$saved" || exit
+  cp -p -- "$1" "$saved" && flush "$saved" || exit
   echo "rappel-undo saved $saved"
 }

@@ -1,3 +1,4 @@
 # $1 a file that was not there before
-rm -f -- "$1"
+# include: durable.sh
+rm -f -- "$1" && flush "$1"
 systemctl daemon-reload

@@ -1,2 +1,3 @@
 # $1 a file, $2 where its text is kept for people
-[ ! -f "$1" ] || cp -p -- "$1" "$2"
+# include: durable.sh
+[ ! -f "$1" ] || { cp -p -- "$1" "$2.rappel-new" && replace_files "$2.rappel-new" "$2"; }

@@ -86,7 +86,7 @@ for d do
   size "$d"/member.before-* "$d"/member.removed-* "$d"/removed-[0-9]*-[0-9]* "$d/restoring"
 done
 own=/var/lib/rappel/etcd
-size "/etc/systemd/system/$u.d"/.*.rappel-* "$own"/[0-9]* "$own/config/$u".[0-9]* "$own/image.tar" "$own/images" "$own/container.$u" "$own"/manifests/* /var/lib/rappel/early
+size "/etc/systemd/system/$u.d"/.*.rappel-* "$own"/[0-9]* "$own/config/$u".[0-9]* "$own/config/.$u".*.rappel-new "$own/image.tar" "$own/images" "$own/container.$u" "$own"/manifests/* /var/lib/rappel/early
 uploads "/etc/systemd/system/$u.d"
 uploads "$own"
 backups "/etc/systemd/system/$u.d/" all

@@ -1,5 +1,7 @@
 # Puts a program where a link is to lead by which people switch versions; what it leads to now stays as it is. $1 the
 # program's path, $2 the staged one, $3 where the old one stays, $4 the link, $5 where it is to lead, as it is written there
+# include: durable.sh
+# include: attributes.sh
 real=$(readlink -f -- "$1") && top=$(readlink -f -- "$4") || exit
 case $5 in /*) to=$5 ;; *) to=${4%/*}/$5 ;; esac
 made=/run/rappel/turned
@@ -10,7 +12,7 @@ if [ ! -e "$to" ]; then
     rm -rf -- "$to.rappel-new"
     nice -n 10 cp -a -- "$top" "$to.rappel-new" &&
       basename -- "$to" > "$to.rappel-new/.rappel-created" &&
-      mv -T -- "$to.rappel-new" "$to" || exit
+      flush_tree "$to.rappel-new" && replace_files "$to.rappel-new" "$to" || exit
   else mkdir -p -- "${to%/*}" || exit
   fi
 fi
@@ -19,6 +21,7 @@ target=$to${real#"$top"}
 kept=$3
 if [ -d "$top" ] && [ "$(readlink -f -- "${1%/*}")" = "${real%/*}" ]; then kept=${target%/*}/${3##*/}; fi
 if [ ! -e "$kept" ]; then ln -- "$real" "$kept" 2>/dev/null || nice -n 10 cp -p -- "$real" "$kept" || exit; fi
+flush "$kept" || exit
 digest=$(sha256sum < "$2")
 # Lets leftovers.sh tell this binary from one that the operator installs later.
 if [ -f "$to/.rappel-created" ]; then printf '%s\n' "$digest" >> "$to/.rappel-binaries" || exit; fi
@@ -26,10 +29,6 @@ if [ "$digest" != "$(sha256sum 2>/dev/null < "$target")" ]; then
   new=$target.rappel-new
   rm -f -- "$new"
   { ln -L -- "$2" "$new" 2>/dev/null || nice -n 10 cp -- "$2" "$new"; } || exit
-  chown "$(stat -L -c %u:%g -- "$real")" -- "$new" && chmod "$(stat -L -c %a -- "$real")" -- "$new" || exit
-  if [ -e /sys/fs/selinux/enforce ]; then chcon --reference="$real" -- "$new" || exit; fi
-  # Without -d uutils flushes all disks, which takes etcd's breath away.
-  sync -d -- "$new" 2>/dev/null || sync
-  mv -f -T -- "$new" "$target" || exit
+  take_attributes "$real" "$new" && replace_files "$new" "$target" || exit
 fi
 exit 0

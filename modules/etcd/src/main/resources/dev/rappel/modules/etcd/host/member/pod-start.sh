@@ -2,6 +2,7 @@
 # Has the kubelet start the member with its draft manifest, or restart it if there is none, and waits until it serves.
 # The manifest is replaced by one rename, so the host is never without one.
 # $1 the manifest's name, $2 the seconds to wait, $3 the text of bridge.sh
+# include: durable.sh
 bridge_unit=rappel-etcd-bridge note=
 
 # Prints a flag of the running member. $1 its name
@@ -80,7 +81,6 @@ copy_draft() {
   new=${manifest%/*}/.${manifest##*/}.rappel-new
   cp -- "$draft" "$new" && chown --reference="$manifest" -- "$new" && chmod --reference="$manifest" -- "$new" || exit
   if command -v restorecon > /dev/null; then restorecon -- "$new"; fi
-  sync -d -- "$new" 2>/dev/null || sync
 }
 
 # Records the image that is replaced, for a rollback.
@@ -106,14 +106,13 @@ if draft_of "$manifest"; then
   copy_draft
   start_bridge "$3" "$2"
   replacement "$new" > "$replaced"
-  mv -f -T -- "$new" "$manifest" && rm -f -- "$draft" "$draft.of" || exit
+  replace_files "$new" "$manifest" && rm -f -- "$draft" "$draft.of" || exit
 elif [ -n "$old_pid" ]; then
   start_bridge "$3" "$2"
   kill "$old_pid" && replacement "$manifest" > "$replaced"
 fi
 if [ -n "$parked" ]; then
-  mv -T -- "$manifest" "$folder/$1" || exit
-  sync -d -- "$folder" 2>/dev/null || sync
+  replace_files "$manifest" "$folder/$1" || exit
 fi
 rm -f -- "$stopping" "$boot_link" "$boot_unit" "$parking/$1"
 rmdir -- "$parking" 2>/dev/null

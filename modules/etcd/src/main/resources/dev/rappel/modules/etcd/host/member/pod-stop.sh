@@ -2,6 +2,7 @@
 # Stops a static pod by parking its manifest, and waits until the kubelet can no longer start it.
 # $1 the manifest's name, $2 the seconds to wait, $3 "stop" to start it again at the next boot or "disable" not to,
 # $4 the data directory, if known
+# include: durable.sh
 name=$1 timeout=$2 action=$3 data=$4
 # How long the kubelet may take to react before this script takes over.
 kubelet_delay=5
@@ -22,7 +23,7 @@ ExecStart=/bin/rm -f $boot_link $boot_unit
 ExecStart=-/bin/rmdir $parking
 X
   if command -v restorecon > /dev/null; then restorecon -- "$boot_unit"; fi
-  sync -d -- "$boot_unit" "${boot_unit%/*}" "${boot_link%/*}" 2>/dev/null || sync
+  flush "$boot_unit" "$boot_link" || exit
 }
 await_exit() {
   start=$(now) signalled=
@@ -49,7 +50,7 @@ find_manifest
 [ "${manifest##*/}" = "$name" ] || fail "$name no longer exists"
 if [ "$action" = disable ]; then
   rm -f -- "$boot_link" "$boot_unit" || exit
-  [ ! -d "${boot_link%/*}" ] || sync -d -- "${boot_link%/*}" 2>/dev/null || sync
+  flush "$boot_link"
 elif [ -z "$parked" ]; then
   install_boot_unit
 fi
@@ -57,8 +58,7 @@ if [ -n "$parked" ] && [ -z "$pid" ] && [ ! -e "$stopping" ]; then exit 0; fi
 pod=$uid end=$(($(now) + timeout))
 : > "$stopping" || exit
 if [ -z "$parked" ]; then
-  mkdir -p -- "$parking" && mv -f -T -- "$manifest" "$parking/$name" || exit
-  sync -d -- "$folder" "$parking" 2>/dev/null || sync
+  mkdir -p -- "$parking" && replace_files "$manifest" "$parking/$name" || exit
 fi
 await_exit
 if [ -z "$pod" ] || ! await_sandbox "$pod"; then

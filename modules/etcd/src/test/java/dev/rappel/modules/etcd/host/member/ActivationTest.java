@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.rappel.engine.module.Step;
+import dev.rappel.engine.platform.LocalCommand;
 import dev.rappel.testkit.LocalHost;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -146,5 +147,15 @@ class ActivationTest {
         step(MemberScripts.unplace(SOON, current.toString(), "v3.6.14", kept.toString()));
 
         assertThat(edited).hasContent("name: b");
+    }
+
+    @Test
+    void the_new_program_has_the_capabilities_of_the_old_one() throws Exception {
+        Files.writeString(name, "3.7.1");
+        assumeTrue(LocalCommand.of("sh", "-c", "setcap cap_net_bind_service=ep \"$0\"", name.toString())
+                .run()
+                .ok());
+        activate();
+        assertThat(LocalCommand.of("getcap", name.toString()).expect().out()).contains("cap_net_bind_service");
     }
 }

@@ -64,4 +64,12 @@ final class ConfigTranslationModuleTest {
         assertThat(change(true, TestMember.unit(OF_34))).isInstanceOf(Change.Some.class);
         assertThat(change(false, TestMember.unit(OF_34))).isInstanceOf(Change.None.class);
     }
+
+    @Test
+    void a_lost_backup_is_neither_installed_nor_taken_for_a_file_that_did_not_exist() {
+        String past = "past 3.5 " + Sha256.of(OF_34.getBytes(StandardCharsets.UTF_8))
+                + " %s /etc/systemd/system/etcd.service";
+        assertThat(change(false, TestMember.unit(OF_34), past.formatted("-"))).isInstanceOf(Change.Some.class);
+        assertThat(change(false, TestMember.unit(OF_34), past.formatted("!"))).isInstanceOf(Change.None.class);
+    }
 }
