@@ -2,6 +2,7 @@ package dev.rappel.engine.ssh;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import dev.rappel.engine.host.RunAs;
@@ -45,6 +46,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
+import org.assertj.core.api.ThrowingConsumer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -771,6 +773,36 @@ final class HostConnectionsIT {
                     .isEqualTo("ops\n");
         } finally {
             host.exec("rm " + few + " /srv/few; systemctl restart ssh");
+            host.awaitSsh(Duration.ofSeconds(20));
+        }
+    }
+
+    @Test
+    @Tag("slow")
+    void a_silent_script_outlasts_the_channel_timeout_of_sshd() throws Exception {
+        withChannelTimeout(
+                "13s",
+                root -> assertThat(root.run(script("sleep 17; echo done")).out())
+                        .isEqualTo("done\n"));
+    }
+
+    @Test
+    void a_script_whose_channel_sshd_has_closed_is_killed_before_the_failure_is_reported() throws Exception {
+        withChannelTimeout("3s", root -> {
+            assertThatThrownBy(() -> root.run(script("sleep 29.5"))).isInstanceOf(Failure.class);
+            assertThat(HOSTS.host("plain").exec("pgrep -fx 'sleep 29.5'").out()).isEmpty();
+        });
+    }
+
+    private void withChannelTimeout(String limit, ThrowingConsumer<HostAccess> work) throws Exception {
+        LabHost host = HOSTS.host("plain");
+        String file = "/etc/ssh/sshd_config.d/00-timeout.conf";
+        host.exec("echo 'ChannelTimeout session*=" + limit + "' > " + file + "; systemctl restart ssh");
+        try {
+            host.awaitSsh(Duration.ofSeconds(20));
+            work.accept(links.to("plain", ROOT));
+        } finally {
+            host.exec("rm " + file + "; systemctl restart ssh");
             host.awaitSsh(Duration.ofSeconds(20));
         }
     }

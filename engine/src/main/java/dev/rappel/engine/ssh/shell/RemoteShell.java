@@ -30,6 +30,8 @@ public final class RemoteShell {
 
     private static final Duration OPEN_TIMEOUT = Duration.ofSeconds(30);
 
+    private static final Duration MAX_SILENCE = Duration.ofSeconds(10);
+
     /** Scripts of at least this length are cached in the shell instead of being resent. */
     private static final int MIN_CACHED_LENGTH = 200;
 
@@ -204,7 +206,7 @@ public final class RemoteShell {
             }
             for (int i = 0; i < frames.size(); i++) {
                 current = scripts.get(i);
-                ScriptOutput output = exec.await(frames.get(i), deadline);
+                ScriptOutput output = await(frames.get(i), deadline);
                 if (output == null) {
                     throw timedOut(current);
                 }
@@ -231,12 +233,25 @@ public final class RemoteShell {
             // A host kills a fenced script itself if the run is not there at the deadline.
             throw System.nanoTime() - deadline > 0 && !exec.broken() && connection.isAlive()
                     ? timedOut(current)
-                    : ended();
+                    : ended(current);
         } finally {
             if (!usable) {
                 exec.abandon();
             }
         }
+    }
+
+    /** Keeps the channel busy meanwhile, because sshd's {@code ChannelTimeout} closes a silent one. */
+    private @Nullable ScriptOutput await(ScriptOutputParser frame, long deadline) throws InterruptedException {
+        while (deadline - System.nanoTime() > MAX_SILENCE.toNanos()) {
+            ScriptOutput output = exec.await(frame, System.nanoTime() + MAX_SILENCE.toNanos());
+            if (output != null) {
+                return output;
+            }
+            // The shell reads the empty line after the scripts, which have no access to its input.
+            int _ = exec.send(new byte[] {'\n'}, 1, Duration.ZERO);
+        }
+        return exec.await(frame, deadline);
     }
 
     /** Appends commands that print the next script's start marker on stdout and stderr. */
@@ -312,7 +327,12 @@ public final class RemoteShell {
                 : Double.toString(time.toMillis() / 1000.0);
     }
 
-    private Failure ended() {
+    private Failure ended(Script script) throws InterruptedException {
+        // A closed channel does not prove that the script has ended.
+        if (!exec.broken() && !isKiller && script.impact() instanceof Script.Impact.Any && !kill()) {
+            // The next connection does nothing before it has killed the script.
+            connection.close();
+        }
         if (exec.broken() || !connection.isAlive()) {
             return Failure.of(
                             Failure.Kind.UNREACHABLE,
@@ -325,7 +345,7 @@ public final class RemoteShell {
                         Failure.Kind.FAILED,
                         "the shell on %s exited while a script was running"
                                 .formatted(connection.target().name()))
-                .why("the shell was killed; the script may not have finished")
+                .why("it was killed, or sshd has closed its channel; the script may not have finished")
                 .evidence(ShellQuoting.lastLines(exec.rest(true), 5));
     }
 
