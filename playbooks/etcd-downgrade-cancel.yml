@@ -2,4 +2,7 @@
 #
 #   rappel run etcd-downgrade-cancel.yml -i INVENTORY
 
-- import_playbook: etcd-back-to-3.7.yml
+- import_playbook: etcd/put-back.yml
+  vars:
+    etcd_from: "3.6"
+    etcd_to: "3.7"

@@ -313,10 +313,14 @@ final class PlanAndRun {
         Plan plan = made.plan();
         Pace pace = requestedPace.orContinuing(resumed.map(RunHistory.Entry::run), plan);
         suggest(List.of());
-        new PaceRules(plan, made.session().loaded().plays()).check(pace, !output.json() && TerminalQuestions.canAsk());
+        PaceRules rules = new PaceRules(plan, made.session().loaded().plays());
+        boolean interactive = !output.json() && TerminalQuestions.canAsk();
+        // Only the options of this command must have an effect.
+        rules.check(requestedPace, interactive);
+        rules.check(pace, interactive);
         if (pace.slowsDown() && !output.json()) {
             output.text(List.of("Pace: " + String.join(" ", pace.options())
-                    + (pace.inherited() ? " (left from the resumed run; any pace option replaces it)" : "")));
+                    + (pace.inherited() ? " (with what the resumed run has left; --soak 0s alone removes that)" : "")));
         }
         return pace;
     }

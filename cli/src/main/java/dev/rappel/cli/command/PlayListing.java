@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.rappel.engine.plan.resolve.CallResolver;
+import dev.rappel.engine.playbook.model.Hook;
 import dev.rappel.engine.playbook.model.Play;
 import dev.rappel.engine.playbook.model.Playbook;
 import dev.rappel.engine.playbook.model.Task;
@@ -12,6 +13,7 @@ import dev.rappel.engine.secret.KnownSecrets;
 import dev.rappel.engine.text.TerminalCapabilities.TextStyle;
 import dev.rappel.engine.value.NameBindings;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -39,13 +41,16 @@ record PlayListing(
     /** @param selectedLater whether earlier plays decide which of the hosts take part */
     record Hosts(List<String> names, boolean selectedLater) {}
 
-    record ListedTask(String name, List<String> tags, boolean handler) {
+    record ListedTask(String name, List<String> tags, boolean handler, Optional<Hook> hook) {
         static ListedTask of(Task task) {
             // The name stays as it is written, because its variables may differ by host, or be secret.
             return new ListedTask(
                     CallResolver.title(task, _ -> new NameBindings.Unknown()),
-                    task.isHandler() ? List.of() : task.tags().stream().sorted().toList(),
-                    task.isHandler());
+                    task.isHandler() || task.hook().isPresent()
+                            ? List.of()
+                            : task.tags().stream().sorted().toList(),
+                    task.isHandler(),
+                    task.hook());
         }
     }
 
@@ -55,6 +60,7 @@ record PlayListing(
             for (Play play : playbook.plays()) {
                 List<ListedTask> tasks = play.tasks().stream()
                         .filter(task -> !task.scope().isCopy())
+                        .sorted(Comparator.comparing(task -> !task.hook().equals(Optional.of(Hook.BEFORE))))
                         .map(ListedTask::of)
                         .toList();
                 List<String> tags = tasks.stream()
@@ -86,6 +92,9 @@ record PlayListing(
             lines.add("  tasks (" + listed.size() + "):");
             listed.forEach(task -> lines.add("    " + style.line(task.name())
                     + (task.handler() ? "   (handler)" : "")
+                    + task.hook()
+                            .map(hook -> "   (" + hook.keyword() + " hook)")
+                            .orElse("")
                     + (task.tags().isEmpty() ? "" : "   tags: " + style.line(String.join(", ", task.tags())))));
         });
         tags.ifPresent(listed ->
@@ -107,6 +116,7 @@ record PlayListing(
             for (ListedTask task : listed) {
                 ObjectNode node =
                         array.addObject().put("name", secrets.mask(task.name())).put("handler", task.handler());
+                task.hook().ifPresent(hook -> node.put("hook", hook.keyword()));
                 task.tags().stream().map(secrets::mask).forEach(node.putArray("tags")::add);
             }
         });

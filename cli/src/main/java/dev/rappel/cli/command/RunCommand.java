@@ -188,6 +188,7 @@ public final class RunCommand implements Callable<Integer> {
                 preview.dryRun(playbooks, selected, become, paceOptions.pace(), now -> {
                     run.suggest(List.of(new NextCommands(now, run.secrets()).plan()));
                     condition.check(now);
+                    run.suggest(List.of());
                 });
             case RUN -> run.execute(playbooks, selected, savedBecome, condition);
         };

@@ -5,6 +5,7 @@ import dev.rappel.cli.session.RunHistory;
 import dev.rappel.cli.terminal.CommandOutput;
 import dev.rappel.engine.event.NextCommand;
 import dev.rappel.engine.journal.RecordedRun;
+import dev.rappel.engine.ledger.OpenHooks;
 import dev.rappel.engine.plan.Plan;
 import dev.rappel.engine.report.NextCommandText;
 import dev.rappel.engine.text.BundledPlaybooks;
@@ -27,6 +28,7 @@ final class UnfinishedRunWarning {
         }
         try {
             RunHistory runs = RunHistory.ofThisUser();
+            runs.dueHooksBefore(plan).forEach((run, hooks) -> printDueHooks(run, hooks, output));
             if (plan.isReadOnly() && plan.blocked()) {
                 Optional<RunHistory.Entry> entry = runs.unfinishedOnHostsOf(plan);
                 if (entry.isPresent()) {
@@ -38,6 +40,14 @@ final class UnfinishedRunWarning {
         } catch (Failure unreadable) {
             // A plan needs no history.
         }
+    }
+
+    private static void printDueHooks(String run, List<OpenHooks> hooks, CommandOutput output) {
+        List<String> lines = new ArrayList<>(List.of("what the `before` hook of run " + run
+                + " has done, such as draining a host, may still be in effect:"));
+        hooks.forEach(open -> lines.add("  " + open.line()));
+        lines.add("finish it first: rappel resume " + run);
+        output.warnings(List.of(String.join("\n", lines)));
     }
 
     private static void printUnfinished(RecordedRun run, List<NextCommand> next, CommandOutput output) {

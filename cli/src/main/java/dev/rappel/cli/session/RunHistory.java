@@ -3,6 +3,7 @@ package dev.rappel.cli.session;
 import dev.rappel.engine.event.NextCommand;
 import dev.rappel.engine.journal.JournalReader;
 import dev.rappel.engine.journal.RecordedRun;
+import dev.rappel.engine.ledger.OpenHooks;
 import dev.rappel.engine.plan.Plan;
 import dev.rappel.engine.plan.PlanDirectory;
 import dev.rappel.engine.plan.PlanRequest;
@@ -16,11 +17,12 @@ import java.nio.file.StandardOpenOption;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -132,24 +134,45 @@ public record RunHistory(Path directory, Optional<Path> former) {
      */
     List<Entry> unfinished() throws Failure {
         List<Entry> unfinished = new ArrayList<>();
-        Set<List<Object>> repeated = new HashSet<>();
-        Set<List<List<String>>> finished = new HashSet<>();
+        List<RecordedRun> later = new ArrayList<>();
         for (Entry entry : recent(onHosts(), MAX_SEARCHED)) {
             RecordedRun run = entry.run();
-            if (run.isDone() && !run.isUndo()) {
-                repeated.add(work(run));
-                finished.add(List.of(run.plan().request().arguments(), PlanDirectory.inventories(run.plan())));
-            } else if (!run.isDone()
+            if (!run.isDone()
                     && run.hasChanges()
                     && !run.wasRefused()
                     && !run.isAdHoc()
-                    && !repeated.contains(work(run))
-                    && rollbacks(run).noneMatch(finished::contains)
+                    && (later.stream().noneMatch(other -> supersedes(other, run))
+                            || !dueHooks(run, later).isEmpty())
                     && withSuccessors(entry).size() == 1) {
                 unfinished.add(entry);
             }
+            later.add(run);
         }
         return unfinished;
+    }
+
+    /** Returns the {@code after} hooks that ended runs on the plan's inventory have left undone, by the name of the run. */
+    public Map<String, List<OpenHooks>> dueHooksBefore(Plan plan) throws Failure {
+        Map<String, List<OpenHooks>> due = new TreeMap<>();
+        for (Entry entry : recent(unsuccessful(), MAX_SEARCHED)) {
+            RecordedRun run = entry.run();
+            if (!(run.state() instanceof RecordedRun.State.Running)
+                    && !run.dueHooks().isEmpty()
+                    && shareInventory(run.plan(), plan)
+                    && withSuccessors(entry).size() == 1) {
+                due.put(run.name(), dueHooks(run, since(run.began())));
+            }
+        }
+        due.values().removeIf(List::isEmpty);
+        return due;
+    }
+
+    /** Reads only the end of each journal, because every plan asks. */
+    private List<Path> unsuccessful() throws Failure {
+        return onHosts().stream()
+                .limit(MAX_SEARCHED)
+                .filter(run -> !JournalReader.endsInSuccess(journalOf(run)))
+                .toList();
     }
 
     /** Returns the latest of the recent runs whose changes are still in place and can be reverted. */
@@ -169,8 +192,7 @@ public record RunHistory(Path directory, Optional<Path> former) {
 
     /** Returns the latest {@link #unfinished} run of the same playbooks, if a new run would skip tasks that it has left. */
     public Optional<RecordedRun> withFollowUpsMissedBy(Plan plan) throws Failure {
-        // Every plan asks, so the journals are read only if one of them has not succeeded.
-        if (onHosts().stream().limit(MAX_SEARCHED).allMatch(run -> JournalReader.endsInSuccess(journalOf(run)))) {
+        if (unsuccessful().isEmpty()) {
             return Optional.empty();
         }
         return unfinished().stream()
@@ -363,15 +385,43 @@ public record RunHistory(Path directory, Optional<Path> former) {
         return List.of(Set.copyOf(plan.directFiles()), plan.request().cluster());
     }
 
-    /** Returns the arguments of {@code run} with which a stopped run offers to roll it back, and its inventories. */
-    private static Stream<List<List<String>>> rollbacks(RecordedRun run) {
-        return run.next().stream()
-                .filter(command -> command.purpose() == NextCommand.Purpose.ROLLBACK)
-                .map(command -> List.of(
-                        command.arguments().stream()
-                                .skip(1)
-                                .takeWhile(argument -> !argument.equals(PlanDirectory.OPTION))
-                                .toList(),
-                        PlanDirectory.inventories(run.plan())));
+    /** Whether a later run has repeated a stopped one, or is the rollback that it has offered. */
+    private static boolean supersedes(RecordedRun later, RecordedRun stopped) {
+        return later.isDone()
+                && !later.isUndo()
+                && (work(later).equals(work(stopped)) || isRollback(later.plan(), stopped));
+    }
+
+    /** The variables may differ from the offer, which masks secrets. So may the name, if it imports the offered playbook. */
+    private static boolean isRollback(Plan later, RecordedRun stopped) {
+        return shareInventory(later, stopped.plan())
+                && later.request().limit().equals(stopped.plan().request().limit())
+                && stopped.next().stream()
+                        .filter(command -> command.purpose() == NextCommand.Purpose.ROLLBACK)
+                        .map(command -> playbookName(command.arguments().get(1)))
+                        .anyMatch(offered -> later.files().stream()
+                                .anyMatch(file -> playbookName(file.path()).equals(offered)));
+    }
+
+    private static String playbookName(String path) {
+        return path.substring(path.lastIndexOf('/') + 1).replaceFirst("\\.ya?ml$", "");
+    }
+
+    /** One of them may have further inventories, which add the variables of the hooks, for example. */
+    private static boolean shareInventory(Plan one, Plan other) {
+        List<String> ones = PlanDirectory.inventories(one);
+        List<String> others = PlanDirectory.inventories(other);
+        return one.request().cluster().equals(other.request().cluster())
+                && (ones.containsAll(others) || others.containsAll(ones));
+    }
+
+    /** Omits the hosts on which a later run has finished its own hooks. */
+    private static List<OpenHooks> dueHooks(RecordedRun run, List<RecordedRun> later) {
+        return run.dueHooks().stream()
+                .filter(open -> later.stream()
+                        .noneMatch(other -> !other.name().equals(run.name())
+                                && shareInventory(other.plan(), run.plan())
+                                && other.hasClosedHooksOf(open.host())))
+                .toList();
     }
 }

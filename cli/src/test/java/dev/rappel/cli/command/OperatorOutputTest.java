@@ -247,4 +247,49 @@ final class OperatorOutputTest {
 
         assertThat(directory.resolve("conf")).hasContent("new");
     }
+
+    private void writeRollWithHooks() throws IOException {
+        write("roll.yml", """
+    - hosts: all
+      strategy:
+        serial: 1
+        before: [{name: Drain, shell: 'touch @/drained'}]
+        after: [{name: Enable, shell: 'test -e @/repaired && rm @/drained'}]
+      tasks:
+        - {name: Restart, command: {argv: [touch, '@/restarted'], creates: '@/restarted', disrupts: app}}
+    """);
+    }
+
+    @Test
+    void other_plans_warn_of_a_due_hook_until_the_printed_command_has_run() throws Exception {
+        writeRollWithHooks();
+        playbook("health.yml", "debug: {msg: well}");
+        write("other.yml", Files.readString(directory.resolve("hosts.yml")));
+        rappel("run @/roll.yml -i @/hosts.yml -y").expect(3);
+
+        assertThat(rappel("run @/health.yml -i @/other.yml").err()).doesNotContain("hook");
+        assertThat(rappel("run @/health.yml -i @/hosts.yml").err())
+                .contains("one has not finished its `after` hook: Enable");
+        String warning = rappel("run @/roll.yml -i @/hosts.yml -y").expect(0).err();
+        assertThat(directory.resolve("drained")).exists();
+
+        write("repaired", "");
+        rappel(warning.lines()
+                                .filter(line -> line.contains("finish it first"))
+                                .findFirst()
+                                .orElseThrow()
+                                .replaceFirst(".*: rappel ", "")
+                        + " -y")
+                .expect(0);
+        assertThat(directory.resolve("drained")).doesNotExist();
+        assertThat(rappel("run @/health.yml -i @/hosts.yml").err()).doesNotContain("hook");
+    }
+
+    @Test
+    void hooks_are_listed_around_the_tasks() throws Exception {
+        writeRollWithHooks();
+
+        assertThat(rappel("run @/roll.yml -i @/hosts.yml --list-tasks").out())
+                .containsSubsequence("Drain   (before hook)", "Restart", "Enable   (after hook)");
+    }
 }

@@ -8,6 +8,7 @@ import dev.rappel.engine.json.ValueJson;
 import dev.rappel.engine.ledger.Entry;
 import dev.rappel.engine.ledger.HostRecord;
 import dev.rappel.engine.ledger.Ledger;
+import dev.rappel.engine.ledger.OpenHooks;
 import dev.rappel.engine.ledger.Outline;
 import dev.rappel.engine.ledger.Subject;
 import dev.rappel.engine.ledger.Subjects;
@@ -449,6 +450,21 @@ public final class RecordedRun {
                 .map(Event.PaceSet.class::cast)
                 .findFirst()
                 .filter(_ -> !isPaused());
+    }
+
+    /** Returns the hosts whose {@code after} hook is due. */
+    public List<OpenHooks> dueHooks() {
+        return folded().ledger().openHooks().stream()
+                .filter(open -> !open.titles().isEmpty())
+                .toList();
+    }
+
+    /** Whether the run has finished the hooks of a host. */
+    public boolean hasClosedHooksOf(String host) {
+        return events.stream()
+                .anyMatch(event -> event instanceof Event.HooksProgressed hooks
+                        && hooks.stage() == OpenHooks.Stage.CLOSED
+                        && hooks.host().equals(host));
     }
 
     /** Whether the run completed its plan. */

@@ -166,7 +166,17 @@ public record RunSummaryText(OutputSanitizer style, boolean isUndo, LocalWriters
                 + (rolledBack == 0 ? "" : rolledBack + " " + reverted(isUndo) + ", ")
                 + OutputSanitizer.time(ended.took())
                 + (leftOut.isEmpty() ? "" : ". Left out: " + style.line(HostNameRanges.brief(leftOut)));
-        if (ended.failure().isEmpty()) {
+        if (ended.failure()
+                .filter(failure -> failure.kind() == Failure.Kind.PAUSED)
+                .isPresent()) {
+            // Most hosts of a paused roll count as changed only because a release was staged on them.
+            long done = ended.hosts().stream()
+                    .filter(h -> h.standing() == HostStatus.DONE)
+                    .count();
+            return style.paint(TextStyle.BOLD, verdict(Failure.Kind.PAUSED)) + " " + done + " of "
+                    + QuantityText.count(ended.hosts().size() - leftOut.size(), "host") + " done, "
+                    + OutputSanitizer.time(ended.took()) + ".";
+        } else if (ended.failure().isEmpty()) {
             boolean partial = ended.hosts().stream().anyMatch(h -> h.standing() == HostStatus.PARTLY_PUT_BACK);
             return (partial ? style.paint(TextStyle.WARNING, "Done in part.") : style.paint(TextStyle.ADDED, "Done."))
                     + " " + numbers + ".";
@@ -174,8 +184,7 @@ public record RunSummaryText(OutputSanitizer style, boolean isUndo, LocalWriters
         boolean stuck = ended.hosts().stream().anyMatch(h -> h.standing() == HostStatus.STUCK);
         String word =
                 stuck ? "Manual action needed." : verdict(ended.failure().get().kind());
-        return style.paint(ended.failure().get().kind() == Failure.Kind.PAUSED ? TextStyle.BOLD : TextStyle.ERROR, word)
-                + " " + numbers + ".";
+        return style.paint(TextStyle.ERROR, word) + " " + numbers + ".";
     }
 
     /** A task that has failed halfway has changed its host too, although it is not among the host's changed tasks. */

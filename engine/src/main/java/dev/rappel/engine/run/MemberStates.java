@@ -55,14 +55,22 @@ record MemberStates(RunLog log, RunControl control, Plan plan, RunHosts hosts, G
     private boolean unitsAreActive(int play, String host) throws Failure, InterruptedException {
         for (Entry change : changes(play, host)) {
             for (String unit : change.loadsService() ? Subjects.units(change) : List.<String>of()) {
-                if (!UnitStatus.query(
-                                hosts.connect(change.on(), change.invocation().user()), unit)
-                        .isActive()) {
+                UnitStatus status = UnitStatus.query(
+                        hosts.connect(change.on(), change.invocation().user()), unit);
+                if (!status.isActive() && !(change.hasSucceeded() && isNeverActive(status))) {
                     return false;
                 }
             }
         }
         return true;
+    }
+
+    /** Whether systemd does not run the service, or the unit is a job that has finished. */
+    private static boolean isNeverActive(UnitStatus status) {
+        return status.get("ActiveState").isEmpty()
+                || status.get("LoadState").equals("not-found")
+                || (status.get("Type").equals("oneshot")
+                        && status.get("ActiveState").equals("inactive"));
     }
 
     /** Returns a line for each guarded member of the host, such as {@code db serves, 3.6.14, leader}. */

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.rappel.engine.event.Event;
 import dev.rappel.engine.event.NextCommand;
 import dev.rappel.engine.journal.RecordedRun;
+import dev.rappel.engine.plan.Plan;
 import dev.rappel.engine.run.control.Pace;
 import dev.rappel.engine.text.Failure;
 import java.nio.file.Files;
@@ -162,5 +163,20 @@ final class PaceTest {
         assertRefused(stopAfter(1), PlayYaml.roll(EDIT) + PlayYaml.roll(RESTART), "has not loaded");
 
         assertThat(trial.kindOf(PlayYaml.roll(EDIT, RESTART))).isEqualTo(Failure.Kind.PAUSED);
+    }
+
+    @Test
+    void a_further_option_keeps_the_pace_of_a_failed_run_and_a_zero_soak_drops_it() throws Exception {
+        Optional<Duration> minute = Optional.of(Duration.ofMinutes(1));
+        trial.pace = new Pace(false, minute, OptionalInt.empty(), false);
+        trial.run(PlayYaml.roll(RESTART, "keep: {key: last, value: x, mode: fails}"));
+        Optional<RecordedRun> failed = RecordedRun.read(trial.journal);
+        Plan plan = failed.orElseThrow().plan();
+
+        assertThat(CONFIRM.orContinuing(failed, plan).options()).containsExactly("--confirm", "--soak 1m");
+        assertThat(new Pace(false, Optional.of(Duration.ZERO), OptionalInt.empty(), false)
+                        .orContinuing(failed, plan)
+                        .slowsDown())
+                .isFalse();
     }
 }

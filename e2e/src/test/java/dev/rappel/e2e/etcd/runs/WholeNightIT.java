@@ -113,6 +113,7 @@ final class WholeNightIT {
 
                 run(0, printed(failure, "run \\S*etcd-(?:back-to|downgrade-cancel)") + " -y");
                 assertThat(versions().values()).containsOnly(from);
+                assertThat(run(0, "rappel status")).doesNotContain("unfinished");
                 assertNothingIsLeft(services);
                 // Each member was silenced on the way there. Two had to come back.
                 assertThat(services.expiredSilences())
@@ -145,7 +146,7 @@ final class WholeNightIT {
         }
 
         private void checkDuringThePause() throws Exception {
-            assertThat(run(0, "rappel status")).contains("paused");
+            assertThat(run(0, "rappel status")).contains("Paused. 1 of 3 hosts done");
             Operator.run(roll, 0, Command.PLAYBOOKS.resolve("etcd-health.yml"));
             Operator.run(roll, 0, Command.PLAYBOOKS.resolve("etcd-backup.yml"));
         }

@@ -79,7 +79,10 @@ final class PlaybookFileLoader {
         Diagnostic missing =
                 Diagnostic.error(PlaybookErrorCode.NO_SUCH_FILE, "file `" + file + "` does not exist", place);
         if (!Path.of(path).isAbsolute()) {
-            missing = missing.note("relative paths are resolved against the directory of the file that contains them");
+            missing = missing.note(
+                    from.toString().isEmpty()
+                            ? "it was looked up in the working directory"
+                            : "relative paths are resolved against the directory of the file that contains them");
         }
         List<String> near = siblings(file);
         Path name = file.getFileName();

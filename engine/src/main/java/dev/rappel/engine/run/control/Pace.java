@@ -16,21 +16,26 @@ import java.util.OptionalInt;
  * @param confirm whether to ask before each further member
  * @param soak how long to watch each member, in place of the play's own time
  * @param stopAfter how many members to change before the run pauses
- * @param inherited whether it comes from the run that this one resumes
+ * @param inherited whether it continues that of the run which this one resumes
  */
 public record Pace(boolean confirm, Optional<Duration> soak, OptionalInt stopAfter, boolean inherited) {
     public static final Pace NONE = new Pace(false, Optional.empty(), OptionalInt.empty(), false);
 
-    /** Returns this pace if it is set, and otherwise the one with which a resumed run ends as the earlier one would have. */
+    /**
+     * Adds what the resumed run has left of its pace, so that a further option never drops a wait. {@code --soak 0s} alone
+     * drops all of it.
+     */
     public Pace orContinuing(Optional<RecordedRun> resumed, Plan plan) {
-        return resumed.filter(_ -> !isSet() && !plan.resumed().isUndo())
+        return resumed.filter(_ -> (!isSet() || slowsDown()) && !plan.resumed().isUndo())
                 .flatMap(RecordedRun::unfinishedPace)
                 .map(earlier -> new Pace(
-                        earlier.confirm(),
-                        earlier.soak(),
-                        earlier.leave().stream()
-                                .map(leave -> Math.max(0, new PlannedTurns(plan).size() - leave))
-                                .findFirst(),
+                        confirm || earlier.confirm(),
+                        soak.or(earlier::soak),
+                        stopAfter.isPresent()
+                                ? stopAfter
+                                : earlier.leave().stream()
+                                        .map(leave -> Math.max(0, new PlannedTurns(plan).size() - leave))
+                                        .findFirst(),
                         true))
                 .orElse(this);
     }

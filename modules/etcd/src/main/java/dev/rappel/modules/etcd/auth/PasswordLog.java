@@ -81,7 +81,7 @@ public record PasswordLog(HostAccess host, MemberAccessByHost connections) {
         return Act.quiet(
                         Act.Kind.CHANGE,
                         "raft snapshots",
-                        "one on each member, so that a new 3.4 member gets no empty passwords")
+                        "one on each member, so that a new 3.4 member gets no empty passwords;")
                 .withNote("appends up to snapshot-count empty log entries, by default 100,000; this can take minutes");
     }
 
@@ -106,7 +106,7 @@ public record PasswordLog(HostAccess host, MemberAccessByHost connections) {
                                             + cluster.on(name)
                                                     .orElseThrow()
                                                     .status()
-                                                    .raftApplied() + ", short of its snapshot-count",
+                                                    .raftApplied() + ", of up to snapshot-count (by default 100,000)",
                                     "run again, which continues; or raise etcd_raft_snapshot_timeout"))
                             .toList();
                 });

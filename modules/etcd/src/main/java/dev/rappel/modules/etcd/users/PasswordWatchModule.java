@@ -91,7 +91,13 @@ public record PasswordWatchModule() implements Module<PasswordWatchArguments, Em
                 .isPresent();
         List<ClusterProblem> problems = (changed ? state : state.disputed()).problems();
         if (!problems.isEmpty()) {
-            return new Change.Blocked<>(ClusterProblem.seen(problems), ClusterProblem.help(problems));
+            String exposed = state.hosts().stream().filter(state::exposes).collect(Collectors.joining(", "));
+            // A plan changes nothing, so it cannot stop them.
+            String advice = exposed.isEmpty()
+                    ? ""
+                    : "\nuntil then, anybody can log in through " + exposed
+                            + ": keep clients away, or repair it at once";
+            return new Change.Blocked<>(ClusterProblem.seen(problems), ClusterProblem.help(problems) + advice);
         }
         if (state.isEnabled() && revisions(state).distinct().count() > 1) {
             return new Change.Blocked<>(

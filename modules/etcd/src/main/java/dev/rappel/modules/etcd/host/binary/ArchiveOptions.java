@@ -48,8 +48,8 @@ public record ArchiveOptions(
                 .map(text -> text.replaceFirst("^sha256:", ""));
         if (digest.isPresent() && !digest.get().matches("[0-9a-f]{64}")) {
             throw new IllegalArgumentException(
-                    "`%s` (etcd_%s) must be 64 hexadecimal digits, as `sha256sum` prints them"
-                            .formatted(argument, argument));
+                    "`%s` (etcd_%s) must be 64 hexadecimal digits, as `sha256sum` prints them, and is `%s`"
+                            .formatted(argument, argument, digest.get()));
         }
         return digest;
     }
