@@ -19,6 +19,7 @@ import io.grpc.netty.NettyServerBuilder;
 import io.grpc.stub.StreamObserver;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 final class SpaceAlarmModuleTest {
@@ -50,6 +51,7 @@ final class SpaceAlarmModuleTest {
     }
 
     @Test
+    @Tag("shell")
     void reports_a_database_that_is_still_too_large() throws Exception {
         Server server = NettyServerBuilder.forAddress(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0))
                 .addService(new Member())
