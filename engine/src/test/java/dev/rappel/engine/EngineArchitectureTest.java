@@ -74,7 +74,7 @@ final class EngineArchitectureTest {
             .whereLayer("text")
             .mayNotAccessAnyLayer()
             .whereLayer("secret")
-            .mayOnlyAccessLayers("text")
+            .mayOnlyAccessLayers("platform", "text")
             .whereLayer("value")
             .mayOnlyAccessLayers("secret", "text")
             .whereLayer("json")

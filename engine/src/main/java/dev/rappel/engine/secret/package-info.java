@@ -4,7 +4,7 @@
  * <p>{@link dev.rappel.engine.secret.KnownSecrets} collects the secrets of a command and masks them in any text.
  * Digests of values that may be secret are keyed with a {@link dev.rappel.engine.secret.DigestKey}.
  *
- * <p>Depends only on {@code text}.
+ * <p>Depends only on {@code platform} and {@code text}.
  */
 @NullMarked
 package dev.rappel.engine.secret;
