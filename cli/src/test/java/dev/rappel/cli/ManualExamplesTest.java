@@ -105,6 +105,8 @@ final class ManualExamplesTest {
         write("variables.yml", VARIABLES);
         write("web.ini", "[web]\nweb1\nweb2\n");
         write("app.conf.mustache", "");
+        write("drain.yml", "- debug: {msg: drain}\n");
+        write("enable.yml", "- debug: {msg: enable}\n");
         write("templates/app.conf.mustache", "");
         write("templates/app.conf.j2", "");
         write("guards/ledger.yml", guardKeysExcept(Set.of()));

@@ -21,11 +21,11 @@ public final class LoopbackProxy implements AutoCloseable {
     /** @param credentials {@code USER:PASSWORD} */
     public LoopbackProxy(String credentials) throws IOException {
         authorization = "Basic " + Base64.getEncoder().encodeToString(credentials.getBytes(StandardCharsets.UTF_8));
-        Thread.startVirtualThread(() -> {
+        Thread.ofPlatform().daemon().start(() -> {
             try {
                 while (true) {
                     Socket client = listener.accept();
-                    Thread.startVirtualThread(() -> serve(client));
+                    Thread.ofPlatform().daemon().start(() -> serve(client));
                 }
             } catch (IOException _) {
                 // The proxy was closed.
@@ -54,7 +54,7 @@ public final class LoopbackProxy implements AutoCloseable {
             tunnels.add(target);
             try (Socket server = new Socket(LOOPBACK, Integer.parseInt(target.substring(target.indexOf(':') + 1)))) {
                 reply(client, "200 Connection established");
-                Thread.startVirtualThread(() -> copy(client, server));
+                Thread.ofPlatform().daemon().start(() -> copy(client, server));
                 copy(server, client);
             }
         } catch (IOException _) {

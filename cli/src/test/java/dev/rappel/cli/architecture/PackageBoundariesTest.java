@@ -20,13 +20,14 @@ final class PackageBoundariesTest {
     @ArchTest
     static final ArchRule playbook = boundary(
             "engine.playbook",
-            "AnsibleCoreUse AnsibleFrontEnd AnsibleSettings BlockSection BuiltInNames HostSelection Notification ResultFormat ResultRules TaskScope"
+            "AnsibleCoreUse AnsibleFrontEnd AnsibleSettings BlockSection BuiltInNames Hook HostSelection Notification ResultFormat ResultRules TaskScope"
                     + " TaskSequence BecomeSettings ConditionalInclude DocumentKind EnabledGuards ExtraVariables Play PlayNames Playbook PlaybookContext"
                     + " PlaybookErrorCode PlaybookReader PlaybookSchema RetrySettings Strategy TagSelection Task"
                     + " TemplatedValue TemplatedValueEvaluator UnknownDelegateDiagnostic");
 
     @ArchTest
-    static final ArchRule run = boundary("engine.run", "PlanRunner Prompter RunSettings StopCause TimeSource");
+    static final ArchRule run =
+            boundary("engine.run", "Pace PaceRules PlanRunner Prompter RunSettings StopCause TimeSource");
 
     @ArchTest
     static final ArchRule ssh =
