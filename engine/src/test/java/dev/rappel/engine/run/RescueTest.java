@@ -314,4 +314,27 @@ final class RescueTest {
                         new PlannedOutcome.Later("only on failure; runs again: its end was not recorded"),
                         new PlannedOutcome.Later("only on failure"));
     }
+
+    @Test
+    void a_variable_with_the_field_failed_is_an_ordinary_condition() throws Exception {
+        String task = "{keep: {key: %s, value: x}, vars: {job: {failed: true}}, when: job.failed}";
+
+        assertThat(run(
+                                "hosts: h1",
+                                "%s, {block: [%s], always: [%s]}",
+                                task.formatted("plain"),
+                                task.formatted("body"),
+                                task.formatted("always"))
+                        .failure())
+                .isEmpty();
+
+        assertThat(done("h1")).containsExactly("put plain=x", "put body=x", "put always=x");
+        assertThat(trial.all(Event.RunStarted.class)
+                        .getFirst()
+                        .plan()
+                        .plays()
+                        .getFirst()
+                        .tasks())
+                .noneMatch(planned -> planned.onFailure());
+    }
 }

@@ -61,14 +61,14 @@ public final class FailurePaths {
     /** Whether only the run can tell if a host reaches the current task. */
     public boolean isDeferred(int task, String host) {
         BlockFlow flow = Objects.requireNonNull(flows.get(host));
-        return play.tasks().get(task).runsOnlyOnFailure() || flow.next() != task || flow.isUnwinding();
+        return play.runsOnlyOnFailure(play.tasks().get(task)) || flow.next() != task || flow.isUnwinding();
     }
 
     /** Whether the current task follows a failure that the plan does not predict. */
     public boolean isOffPath(int task, String host) {
         BlockFlow flow = Objects.requireNonNull(flows.get(host));
         Task current = play.tasks().get(task);
-        return current.isRescue() ? flow.next() != task : current.runsOnlyOnFailure() && !flow.hasRescued();
+        return current.isRescue() ? flow.next() != task : play.runsOnlyOnFailure(current) && !flow.hasRescued();
     }
 
     /** Records that the current task fails on a host, and is rescued. */

@@ -364,7 +364,7 @@ public final class Planner {
                         task.module().name(),
                         task.span().at(),
                         hostIterations.stream().noneMatch(host -> host.mayChangeHost),
-                        task.runsOnlyOnFailure(),
+                        play.runsOnlyOnFailure(task),
                         follows,
                         executors.stream()
                                 .filter(host -> calls.isChangedEarlier(task, host))
@@ -480,7 +480,9 @@ public final class Planner {
             provisional.record(task, name, call);
             call = call.certain();
             if (call.outcome() instanceof PlannedOutcome.Blocked failure && isRescued(evaluation, resolved)) {
-                call = deferred ? PlannedCallResult.later(deferredBy(task)) : PlannedCallResult.rescued(failure);
+                call = deferred
+                        ? PlannedCallResult.later(deferredBy(evaluation.play(), task))
+                        : PlannedCallResult.rescued(failure);
                 own.fails |= !deferred;
             }
             if (call.outcome() instanceof PlannedOutcome.Later later) {
@@ -574,7 +576,7 @@ public final class Planner {
             case CallResolution.Skipped(String condition) -> PlannedCallResult.skipped(task, condition);
             case CallResolution.Invalid(var diagnostic)
             when deferred && !diagnostic.code().isRescuable() -> PlannedCallResult.of(blocked(task, diagnostic));
-            case CallResolution _ when deferred -> later(evaluation, deferredBy(task));
+            case CallResolution _ when deferred -> later(evaluation, deferredBy(evaluation.play(), task));
             case CallResolution.Ready<?, ?> _ -> PlannedCallResult.later(PlannedCallResult.EARLIER);
             case CallResolution.Later(var names) -> later(evaluation, String.join(", ", names));
             case CallResolution.Invalid(var diagnostic) ->
@@ -588,8 +590,8 @@ public final class Planner {
         };
     }
 
-    private static String deferredBy(Task task) {
-        return task.runsOnlyOnFailure() ? "only on failure" : PlannedCallResult.EARLIER;
+    private static String deferredBy(Play play, Task task) {
+        return play.runsOnlyOnFailure(task) ? "only on failure" : PlannedCallResult.EARLIER;
     }
 
     /** Whether the call only judges values, as {@code assert} and {@code fail} do. Native playbooks list every blocker. */

@@ -44,7 +44,9 @@ final class PredictedLedger {
         Set<String> passed = new HashSet<>();
         for (PlannedStep step : steps) {
             PlannedOutcome outcome = plan.outcomeAt(step.place());
-            if (step.task().runsOnlyOnFailure() || step.task().hook().isPresent() || passed.contains(step.host())) {
+            if (step.evaluation().play().runsOnlyOnFailure(step.task())
+                    || step.task().hook().isPresent()
+                    || passed.contains(step.host())) {
                 continue;
             }
             List<Entry> entries = ledger.computeIfAbsent(step.host(), _ -> new ArrayList<>());

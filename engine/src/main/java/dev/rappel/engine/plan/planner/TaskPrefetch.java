@@ -37,7 +37,7 @@ final class TaskPrefetch implements AutoCloseable {
         // Skip run_once tasks, which would otherwise be observed on every host, and rescue tasks, which are not
         // observed.
         List<Task> perHost = tasks.stream()
-                .filter(t -> !t.runOnce() && !t.runsOnlyOnFailure())
+                .filter(t -> !t.runOnce() && !play.runsOnlyOnFailure(t))
                 .toList();
         if (perHost.size() > 1) {
             hosts.forEach(host -> this.hosts.put(host.name(), host));

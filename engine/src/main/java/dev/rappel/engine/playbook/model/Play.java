@@ -142,6 +142,13 @@ public record Play(
         return tasks.subList(0, end);
     }
 
+    /** Whether a task is a rescue, or tests in an {@code always} that a task of its block has failed. */
+    public boolean runsOnlyOnFailure(Task task) {
+        return task.isRescue()
+                || (task.sections().stream().anyMatch(section -> section.part() == BlockSection.Part.ALWAYS)
+                        && tasks.stream().anyMatch(task::followsFailureOf));
+    }
+
     /** Returns the indexes of a hook's tasks. */
     public List<Integer> indexesOf(Hook hook) {
         return IntStream.range(body().size(), tasks.size())

@@ -12,7 +12,6 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.SequencedMap;
 import java.util.Set;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -57,8 +56,6 @@ public record Task(
         OptionalInt throttle,
         Set<String> tags,
         SourceSpan span) {
-
-    private static final Pattern FAILED_RESULT = Pattern.compile("\\w+\\.failed");
 
     public Task {
         arguments = Collections.unmodifiableSequencedMap(new LinkedHashMap<>(arguments));
@@ -185,14 +182,16 @@ public record Task(
         return sections.stream().anyMatch(section -> section.part() == BlockSection.Part.RESCUE);
     }
 
-    /** Whether the task is a rescue, or has the condition {@code RESULT.failed}. Native tasks cannot ignore a failure. */
-    public boolean runsOnlyOnFailure() {
-        return isRescue()
-                || (!isAnsible()
-                        && conditions().stream()
-                                .anyMatch(condition -> FAILED_RESULT
-                                        .matcher(condition.text().strip())
-                                        .matches()));
+    /** Whether the task is in the {@code always} of another task's block, with the condition that that task has failed. */
+    boolean followsFailureOf(Task other) {
+        return other.register().isPresent()
+                && !isAnsible()
+                && sections.stream()
+                        .anyMatch(section -> section.part() == BlockSection.Part.ALWAYS
+                                && other.sections().contains(new BlockSection(section.block(), BlockSection.Part.BODY)))
+                && conditions().stream()
+                        .anyMatch(condition ->
+                                condition.text().strip().equals(other.register().get() + ".failed"));
     }
 
     /** Whether the task runs only if it has been notified. */
