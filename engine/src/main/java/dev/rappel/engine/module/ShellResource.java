@@ -8,20 +8,32 @@ import java.util.Objects;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Loads shell code from resources. A line {@code # include: FILE} stands for that library of this package. */
+/**
+ * Loads shell code from resources. A line {@code # include: FILE} stands for that library of this package, and {@code #
+ * include: ./FILE} for one beside the script.
+ */
 public final class ShellResource {
     private static final Pattern INCLUDE = Pattern.compile("(?m)^# include: (\\S+)\n");
 
     /** The functions {@code flush PATH…} and {@code replace_files NEW TARGET…}, for scripts that are not resources. */
-    public static final String DURABLE = compact(ShellResource.class, "durable.sh");
+    public static final String DURABLE = library("durable.sh");
 
     private ShellResource() {}
+
+    /** Loads a library of this package, for scripts that are not resources. */
+    public static String library(String file) {
+        return compact(ShellResource.class, file);
+    }
+
+    private static String library(Class<?> owner, String file) {
+        return file.startsWith("./") ? compact(owner, file.substring(2)) : library(file);
+    }
 
     /** Loads a script from the package of the given class. */
     public static String text(Class<?> owner, String file) {
         try (InputStream in = owner.getResourceAsStream(file)) {
             return INCLUDE.matcher(new String(Objects.requireNonNull(in, file).readAllBytes(), StandardCharsets.UTF_8))
-                    .replaceAll(line -> Matcher.quoteReplacement(compact(ShellResource.class, line.group(1))));
+                    .replaceAll(line -> Matcher.quoteReplacement(library(owner, line.group(1))));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

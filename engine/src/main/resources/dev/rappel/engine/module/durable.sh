@@ -26,13 +26,6 @@ flush() {
   fsync "$@" / 2>/dev/null || :
 }
 
-# Flushes everything under the directory $1.
-flush_tree() {
-  flush "$1" || return
-  case $fsync_kind in *GNU*) set -- "$1" -- ;; *) set -- "$1" -d ;; esac
-  find "$1" -xdev \( -type f -o -type d \) -exec sync "$2" {} +
-}
-
 for_pairs() (
   action=$1
   shift

@@ -1,5 +1,6 @@
 package dev.rappel.modules.systemd;
 
+import dev.rappel.engine.module.ShellResource;
 import java.util.Collection;
 
 /**
@@ -8,6 +9,9 @@ import java.util.Collection;
  */
 public final class DependentUnits {
     private DependentUnits() {}
+
+    /** The shell functions that record stopped dependents until they are started again. */
+    public static final String LISTS = ShellResource.compact(DependentUnits.class, "dependent-lists.sh");
 
     /**
      * Defines two shell functions. {@code dependents UNIT} prints the active units that are transitively stopped or

@@ -10,14 +10,14 @@ final class UnitScripts {
      * Writes a drop-in. $1 unit, $2 name, $3 content. An existing file keeps its owner and mode, because it may contain a
      * password.
      */
-    static final String DROP_IN = ShellResource.DURABLE + """
+    static final String DROP_IN = ShellResource.DURABLE + ShellResource.library("attributes.sh") + """
         d=/etc/systemd/system/$1.d
         old=$d/$2 new=$d/.$2.new.$$
         [ "$(cat -- "$old" 2>/dev/null && echo .)" != "$3." ] || exit 0
         write() {
           (umask 077 && printf %s "$1" > "$new") || return
           if [ -f "$old" ]; then
-            chown --reference="$old" -- "$new" && chmod --reference="$old" -- "$new"
+            take_attributes "$old" "$new"
           else chmod 644 -- "$new"
           fi
         }
@@ -39,12 +39,12 @@ final class UnitScripts {
     /**
      * Records the running dependents that stop with a unit, so that rollback can start them again.
      */
-    static final String DEPENDENTS = DependentUnits.SCRIPT + """
-        with=/run/rappel/with/$u
+    static final String DEPENDENTS = DependentUnits.SCRIPT + DependentUnits.LISTS + """
+        with=with/$u
         note_dependents() {
-          rm -f "$with"
+          forget_dependents "$with"
           running=$(IFS=" $nl"; set +f; requiring "$u")
-          [ -z "$running" ] || { mkdir -p "${with%/*}" && printf '%s\\n' "$running" > "$with"; }
+          add_dependents "$with" "$running"
         }
         """;
 
@@ -75,9 +75,9 @@ final class UnitScripts {
             case $how/$sub in start/auto-restart*) how=restart ;; esac
             systemctl --no-block "$how" -- "$u" || { rc=$?; complaint >&2; exit $rc; }
             # Dependents that another module stopped with the unit, and recorded for its next start.
-            stopped=/run/rappel/requires/$u
-            if [ "$2" = start ] && [ -s "$stopped" ]; then
-              xargs systemctl --no-block start -- < "$stopped" && rm -f "$stopped"
+            stopped=requires/$u
+            if [ "$2" = start ] && has_dependents "$stopped"; then
+              list_dependents "$stopped" | xargs systemctl --no-block start -- && forget_dependents "$stopped"
             fi
             """;
 
@@ -221,8 +221,8 @@ final class UnitScripts {
                   [ "$state" = active ] || { echo "$u did not stay active" >&2; exit 1; }
                   remember
                   IFS=" $nl"
-                  [ ! -s "$with" ] || systemctl start -- $(cat "$with") || exit
-                  rm -f "$with"
+                  ! has_dependents "$with" || systemctl start -- $(list_dependents "$with") || exit
+                  forget_dependents "$with"
                 elif [ "$3" = same ]; then remember
                 fi
                 """;

@@ -1,6 +1,7 @@
 package dev.rappel.modules.etcd.membership;
 
 import dev.rappel.engine.module.Act;
+import dev.rappel.engine.module.ShellResource;
 import dev.rappel.modules.ScriptFactory;
 import dev.rappel.modules.etcd.config.ConfigSetting;
 import dev.rappel.modules.etcd.config.ConfigSources;
@@ -107,7 +108,10 @@ record LeftoverConfig(List<String> overriding, UnitSettings unit) {
                     Act.Kind.REMOVE,
                     path,
                     "would override the new member's configuration; kept as " + kept,
-                    ScriptFactory.step("mv -T --backup=numbered -- \"$1\" \"$2\"", path, kept));
+                    ScriptFactory.step(
+                            ShellResource.DURABLE + "mv -T --backup=numbered -- \"$1\" \"$2\" && flush \"$1\" \"$2\"",
+                            path,
+                            kept));
         });
     }
 }

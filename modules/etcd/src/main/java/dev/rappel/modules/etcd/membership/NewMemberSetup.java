@@ -5,6 +5,7 @@ import dev.rappel.engine.module.Approval;
 import dev.rappel.engine.module.FileContent;
 import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.module.Sha256;
+import dev.rappel.engine.module.ShellResource;
 import dev.rappel.engine.module.Step;
 import dev.rappel.engine.module.Upload;
 import dev.rappel.engine.platform.PemReader;
@@ -316,7 +317,8 @@ final class NewMemberSetup {
                         Act.Kind.CREATE,
                         name,
                         "link to " + to,
-                        ScriptFactory.step("ln -sfn -- \"$1\" \"$2\"", to, name)));
+                        ScriptFactory.step(
+                                ShellResource.DURABLE + "ln -sfn -- \"$1\" \"$2\" && flush \"$2\"", to, name)));
             }
         });
         // Sorted, because a saved plan is compared with the acts of the run.

@@ -9,6 +9,7 @@ import dev.rappel.engine.module.ModuleCall;
 import dev.rappel.engine.module.ModuleSpec;
 import dev.rappel.engine.module.ObservationMethod;
 import dev.rappel.engine.module.ScriptResult;
+import dev.rappel.engine.module.ShellResource;
 import dev.rappel.engine.module.Step;
 import dev.rappel.engine.module.StepRunner;
 import dev.rappel.engine.module.Undo;
@@ -265,7 +266,8 @@ public record RestoreModule(MemberDiscovery discovery, SnapshotReader snapshots)
     public Undo undo(State before, ModuleCall<RestoreArguments> call, Change.Some<State> change) {
         MemberToRestore member = before.member;
         return call.args().stage()
-                ? new Undo.Steps(List.of(ScriptFactory.step("rm -rf -- \"$1\"", member.stagingDirectory())))
+                ? new Undo.Steps(List.of(ScriptFactory.step(
+                        ShellResource.DURABLE + "rm -rf -- \"$1\" && flush \"$1\"", member.stagingDirectory())))
                 : new Undo.Impossible(
                         "all members must be rolled back together; the old data is kept in " + member.dataDir());
     }

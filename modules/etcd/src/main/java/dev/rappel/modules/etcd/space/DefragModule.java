@@ -8,6 +8,7 @@ import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.module.ModuleCall;
 import dev.rappel.engine.module.ModuleSpec;
 import dev.rappel.engine.module.ObservationMethod;
+import dev.rappel.engine.module.ShellResource;
 import dev.rappel.engine.module.Step;
 import dev.rappel.engine.module.StepRunner;
 import dev.rappel.engine.module.Undo;
@@ -65,7 +66,7 @@ public final class DefragModule implements DisruptingModule<DefragArguments, Def
      * Flushes the defragmented database to disk. Before 3.5.37, etcd does not sync the rename that replaces the old
      * file (server/storage/backend/backend.go), so a power failure could bring the old file back.
      */
-    private static final String SYNC = "sync -f \"$1/member/snap\" 2>/dev/null || sync";
+    private static final String SYNC = ShellResource.DURABLE + "flush \"$1/member/snap/db\"";
 
     private static final String FREE_SPACE_SCRIPT =
             "df -Pk -- \"$1/member/snap\" 2>/dev/null | { read -r _; read -r _ _ _ free _; echo \"$free\"; }";

@@ -1,7 +1,7 @@
 # shellcheck shell=sh
 # Starts a new member without waiting for a quorum, and ends its right to bootstrap once it has a WAL
 # $1: its unit; $2: its WAL directory; $3: the bootstrap file; $4: that file's next text; $5: seconds to wait.
-# include: durable.sh
+# include: durable-units.sh
 unit=$1 wal=$2 file=$3
 has_wal() {
   for segment in "$wal"/*.wal; do [ ! -f "$segment" ] || return 0; done
@@ -14,7 +14,7 @@ fail() {
   journalctl -q -o cat --no-pager -n 100 -u "$unit" 2>/dev/null
   exit 3
 }
-systemctl daemon-reload && systemctl -q enable -- "$unit" || exit
+systemctl daemon-reload && systemctl -q enable -- "$unit" && flush_unit_links || exit
 systemctl reset-failed -- "$unit" 2>/dev/null
 systemctl --no-block start -- "$unit" || exit
 tenths=$(($5 * 10))

@@ -1,6 +1,7 @@
 # shellcheck shell=sh
 # Creates the account and the directories of a new member
 # $1: its data directory; $2: its WAL directory, or nothing.
+# include: durable.sh
 set -e
 getent group etcd >/dev/null || groupadd --system etcd
 getent passwd etcd >/dev/null || useradd --system --gid etcd --home-dir "$1" --no-create-home --shell /usr/sbin/nologin etcd
@@ -13,3 +14,4 @@ for directory in "$1" ${2:+"${2%/*}" "$2"}; do
   chmod 700 -- "$directory"
   if command -v restorecon >/dev/null 2>&1; then restorecon -- "$directory"; fi
 done
+flush /etc/passwd /etc/etcd/pki /usr/local/bin "$1" ${2:+"$2"}

@@ -1,13 +1,13 @@
 # shellcheck shell=sh
 # Moves a stopped member's data to a new directory, and prints that.
 # $1 the data directory, $2 the WAL directory, either of which may be empty; $3 the new directory's name up to the date
-# include: durable.sh
+# include: durable-copies.sh
 kept=$3$(date +%Y%m%d-%H%M%S)
-if [ -n "$1" ] && [ -d "$1/member" ]; then mv -T -- "$1/member" "$kept" || exit; fi
+if [ -n "$1" ] && [ -d "$1/member" ]; then replace_files "$1/member" "$kept" || exit; fi
 # The WAL directory may be a mount point, which cannot be renamed, and etcd empties it when a new member starts there.
 if [ -n "$2" ]; then
   for segment in "$2"/*.wal; do
-    if [ -f "$segment" ]; then mkdir -p -- "$kept/wal" && mv -- "$segment" "$kept/wal/" || exit; fi
+    if [ -f "$segment" ]; then mkdir -p -- "$kept/wal" && move_file "$segment" "$kept/wal/${segment##*/}" || exit; fi
   done
 fi
 flush "$kept/wal" ${1:+"$1"} ${2:+"$2"}

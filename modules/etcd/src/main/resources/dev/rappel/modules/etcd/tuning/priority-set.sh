@@ -1,12 +1,15 @@
 # Writes the priorities of a member into its unit, and gives them to the running process. $1 the unit, $2 the text of the
 # drop-in; empty to remove it. Behind this stands since.sh
+# include: durable.sh
+# include: attributes.sh
 folder=/etc/systemd/system/$1.d
 file=$folder/50-priority.conf
 if [ -n "$2" ]; then
-  mkdir -p "$folder" && printf %s "$2" > "$file" && chmod 644 "$file" || exit
+  mkdir -p "$folder" && write_file "$file" "$2" || exit
 elif [ -e "$file" ]; then
   rm -f -- "$file" || exit
   rmdir "$folder" 2>/dev/null
+  flush "$file"
 fi
 # Weights are in force with it (systemd's unit-serialize.c, unit_deserialize).
 systemctl daemon-reload || exit

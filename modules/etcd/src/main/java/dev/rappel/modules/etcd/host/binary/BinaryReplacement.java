@@ -152,11 +152,19 @@ record BinaryReplacement(LocalReleaseCache releases) implements VersionReplaceme
                     revert.inspection()));
         }
         VersionLink link = old.link().orElseThrow();
-        return new Undo.Steps(List.of(
-                MemberScripts.run("require-target.sh", TIMEOUT, link.destination()),
-                switchLink(link),
-                MemberScripts.unplace(TIMEOUT, turned.get().path(), turned.get().target(), kept(old), stays),
-                new FileRevert(old.path(), old.sha256(), installed, link.destination()).inspection()));
+        List<Step> steps = new ArrayList<>();
+        steps.add(MemberScripts.run("require-target.sh", TIMEOUT, link.destination()));
+        // The switch restores every binary behind the link.
+        for (Binary binary : before.member().binaries().values()) {
+            if (binary.link().equals(old.link())) {
+                steps.add(new FileRevert(binary.path(), binary.sha256(), "", link.destination()).requireBackup());
+            }
+        }
+        steps.add(switchLink(link));
+        steps.add(
+                MemberScripts.unplace(TIMEOUT, turned.get().path(), turned.get().target(), kept(old), stays));
+        steps.add(new FileRevert(old.path(), old.sha256(), installed, link.destination()).inspection());
+        return new Undo.Steps(steps);
     }
 
     private static String wantedDigest(BinaryState state, Binary old) {

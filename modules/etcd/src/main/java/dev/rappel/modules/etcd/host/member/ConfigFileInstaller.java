@@ -4,6 +4,7 @@ import dev.rappel.engine.module.Act;
 import dev.rappel.engine.module.FileContent;
 import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.module.ModuleCall;
+import dev.rappel.engine.module.ShellResource;
 import dev.rappel.engine.module.Step;
 import dev.rappel.engine.module.Undo;
 import dev.rappel.engine.module.Upload;
@@ -208,7 +209,10 @@ public final class ConfigFileInstaller {
         return new Undo.Steps(
                 steps,
                 List.of(),
-                backup.map(path -> ScriptFactory.step("rm -f -- \"$1\"", path)).stream()
+                backup
+                        .map(path ->
+                                ScriptFactory.step(ShellResource.DURABLE + "rm -f -- \"$1\" && flush \"$1\"", path))
+                        .stream()
                         .toList());
     }
 }

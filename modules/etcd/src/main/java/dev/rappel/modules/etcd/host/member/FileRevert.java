@@ -33,6 +33,11 @@ public record FileRevert(String path, String before, String after, String backup
         return Sha256.of(text.getBytes(StandardCharsets.UTF_8));
     }
 
+    /** Returns a step that fails if the backup is needed, and is missing or has changed. */
+    public Step requireBackup() {
+        return new Step.Run(Script.of(FUNCTIONS + "require_backup \"$@\"\n", TIMEOUT, parameters(Stream.empty())));
+    }
+
     /** Returns a step that saves the file if it was modified since the change, and fails if its backup is gone. */
     public Step preserve() {
         return new Step.Run(Script.of(FUNCTIONS + "preserve \"$@\"\n", TIMEOUT, parameters(Stream.empty())));

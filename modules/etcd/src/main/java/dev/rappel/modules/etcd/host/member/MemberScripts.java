@@ -42,7 +42,10 @@ public final class MemberScripts {
      */
     public static Step start(Duration deadline, String... parameters) {
         return ScriptFactory.step(
-                DependentUnits.SCRIPT + UnreadUnitFiles.SCRIPT + MemberDiscovery.text("start.sh"),
+                DependentUnits.SCRIPT
+                        + DependentUnits.LISTS
+                        + UnreadUnitFiles.SCRIPT
+                        + MemberDiscovery.text("start.sh"),
                 deadline,
                 parameters);
     }

@@ -4,6 +4,7 @@ import dev.rappel.engine.module.Disruption;
 import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.module.Script;
 import dev.rappel.engine.module.ScriptResult;
+import dev.rappel.engine.module.ShellResource;
 import dev.rappel.engine.module.Step;
 import dev.rappel.engine.module.Undo;
 import dev.rappel.engine.text.Failure;
@@ -12,6 +13,7 @@ import dev.rappel.engine.value.VersionNumber;
 import dev.rappel.modules.BestEffortQuery;
 import dev.rappel.modules.ScriptFactory;
 import dev.rappel.modules.etcd.cluster.JournalExplainer;
+import dev.rappel.modules.systemd.DependentUnits;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -71,7 +73,9 @@ public sealed class SystemdUnit implements Supervisor permits ContainerUnit {
     @Override
     public Step disable(DiscoveredMember member, MemberTimeouts timeouts) {
         return new Step.Run(Script.of(
-                "systemctl disable --now -- \"$1\"", timeouts.stop().plus(MARGIN), new Value.Text(member.unit())));
+                ShellResource.library("durable-units.sh") + "systemctl disable --now -- \"$1\" && flush_unit_links",
+                timeouts.stop().plus(MARGIN),
+                new Value.Text(member.unit())));
     }
 
     @Override
@@ -98,7 +102,7 @@ public sealed class SystemdUnit implements Supervisor permits ContainerUnit {
 
     @Override
     public Step watch(String name) {
-        return MemberScripts.run("served.sh", MARGIN, name);
+        return ScriptFactory.step(DependentUnits.LISTS + MemberDiscovery.text("served.sh"), MARGIN, name);
     }
 
     @Override

@@ -13,8 +13,11 @@ import java.util.stream.Stream;
 
 /** Preflight checks on one host for a change of the etcd version. */
 public final class VersionChangeCheck {
-    /** The space needed for the three binaries and their backups. */
+    /** The space needed for the three binaries: staged, installed, and in a copied version directory. */
     private static final long BINARY_BYTES = 250L << 20;
+
+    /** The space needed to install copies of the staged binaries. */
+    private static final long INSTALL_BYTES = 100L << 20;
 
     private VersionChangeCheck() {}
 
@@ -64,11 +67,7 @@ public final class VersionChangeCheck {
                     ConfigFileInstaller.promised(member, translation).stopped(), to));
         }
         checkDataSpace(member, config, freeSpaceFactor, found);
-        if (from.equals(to)
-                || !isReady(member, to)) { // in a patch update the target release is unknown here, so assume an
-            // upload
-            checkBinarySpace(member, found);
-        }
+        checkBinarySpace(member, from, to, found);
         return found;
     }
 
@@ -192,12 +191,20 @@ public final class VersionChangeCheck {
                         .anyMatch(staged -> MinorVersion.parse(staged.getKey()).equals(Optional.of(minor)));
     }
 
-    private static void checkBinarySpace(DiscoveredMember member, List<HostProblem> found) {
+    private static void checkBinarySpace(
+            DiscoveredMember member, MinorVersion from, MinorVersion to, List<HostProblem> found) {
+        // In a patch update the target release is unknown here, so assume an upload.
+        boolean uploads = from.equals(to) || !isReady(member, to);
+        Optional<String> installDirectory = Optional.ofNullable(
+                        member.binaries().get("etcd"))
+                .filter(etcd -> !etcd.isOf(to))
+                .map(etcd -> etcd.path().replaceFirst("/[^/]*$", ""));
+        long needed = uploads ? BINARY_BYTES : INSTALL_BYTES;
         member.freeBytes().forEach((directory, bytes) -> {
-            if (bytes < BINARY_BYTES) {
+            if (bytes < needed && (uploads || installDirectory.equals(Optional.of(directory)))) {
                 found.add(new HostProblem(
                         "only %s free at %s, where binaries are staged or installed".formatted(mib(bytes), directory),
-                        "free " + mib(BINARY_BYTES)));
+                        "free " + mib(needed)));
             }
         });
     }

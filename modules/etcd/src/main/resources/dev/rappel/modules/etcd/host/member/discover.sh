@@ -282,7 +282,7 @@ X
   done < "/proc/$pid/status"
   # All that there is to look at, as a rule, with one question.
   d=${exe% (deleted)} d=${d%/*}
-  keys=$(stat -L -c "$same %n" -- "/proc/$pid/exe" "$d/etcd" "$d/etcdctl" "$d/etcdutl" \
+  keys=$(stat -L -c "$same %n" -- "/proc/$pid/exe" "$d/etcd" "$d/etcdctl" "$d/etcdutl" "$d"/etcd*.[0-9]* \
     /var/lib/rappel/etcd/*/etcd* "/etc/systemd/system/$id.d" /etc/systemd/system 2>/dev/null)
   dropped
   look "/proc/$pid/exe" --version
@@ -351,15 +351,20 @@ turns() {
 }
 program() {
   if [ -z "$2" ] || [ ! -f "$2" ] || ! is_program "$2"; then return; fi
-  look "$2" "$3"
   kept=
   for f in "$2".[0-9]*.[0-9]*; do
     case $f in *.link) continue ;; esac
     [ -x "$f" ] || continue
     # Earlier releases, when they switched a version link, could keep the new tool under the old version's name.
     if [ "$1" != etcd ] && { [ -L "$2" ] || [ -L "${2%/*}" ]; } && [ "$(ask "$f" "$3")" != "${f#"$2".}" ]; then continue; fi
+    # A damaged backup counts as missing, so that the plan asks for the release archive.
+    if { read -r recorded_sum < "${f%/*}/.${f##*/}.rappel-sha256"; } 2>/dev/null; then
+      look "$f" "$3"
+      [ "$s" = "$recorded_sum" ] || continue
+    fi
     kept=$kept,${f#"$2".}
   done
+  look "$2" "$3"
   say program "$1 ${s:--} ${v:--} ${kept:--} $2"
   [ -z "$v" ] || turns "$1" "$v" "$2"
 }

@@ -12,7 +12,21 @@ digest() {
 written() { case $3 in /*) digest "$3" ;; *) echo "$3" ;; esac; }
 
 # The backup of a binary behind a version link is the directory that the link led to.
-has_backup() { [ -z "$4" ] || [ -d "$4" ] || [ "$(digest "$4")" = "$2" ]; }
+has_backup() {
+  [ -n "$4" ] || return 0
+  [ -d "$4" ] || { [ "$(digest "$4")" = "$2" ]; return; }
+  real=$(readlink -f -- "$1")
+  [ "$(digest "$4/${real##*/}")" = "$2" ] || [ "$(digest "$4/${1##*/}")" = "$2" ]
+}
+
+# Ends the script unless the backup is intact: with success if the file needs none.
+require_backup() {
+  has_backup "$@" && return
+  [ "$(digest "$1")" != "$2" ] || exit 0
+  echo "rappel-undo no_backup $1"
+  echo "cannot restore $1: its backup $4 is missing or has changed" >&2
+  exit 1
+}
 
 # Reports the file's state. $5 the subject to report
 inspect() {
@@ -26,13 +40,8 @@ inspect() {
 
 # Saves a modified file before it is restored. Ends the script if the file must stay as it is.
 preserve() {
+  require_backup "$@"
   current=$(digest "$1")
-  if ! has_backup "$@"; then
-    [ "$current" != "$2" ] || exit 0
-    echo "rappel-undo no_backup $1"
-    echo "cannot restore $1: its backup $4 is missing or has changed" >&2
-    exit 1
-  fi
   case $current in "$2" | - | "$(written "$@")") return ;; esac
   if [ "$2" = - ]; then
     echo "rappel-undo kept $1"

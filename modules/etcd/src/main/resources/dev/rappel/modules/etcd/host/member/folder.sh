@@ -1,2 +1,3 @@
 # $1 a folder that must be there
-mkdir -p -m 0755 -- "$1"
+# include: durable.sh
+mkdir -p -m 0755 -- "$1" && flush "$1"

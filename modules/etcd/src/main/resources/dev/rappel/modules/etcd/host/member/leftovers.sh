@@ -38,6 +38,11 @@ kept_binaries() {
     printf '%s\n' "${kept#"$1".}" | grep -qxE "${kept_suffix:?}" || continue
     leads_to "$1" "$kept" || size "$kept"
   done
+  # The digest of a listed binary is removed with it.
+  for note in "${1%/*}/.${1##*/}".*.rappel-sha256; do
+    kept=${note%.*} kept=${1%/*}/${kept##*/.}
+    if [ ! -e "$kept" ] || leads_to "$1" "$kept"; then size "$note"; fi
+  done
 }
 # Whether a process runs from the directory $1, or a symlink beside it or beside the symlink $2 selects it.
 is_selected() {
@@ -88,6 +93,7 @@ done
 own=/var/lib/rappel/etcd
 size "/etc/systemd/system/$u.d"/.*.rappel-* "$own"/[0-9]* "$own/config/$u".[0-9]* "$own/config/.$u".*.rappel-new "$own/image.tar" "$own/images" "$own/container.$u" "$own"/manifests/* /var/lib/rappel/early
 uploads "/etc/systemd/system/$u.d"
+size "$own/placed" "/var/lib/rappel/requires/$u" "/var/lib/rappel/with/$u"
 uploads "$own"
 backups "/etc/systemd/system/$u.d/" all
 size "/run/systemd/system/$u.d/99-rappel-start.conf"

@@ -1,6 +1,6 @@
 # Turns a link. $1 the link, $2 where it is to lead, as it is written there
 # include: durable.sh
-[ "$(readlink -- "$1")" = "$2" ] && exit
+[ "$(readlink -- "$1")" != "$2" ] || { flush "$1"; exit; }
 new=$1.rappel-new
 rm -f -- "$new"
 ln -s -- "$2" "$new" || exit

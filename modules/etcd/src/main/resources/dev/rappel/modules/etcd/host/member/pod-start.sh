@@ -3,6 +3,7 @@
 # The manifest is replaced by one rename, so the host is never without one.
 # $1 the manifest's name, $2 the seconds to wait, $3 the text of bridge.sh
 # include: durable.sh
+# include: attributes.sh
 bridge_unit=rappel-etcd-bridge note=
 
 # Prints a flag of the running member. $1 its name
@@ -79,8 +80,7 @@ stop_bridge() {
 # Writes the draft next to the manifest, under a name with a dot, which the kubelet ignores. Sets new.
 copy_draft() {
   new=${manifest%/*}/.${manifest##*/}.rappel-new
-  cp -- "$draft" "$new" && chown --reference="$manifest" -- "$new" && chmod --reference="$manifest" -- "$new" || exit
-  if command -v restorecon > /dev/null; then restorecon -- "$new"; fi
+  cp -- "$draft" "$new" && take_attributes "$manifest" "$new" || exit
 }
 
 # Records the image that is replaced, for a rollback.
@@ -90,6 +90,7 @@ keep_image() {
   old_version=$(version_of "$old_image")
   [ -n "$old_version" ] || [ -z "$pid" ] || old_version=$("/proc/$pid/exe" --version | sed -n 's/^etcd Version: //p')
   [ -z "$old_version" ] || record_version "$old_image" "$old_version"
+  flush "$drafts/images" "$image_versions" || exit
 }
 
 find_manifest
@@ -116,6 +117,7 @@ if [ -n "$parked" ]; then
 fi
 rm -f -- "$stopping" "$boot_link" "$boot_unit" "$parking/$1"
 rmdir -- "$parking" 2>/dev/null
+flush "$drafts" "$boot_link" "$parking"
 
 end=$(($(now) + $2)) why=
 while [ -z "$why" ]; do

@@ -1,15 +1,17 @@
 # shellcheck shell=sh
 # Removes the leftover $1, and the directories that existed only for it.
+# include: ./binaries.sh
 if [ -f "$1/.rappel-created" ] && [ "$1" = "${1%.rappel-new}" ]; then
   # A half-deleted version directory would pass for the operator's, and a later version change would switch to it.
-  rm -rf -- "$1.rappel-new" && mv -T -- "$1" "$1.rappel-new" || exit
+  rm -rf -- "$1.rappel-new" && replace_files "$1" "$1.rappel-new" || exit
   set -- "$1.rappel-new"
 fi
 rm -rf -- "$1" || exit
+forget_digest "$1" 2>/dev/null
 case $1 in
 /run/systemd/system/*)
   rmdir -- "${1%/*}" 2>/dev/null
-  systemctl daemon-reload
+  systemctl daemon-reload || exit
   ;;
 *)
   directory=${1%/*}
@@ -20,3 +22,4 @@ case $1 in
   done
   ;;
 esac
+flush "$1"

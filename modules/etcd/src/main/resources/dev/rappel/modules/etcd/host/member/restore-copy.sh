@@ -1,5 +1,5 @@
 # shellcheck shell=sh
 # Replaces the file $1 with a copy of its backup $2.
-# include: durable.sh
+# include: durable-copies.sh
 new=${1%/*}/.${1##*/}.rappel-new
-cp -p -- "$2" "$new" && replace_files "$new" "$1"
+stage_copy "$2" "$new" && replace_files "$new" "$1"

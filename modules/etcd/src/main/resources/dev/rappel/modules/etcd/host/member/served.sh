@@ -7,9 +7,10 @@ case $s in
 esac
 timeout 10 journalctl --sync 2>/dev/null
 log=$(journalctl -q -o cat --no-pager -n 200 -u "$u" 2>/dev/null)
-systemctl --no-block stop "$u"
 # What requires it is stopped with it, and is to run again with the next start.
-mv -f "/run/rappel/requires/$u.done" "/run/rappel/requires/$u" 2>/dev/null
+add_dependents "requires/$u" "$(cat "/run/rappel/requires/$u.done" 2>/dev/null)"
+rm -f "/run/rappel/requires/$u.done"
+systemctl --no-block stop "$u"
 printf 'why %s\n' "it exited right after starting"
 printf '%s\n' "$log"
 exit 3

@@ -1,5 +1,6 @@
 # shellcheck shell=sh
 # Puts an image on the node. $1 the image, $2 its etcd version, $3 an archive with it, or empty to pull it
+# include: durable.sh
 if ! has_image "$1"; then
   # ctr would unpack with its default snapshotter, which need not be the kubelet's.
   snapshotter=$(containerd_setting snapshotter)
@@ -17,4 +18,4 @@ if ! has_image "$1"; then
     fail "cannot pull $1; pass it with -e etcd_image_archive=FILE, as written by docker save" "$(printf '%s\n' "$output" | tail -n 1)"
   fi
 fi
-record_version "$1" "$2"
+record_version "$1" "$2" && flush "${image_versions:?}"

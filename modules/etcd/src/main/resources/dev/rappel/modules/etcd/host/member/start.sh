@@ -12,7 +12,7 @@ now() {
   echo "${up%.*}"
 }
 drop=/run/systemd/system/$u.d
-ran=/run/rappel/requires/$u
+ran=requires/$u
 patient=
 [ ! -e "$drop/99-rappel-start.conf" ] || patient=yes
 # systemd would end a member that takes long to read its data before it has said that it serves. What it is told
@@ -52,10 +52,10 @@ X
 }
 # Those that systemd has started again, or is about to, are only waited for.
 again() {
-  [ -s "$ran" ] || return 0
+  has_dependents "$ran" || return 0
   limit=$1
   # shellcheck disable=SC2046 # several units
-  set -- $(cat "$ran")
+  set -- $(list_dependents "$ran")
   systemctl reset-failed "$@" 2>/dev/null
   said=$(timeout "$limit" systemctl start "$@" 2>&1)
   for d in "$@"; do
@@ -67,15 +67,16 @@ again() {
       ;;
     esac
   done
-  mv -f "$ran" "$ran.done"
+  # For served.sh, which may stop them again.
+  mkdir -p /run/rappel/requires && printf '%s\n' "$@" > "/run/rappel/$ran.done"
+  forget_dependents "$ran"
 }
 look
 unread "$u" "$fragment" "$dropins"
 [ "$reload$unread" = no ] || systemctl daemon-reload || exit
 if [ "$how" != start ]; then
-  [ "$how" = stop ] || rm -f "$ran" "$ran.done"
-  found=$(requiring "$u")
-  [ -z "$found" ] || { mkdir -p "${ran%/*}" && printf '%s\n' "$found" >> "$ran"; } || exit
+  [ "$how" = stop ] || { forget_dependents "$ran"; rm -f "/run/rappel/$ran.done"; }
+  add_dependents "$ran" "$(requiring "$u")" || exit
 fi
 # A unit that waits for its next try is not started by a start.
 do=$how

@@ -1,10 +1,12 @@
 package dev.rappel.modules.etcd.host.member;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.rappel.engine.module.Step;
 import dev.rappel.engine.platform.LocalCommand;
+import dev.rappel.engine.text.Failure;
 import dev.rappel.testkit.LocalHost;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -41,6 +43,7 @@ class ActivationTest {
         step(MemberScripts.run("activate.sh", SOON, name.toString(), staged.toString(), kept.toString()));
         assertThat(name).hasContent("3.6.14").isRegularFile();
         assertThat(Files.isSymbolicLink(name)).isFalse();
+        assertThat(Files.isSameFile(name, staged)).isFalse();
     }
 
     private void deactivate() throws Exception {
@@ -157,5 +160,49 @@ class ActivationTest {
                 .ok());
         activate();
         assertThat(LocalCommand.of("getcap", name.toString()).expect().out()).contains("cap_net_bind_service");
+    }
+
+    @Test
+    void the_new_binary_has_the_acl_of_the_old_one_and_not_that_of_its_directory() throws Exception {
+        assumeTrue(shell("setfacl -d -m u:2:rwx .").run().ok(), "the test needs setfacl");
+        for (String acl : new String[] {"-b", "-b -m u:1:rx"}) {
+            Files.writeString(name, "3.7.1");
+            String before =
+                    shell("setfacl " + acl + " etcd; getfacl etcd").expect().out();
+            activate();
+            assertThat(shell("getfacl etcd").expect().out()).isEqualTo(before);
+            deactivate();
+            assertThat(shell("getfacl etcd").expect().out()).isEqualTo(before);
+        }
+    }
+
+    @Test
+    void a_changed_backup_is_installed_only_if_it_has_no_digest() throws Exception {
+        Files.writeString(name, "3.7.1");
+        activate();
+        Files.writeString(kept, "other");
+        Step cancel = MemberScripts.run("activate.sh", SOON, name.toString(), kept.toString(), name + ".3.6.14");
+
+        assertThatThrownBy(() -> step(cancel)).isInstanceOf(Failure.class);
+        assertThat(name).hasContent("3.6.14");
+
+        Files.delete(directory.resolve(".etcd.3.7.1.rappel-sha256"));
+        step(cancel);
+        assertThat(name).hasContent("other");
+    }
+
+    @Test
+    void a_version_directory_is_no_backup_once_its_binary_has_changed() throws Exception {
+        Path old = Files.createDirectory(directory.resolve("v3.7.1"));
+        Files.writeString(old.resolve("etcd"), "3.7.1");
+        Files.writeString(name, "3.6.14");
+        Step check = new FileRevert(name.toString(), FileRevert.digest("3.7.1"), "", old.toString()).requireBackup();
+        step(check);
+        Files.writeString(old.resolve("etcd"), "");
+        assertThatThrownBy(() -> step(check)).isInstanceOf(Failure.class);
+    }
+
+    private LocalCommand shell(String script) {
+        return LocalCommand.of("sh", "-ec", script).in(directory);
     }
 }
