@@ -14,6 +14,7 @@ import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.text.LocalPaths;
 import dev.rappel.lab.LabFault;
 import dev.rappel.lab.LabSpec;
+import dev.rappel.lab.host.DiskFileSystem;
 import dev.rappel.lab.process.CacheDirectory;
 import java.io.PrintWriter;
 import java.nio.file.Path;
@@ -144,6 +145,7 @@ final class CompletionCandidatesCommand implements Callable<Integer> {
             case "exec MODULE" -> InstalledModules.get().ansibleModules().keySet().stream();
             case "inventory NAME" -> names(inventory().hosts(), Host::name);
             case "inventory GROUP" -> names(inventory().groups(), HostGroup::name);
+            case "up TYPE" -> Stream.of(DiskFileSystem.values()).map(DiskFileSystem::type);
             case "help COMMAND" -> commands(Main.commandLine());
             default ->
                 switch (label) {

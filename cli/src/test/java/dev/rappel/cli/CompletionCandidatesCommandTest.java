@@ -56,6 +56,7 @@ final class CompletionCandidatesCommandTest {
     @Test
     void each_argument_has_its_own_candidates() {
         assertThat(offered("lab", "fault", "etcd1", "cut-p")).contains("cut-peers", "cut-ports");
+        assertThat(offered("lab", "up", "--disks", "")).containsExactly("ext4", "xfs");
         assertThat(offered("run", "--forks", "")).isEmpty();
         assertThat(offered("guards", ""))
                 .containsAll(Modules.installed().guardFiles().bundledNames())

@@ -25,6 +25,7 @@ public sealed interface LabFault {
             "pause",
             "kill",
             "reboot",
+            "power-cut",
             "cut",
             "cut-peers",
             "cut-clients",
@@ -54,6 +55,7 @@ public sealed interface LabFault {
             case "pause" -> new OnHost(withoutValue(word, value, new HostFault.Pause()));
             case "kill" -> new OnHost(withoutValue(word, value, new HostFault.Kill()));
             case "reboot" -> new OnHost(withoutValue(word, value, new HostFault.Reboot()));
+            case "power-cut" -> new OnHost(withoutValue(word, value, new HostFault.PowerCut()));
             case "cut" -> new OnHost(withoutValue(word, value, new HostFault.CutOff()));
             case "cut-peers" -> new OnHost(withoutValue(word, value, peers));
             case "cut-clients" -> new OnHost(withoutValue(word, value, clients));

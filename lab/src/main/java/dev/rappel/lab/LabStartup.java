@@ -6,6 +6,8 @@ import dev.rappel.lab.cluster.ClusterSpec;
 import dev.rappel.lab.cluster.ConfigStyle;
 import dev.rappel.lab.cluster.LabCluster;
 import dev.rappel.lab.host.DockerCli;
+import dev.rappel.lab.host.HostDisks;
+import dev.rappel.lab.host.LabHost;
 import dev.rappel.lab.host.LabHosts;
 import dev.rappel.lab.process.CacheDirectory;
 import dev.rappel.lab.process.Cleanup;
@@ -45,6 +47,9 @@ final class LabStartup {
                     : new RunningLab(spec.name(), boot(), Optional.empty());
             for (LabService service : spec.services()) {
                 service.install(lab, progress);
+            }
+            for (LabHost host : lab.hosts().all()) {
+                new HostDisks(host).flush();
             }
             new InventoryFile(lab, targetVariables).write();
             succeeded = true;

@@ -26,6 +26,7 @@ import picocli.CommandLine.Spec;
         footer = {
             "Faults:",
             "  Host     pause, kill, reboot, stop-sshd, refuse-ssh",
+            "           power-cut (requires lab up --disks)",
             "  Network  cut, cut-peers, cut-clients, cut-ports PORT,…",
             "           slow-network DELAY, narrow-network BYTES",
             "  Disk     fill PATH (requires lab up --small-disk), slow-disk BYTES",

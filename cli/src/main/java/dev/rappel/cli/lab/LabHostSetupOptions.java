@@ -3,6 +3,7 @@ package dev.rappel.cli.lab;
 import dev.rappel.cli.help.OptionGroup;
 import dev.rappel.cli.help.OptionGroup.Heading;
 import dev.rappel.engine.text.Failure;
+import dev.rappel.lab.host.DiskFileSystem;
 import dev.rappel.lab.host.HostOptions;
 import java.util.ArrayList;
 import java.util.List;
@@ -60,6 +61,12 @@ final class LabHostSetupOptions {
                     + " memory, so a reboot empties it.")
     private List<String> smallDisks = new ArrayList<>();
 
+    @Option(
+            names = "--disks",
+            paramLabel = "TYPE",
+            description = "Give each host its own disks, for the fault power-cut: ext4 or xfs.")
+    private @Nullable String disks;
+
     HostOptions options() throws Failure {
         HostOptions options =
                 HostOptions.standard().withUser(user).withSshPort(sshPort).withShell(shell);
@@ -71,6 +78,7 @@ final class LabHostSetupOptions {
         options = german ? options.withGermanLocale() : options;
         options = noexecTmp ? options.withNoexecTmp() : options;
         options = hardened ? options.withHardened() : options;
+        options = disks == null ? options : options.withDisks(DiskFileSystem.of(disks));
         for (String disk : smallDisks) {
             int equalsIndex = disk.lastIndexOf('=');
             if (equalsIndex <= 0) {

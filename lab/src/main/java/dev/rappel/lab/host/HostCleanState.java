@@ -70,6 +70,7 @@ final class HostCleanState {
         if (!remaining.isEmpty()) {
             recreate();
         }
+        new HostDisks(host).flush();
         return new LabHost.Reset(!remaining.isEmpty(), remaining);
     }
 

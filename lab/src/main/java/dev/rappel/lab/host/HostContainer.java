@@ -26,7 +26,7 @@ final class HostContainer {
     /**
      * Returns the {@code docker} arguments that create the container. The container is not privileged, but systemd
      * can mount file systems and faults can filter and shape traffic. Nothing on this machine is accessible from
-     * inside the container.
+     * inside the container, except that a host with disks has its images and the loop devices.
      */
     static List<String> createArguments(
             String image, String lab, LabNetwork network, LabHost host, HostOptions options, List<LabHost> neighbours) {
@@ -49,6 +49,9 @@ final class HostContainer {
                 args.addAll(List.of("--add-host", neighbour.name() + ":" + neighbour.address()));
             }
         }
+        if (options.disks().isPresent()) {
+            args.addAll(new HostDisks(host).containerOptions());
+        }
         args.add(image);
         return List.copyOf(args);
     }
@@ -66,8 +69,9 @@ final class HostContainer {
         return mounts;
     }
 
-    /** Creates the container and copies in its first-boot files, without starting it. */
+    /** Creates the container and its disks, and copies in its first-boot files, without starting it. */
     static void create(LabHost host, List<String> args) throws Failure, InterruptedException {
+        new HostDisks(host).format();
         LocalCommand.Result result = host.docker().command(args).run();
         if (!result.ok()) {
             throw Failure.of(Failure.Kind.FAILED, "cannot create host " + host.name())

@@ -7,17 +7,20 @@ import java.util.stream.Collectors;
 
 /**
  * A fault of one host. Every fault can be undone and is detected from the host's own state, so no
- * record is kept. The exception is {@link Reboot}, which leaves nothing to undo.
+ * record is kept. The exceptions are {@link Reboot} and {@link PowerCut}, which leave nothing to undo.
  */
 public sealed interface HostFault {
     /** Freezes the host, so that nothing runs or responds but connections stay open. */
     record Pause() implements HostFault {}
 
-    /** Powers the host off without a shutdown. Undoing it boots the host. */
+    /** Stops the host without a shutdown, but keeps all that it has written. Undoing it boots the host. */
     record Kill() implements HostFault {}
 
     /** Reboots the host cleanly. There is nothing to undo. */
     record Reboot() implements HostFault {}
+
+    /** Discards what the host has not flushed to its {@link HostDisks}, and boots it. There is nothing to undo. */
+    record PowerCut() implements HostFault {}
 
     /** Drops all traffic except loopback. Access through Docker still works. */
     record CutOff() implements HostFault {}
@@ -81,6 +84,7 @@ public sealed interface HostFault {
             case Pause() -> "paused";
             case Kill() -> "killed";
             case Reboot() -> "reboot";
+            case PowerCut() -> "power cut";
             case CutOff() -> "cut off from the network";
             case CutPorts(List<Integer> ports) ->
                 "cut off ports " + ports.stream().map(String::valueOf).collect(Collectors.joining(", "));

@@ -38,6 +38,17 @@ public final class HostFaults {
                         .expect();
                 awaitUp(host);
             }
+            case HostFault.PowerCut() -> {
+                requireSupported(host, fault);
+                undo(host, new HostFault.Pause());
+                if (state(host).equals("running")) {
+                    new HostDisks(host).cutPower();
+                }
+                host.docker()
+                        .command("restart", "--time", "0", host.container())
+                        .expect();
+                awaitUp(host);
+            }
             default -> {
                 requireSupported(host, fault);
                 apply(host, "make", fault);
@@ -59,7 +70,7 @@ public final class HostFaults {
                     awaitUp(host);
                 }
             }
-            case HostFault.Reboot() -> host.awaitBoot(BOOT_TIMEOUT);
+            case HostFault.Reboot(), HostFault.PowerCut() -> host.awaitBoot(BOOT_TIMEOUT);
             default -> apply(host, "undo", fault);
         }
     }
@@ -112,6 +123,11 @@ public final class HostFaults {
             throws Failure, InterruptedException {
         return switch (fault) {
             case HostFault.Pause(), HostFault.Kill(), HostFault.Reboot() -> Optional.empty();
+            case HostFault.PowerCut() ->
+                new HostDisks(host).exist()
+                        ? Optional.empty()
+                        : Optional.of(
+                                "the host has no disks of its own; create the lab with --disks ext4 or --disks xfs");
             default -> {
                 LocalCommand.Result check = run(host, "can", words(fault));
                 yield check.ok() ? Optional.empty() : Optional.of(check.lastLine());
@@ -161,7 +177,7 @@ public final class HostFaults {
             case HostFault.SlowNetwork(Duration delay) -> List.of("slow-network", String.valueOf(delay.toMillis()));
             case HostFault.NarrowNetwork(long rate) -> List.of("narrow-network", String.valueOf(rate));
             case HostFault.SlowDisk(long rate) -> List.of("slow-disk", String.valueOf(rate));
-            case HostFault.Pause(), HostFault.Kill(), HostFault.Reboot() ->
+            case HostFault.Pause(), HostFault.Kill(), HostFault.Reboot(), HostFault.PowerCut() ->
                 throw new IllegalArgumentException("fault is handled by Docker, not faults.sh: " + fault);
         };
     }

@@ -16,6 +16,7 @@ import java.util.Set;
  * @param shell the login shell: /bin/bash, /bin/sh or /usr/bin/fish
  * @param smallDisks size-limited file systems that can be filled; they are in memory, so a reboot
  *     empties them
+ * @param disks the file system of the {@link HostDisks}; empty for a host that runs from Docker's storage
  */
 public record HostOptions(
         String user,
@@ -23,7 +24,8 @@ public record HostOptions(
         int sshPort,
         String shell,
         Set<Quirk> quirks,
-        List<SmallDisk> smallDisks) {
+        List<SmallDisk> smallDisks,
+        Optional<DiskFileSystem> disks) {
     /** A deviation from the standard host. */
     public enum Quirk {
         /** Root may also log in with the lab's key. */
@@ -60,15 +62,15 @@ public record HostOptions(
 
     /** Returns the default options: user {@code ops} with key-based login, passwordless sudo, port 22 and bash. */
     public static HostOptions standard() {
-        return new HostOptions("ops", Optional.empty(), 22, "/bin/bash", Set.of(), List.of());
+        return new HostOptions("ops", Optional.empty(), 22, "/bin/bash", Set.of(), List.of(), Optional.empty());
     }
 
     public HostOptions withUser(String name) {
-        return new HostOptions(name, sudoPassword, sshPort, shell, quirks, smallDisks);
+        return new HostOptions(name, sudoPassword, sshPort, shell, quirks, smallDisks, disks);
     }
 
     public HostOptions withSudoPassword(String password) {
-        return new HostOptions(user, Optional.of(password), sshPort, shell, quirks, smallDisks);
+        return new HostOptions(user, Optional.of(password), sshPort, shell, quirks, smallDisks, disks);
     }
 
     public HostOptions withRootLogin() {
@@ -76,11 +78,11 @@ public record HostOptions(
     }
 
     public HostOptions withSshPort(int port) {
-        return new HostOptions(user, sudoPassword, port, shell, quirks, smallDisks);
+        return new HostOptions(user, sudoPassword, port, shell, quirks, smallDisks, disks);
     }
 
     public HostOptions withShell(String path) {
-        return new HostOptions(user, sudoPassword, sshPort, path, quirks, smallDisks);
+        return new HostOptions(user, sudoPassword, sshPort, path, quirks, smallDisks, disks);
     }
 
     public HostOptions withChattyBashrc() {
@@ -111,13 +113,17 @@ public record HostOptions(
     public HostOptions withSmallDisk(String path, long bytes) {
         List<SmallDisk> extended = new ArrayList<>(smallDisks);
         extended.add(new SmallDisk(path, bytes));
-        return new HostOptions(user, sudoPassword, sshPort, shell, quirks, extended);
+        return new HostOptions(user, sudoPassword, sshPort, shell, quirks, extended, disks);
+    }
+
+    public HostOptions withDisks(DiskFileSystem fileSystem) {
+        return new HostOptions(user, sudoPassword, sshPort, shell, quirks, smallDisks, Optional.of(fileSystem));
     }
 
     private HostOptions with(Quirk quirk) {
         Set<Quirk> extended = EnumSet.of(quirk);
         extended.addAll(quirks);
-        return new HostOptions(user, sudoPassword, sshPort, shell, extended, smallDisks);
+        return new HostOptions(user, sudoPassword, sshPort, shell, extended, smallDisks, disks);
     }
 
     boolean has(Quirk quirk) {

@@ -56,6 +56,11 @@ final class HostStartup {
     LabHosts run() throws Failure, InterruptedException {
         String image = HostImage.ready(docker, cache, progress);
         LabHosts.checkNewName(docker, lab);
+        for (HostSpec spec : specs) {
+            if (spec.options().disks().isPresent()) {
+                spec.options().disks().get().requireTools(new LocalAptInstaller(LocalMachine.real(), cache, progress));
+            }
+        }
         boolean succeeded = false;
         try {
             // Creating the network claims the lab name, because Docker rejects duplicate network
@@ -137,6 +142,7 @@ final class HostStartup {
     private static LabHost ready(LabHost host) throws Failure, InterruptedException {
         host.awaitSsh(BOOT_TIMEOUT);
         new HostCleanState(host).capture();
+        new HostDisks(host).flush();
         return host;
     }
 
@@ -145,20 +151,22 @@ final class HostStartup {
     private void seed(Planned planned, LabNetwork network, List<LabHost> hosts) throws Failure, InterruptedException {
         FirstBootFiles.make(
                 directory, planned.host().name(), FirstBootScript.script(planned.options(), network.gateway()));
-        if (isolation.isPresent()) {
-            directory.write(
-                    directory.seed(planned.host().name()).resolve("boot"),
-                    isolation
-                            .get()
-                            .bootScript(planned.host(), hosts, network.gateway())
-                            .text());
+        List<String> bootScripts = new ArrayList<>();
+        if (planned.options().disks().isPresent()) {
+            new HostDisks(planned.host()).configure(planned.options().disks().get());
+            bootScripts.add(HostDisks.bootScript());
+        }
+        isolation.ifPresent(isolated -> bootScripts.add(
+                isolated.bootScript(planned.host(), hosts, network.gateway()).text()));
+        if (!bootScripts.isEmpty()) {
+            directory.write(directory.seed(planned.host().name()).resolve("boot"), String.join("\n", bootScripts));
         }
     }
 
     private List<String> container(String image, LabNetwork network, Planned planned, List<LabHost> neighbours) {
         List<String> arguments = new ArrayList<>(
                 HostContainer.createArguments(image, lab, network, planned.host(), planned.options(), neighbours));
-        if (isolation.isPresent()) {
+        if (isolation.isPresent() || planned.options().disks().isPresent()) {
             arguments.addAll(HostContainer.BOOT_SCRIPT_COMMAND);
         }
         return arguments;

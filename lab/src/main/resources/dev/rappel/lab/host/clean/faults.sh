@@ -8,8 +8,9 @@ fill=.fault-fill
 
 no() { echo "$*" >&2; exit 1; }
 
-# The disk that Docker keeps this host on: what /etc/hosts is mounted from. Limits are for whole disks.
+# The host's own disks, or the one that Docker keeps it on: what /etc/hosts is mounted from. Limits are for whole disks.
 disk() {
+    awk '($5 == "/" || $5 == "/var/lib/etcd") && $3 ~ /^7:/ { print $3 }' /proc/self/mountinfo | grep . && return
     number=$(awk '$5 == "/etc/hosts" { print $3 }' /proc/self/mountinfo)
     [ -e "/sys/dev/block/$number" ] || return 1
     if [ -e "/sys/dev/block/$number/partition" ]; then number=$(cat "/sys/dev/block/$number/../dev"); fi
@@ -20,7 +21,10 @@ new_limit=/sys/fs/cgroup/system.slice/io.max
 
 # $1: bytes a second, 0 for no limit.
 limit() {
-    device=$(disk) || return 1
+    devices=$(disk) || return 1
+    for device in $devices; do limit_device "$1" || return; done
+}
+limit_device() {
     if old_groups; then
         place=$(mktemp -d /run/rappel-blkio.XXXXXX)
         mount -t cgroup -o blkio none "$place" || { rmdir "$place"; return 1; }
@@ -115,7 +119,7 @@ can:slow-disk)
     old_groups || [ -w /sys/fs/cgroup/cgroup.subtree_control ] || no "cannot throttle the disk: the cgroup I/O controller is not available to the host" ;;
 can:fill-disk)
     [ -e "$4" ] || no "$4 does not exist on the host"
-    [ "$(mount_of "$4")" != / ] || no "refusing to fill $4, which is on this machine's own disk; create the lab with --small-disk $4=SIZE" ;;
+    case $(mount_of "$4") in / | /var/log/journal) false ;; esac || no "refusing to fill $4, which is on this machine's own disk; create the lab with --small-disk $4=SIZE" ;;
 can:*) ;;
 
 make:cut-off) cut fault_cut_off drop drop ;;

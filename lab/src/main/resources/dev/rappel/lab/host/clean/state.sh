@@ -10,9 +10,9 @@ units() {
 
 mounts() { awk '$2 !~ "^/run/(user|credentials)/" { print $2 }' /proc/mounts | sort; }
 
-# File systems in memory, which no listing of the root file system shows. systemd looks after its own part of /run.
+# File systems in memory and the data disk, which no listing of the root file system shows. systemd looks after its own part of /run.
 memory() {
-    for place in $(awk '$3 == "tmpfs" && $2 !~ "^/(dev|proc|sys|run)" || $2 == "/dev/shm" { print $2 }' /proc/mounts) /run; do
+    for place in $(awk '$3 == "tmpfs" && $2 !~ "^/(dev|proc|sys|run)" || $2 == "/dev/shm" || $2 == "/var/lib/etcd" { print $2 }' /proc/mounts) /run; do
         find "$place" -xdev -mindepth 1 \( -path /run/systemd -o -path /run/user -o -path /run/log -o -path /run/udev \
             -o -path /run/credentials -o -path '*/systemd-private-*' \) -prune -o -print
     done
