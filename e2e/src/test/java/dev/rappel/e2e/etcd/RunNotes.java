@@ -51,6 +51,12 @@ public record RunNotes(Path runs) {
         return journal().stream().anyMatch(e -> e instanceof Event.BatchStarted batch && batch.play() == 1);
     }
 
+    public boolean hasStarted(String task) throws Exception {
+        return journal().stream()
+                .anyMatch(e -> e instanceof Event.TaskStarted started
+                        && started.place().title().equals(task));
+    }
+
     /** The hosts of the successful batches of the given play, in order. */
     public List<String> rolled(int play) throws Exception {
         List<String> hosts = new ArrayList<>();

@@ -79,6 +79,11 @@ public interface Hosts {
         return Optional.empty();
     }
 
+    /** Counts the connections to a host that were lost and replaced. The host may have booted at each. Makes no round trip. */
+    default int lostConnections(String host) throws Failure {
+        return 0;
+    }
+
     /** Whether {@link #clear} has anything to kill. Makes no round trip. */
     default boolean hasOrphans(String host) throws Failure {
         return false;

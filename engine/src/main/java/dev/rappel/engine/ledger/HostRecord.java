@@ -31,6 +31,8 @@ public record HostRecord(
     public enum Moment {
         /** Before the first change of a play. */
         BEFORE,
+        /** Before an edit that no {@link #BEFORE} record precedes, or a start has come in between. */
+        EDIT,
         /** When the host had finished the play, or its failure had been handled. */
         AFTER,
         /** When an {@code undo} began. */

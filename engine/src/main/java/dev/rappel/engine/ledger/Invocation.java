@@ -54,6 +54,10 @@ public record Invocation(
         return new Invocation(item, Optional.of(digest), on, machine, user, traits);
     }
 
+    public Invocation as(RunAs other) {
+        return new Invocation(item, arguments, on, machine, other, traits);
+    }
+
     public boolean has(Trait trait) {
         return traits.contains(trait);
     }

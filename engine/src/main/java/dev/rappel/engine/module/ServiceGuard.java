@@ -160,6 +160,19 @@ public interface ServiceGuard {
     }
 
     /**
+     * Returns a restart for each member that has started since a {@link #checkpoint}, as after a boot, and reads
+     * something that is reverted. It should wait for such a member while that is still loading its data. Called before
+     * and after the files are restored. Read-only.
+     *
+     * <p>The engine itself finds the units that the play was to restart, and those whose command names a reverted file.
+     */
+    default List<MemberRestart> restartsAfterRevert(
+            HostAccess host, Value.MapValue checkpoint, MemberRestart.Reverted reverted, GuardSettings settings)
+            throws Failure, InterruptedException {
+        return List.of();
+    }
+
+    /**
      * Returns the member that an earlier run has interrupted, even if it is down or still starting. Its {@link
      * ServiceMember#awaitBack} must wait until it serves. If this returns empty, the member counts as serving only
      * once {@link #affectedMembers} finds it.

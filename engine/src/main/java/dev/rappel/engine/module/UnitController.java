@@ -1,5 +1,6 @@
 package dev.rappel.engine.module;
 
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
@@ -24,5 +25,10 @@ public interface UnitController<A extends Record, S> extends Module<A, S> {
      */
     default boolean mayInterruptUnit(Map<String, String> arguments) {
         return true;
+    }
+
+    /** Returns the units that a call may start, restart or reload, for a task that the plan cannot evaluate yet. */
+    default List<String> startedUnits(ModuleCall<A> call) {
+        return List.of();
     }
 }

@@ -50,6 +50,7 @@ import dev.rappel.engine.run.task.HostTaskRun;
 import dev.rappel.engine.run.task.RestartedUnitCheck;
 import dev.rappel.engine.run.task.StartedServicesCheck;
 import dev.rappel.engine.run.task.StateRecorder;
+import dev.rappel.engine.run.task.StoppedUnitCheck;
 import dev.rappel.engine.run.task.Verification;
 import dev.rappel.engine.text.DiagnosticCollector;
 import dev.rappel.engine.text.Failure;
@@ -228,7 +229,7 @@ public final class PlanRunner {
                     approvals,
                     gate,
                     new ChangeJournal(log, hosts, guards, units, recorder),
-                    new ActRunner(log, control, hosts, guards),
+                    new ActRunner(log, control, hosts, guards, new StoppedUnitCheck(log, playbook, hosts)),
                     new Verification(log, playbook, hosts, guards, units, services));
 
             Function<Place, HostTaskRun> tasks =

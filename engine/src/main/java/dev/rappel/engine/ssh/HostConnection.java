@@ -36,6 +36,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedDeque;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Semaphore;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -98,6 +99,7 @@ final class HostConnection {
     private record Unfinished(Connection on, RunAs privileges, ShellProcessId process) {}
 
     private final RunLocks locks;
+    private final AtomicInteger lostConnections = new AtomicInteger();
 
     /**
      * @param connecting limits concurrent connection attempts
@@ -114,6 +116,10 @@ final class HostConnection {
         this.connector = connector;
         this.connecting = connecting;
         this.locks = locks;
+    }
+
+    int lostConnections() {
+        return lostConnections.get();
     }
 
     SshTarget target() {
@@ -270,6 +276,7 @@ final class HostConnection {
         replaced.clear();
         if (connection != null) {
             observations.changed(target.name());
+            lostConnections.incrementAndGet();
             connection.close();
             connection = null;
         }

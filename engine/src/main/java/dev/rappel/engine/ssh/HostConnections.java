@@ -131,6 +131,11 @@ public final class HostConnections implements Hosts, AutoCloseable {
     }
 
     @Override
+    public int lostConnections(String host) throws Failure {
+        return connection(host).lostConnections();
+    }
+
+    @Override
     public boolean hasOrphans(String host) throws Failure {
         return connection(host).hasOrphans();
     }

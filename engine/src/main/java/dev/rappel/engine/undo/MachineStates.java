@@ -19,6 +19,7 @@ import java.util.Optional;
  */
 final class MachineStates {
     private final List<Entry> changes;
+    private final List<Entry> staying;
     private final List<HostRecord> records;
     private final Optional<HostRecord> initial;
     private final Map<Moment, States> recorded = new EnumMap<>(Moment.class);
@@ -31,6 +32,7 @@ final class MachineStates {
      */
     MachineStates(List<Entry> changes, List<Entry> staying, List<HostRecord> all) {
         this.changes = changes;
+        this.staying = staying;
         this.records = all.stream().filter(taken -> taken.on().equals(on())).toList();
         this.initial = records.reversed().stream()
                 .filter(taken -> taken.moment() == Moment.BEFORE
@@ -54,6 +56,11 @@ final class MachineStates {
         }
     }
 
+    /** Returns a copy without the present state. */
+    MachineStates unobserved() {
+        return new MachineStates(changes, staying, records);
+    }
+
     String on() {
         return changes.getFirst().on();
     }
@@ -72,6 +79,10 @@ final class MachineStates {
 
     Optional<HostRecord> initial() {
         return initial;
+    }
+
+    List<HostRecord> records() {
+        return records;
     }
 
     List<HostRecord> records(Moment moment) {

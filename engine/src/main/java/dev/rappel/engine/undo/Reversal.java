@@ -73,7 +73,8 @@ public record Reversal(
             List<PackageChange> packages,
             List<Entry> alreadyRestored,
             List<HostRecord.Check> checks,
-            Duration soak) {
+            Duration soak,
+            LateStarts lateStarts) {
         /** Returns a package that is not as before, given the present states. */
         public Optional<PackageChange> findUnrestored(States now) {
             return packages.stream()

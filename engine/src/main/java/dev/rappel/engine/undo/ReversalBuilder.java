@@ -46,8 +46,12 @@ final class ReversalBuilder {
         this.notes = notes;
     }
 
-    /** Adds the changes to one machine, and returns whether reverting them starts, restarts or reloads a service. */
-    boolean add(MachineStates states, SubjectDecisions subjects, UnitDecisions units) {
+    /**
+     * Adds the changes to one machine, and returns whether reverting them starts, restarts or reloads a service.
+     *
+     * @param members the {@link MemberRestarts}, which replace the plain restarts of their units
+     */
+    boolean add(MachineStates states, SubjectDecisions subjects, UnitDecisions units, List<Entry> members) {
         int earlierRestarts = restarts.size();
         for (Entry change : states.changes()) {
             if (change.undo() instanceof Undo.Steps && change.isInEffect()) {
@@ -57,6 +61,10 @@ final class ReversalBuilder {
             }
         }
         units.all().forEach(unit -> restore(unit, states));
+        Set<Disruption.Target> guarded = MemberRestarts.controlledBy(members);
+        restarts.subList(earlierRestarts, restarts.size())
+                .removeIf(restart -> guarded.containsAll(restart.undoTargets()));
+        restarts.addAll(members);
         mergeRestarts(states.on());
         Stream<Act> acts = Stream.concat(
                 restarts.stream().skip(earlierRestarts).flatMap(restart -> restart.acts().stream()),
@@ -88,12 +96,7 @@ final class ReversalBuilder {
 
     private void restore(UnitDecision unit, MachineStates states) {
         List<Entry> chain = unit.history().changes();
-        Entry source = Stream.concat(
-                        chain.reversed().stream(),
-                        unit.revertedSources().stream()
-                                .map(history -> history.changes().getLast()))
-                .findFirst()
-                .orElseGet(states::privilegedChange);
+        Entry source = unit.source();
         List<Entry> recorded = chain.stream()
                 .flatMap(change -> Stream.ofNullable(changes.get(change.id())))
                 .filter(change -> !change.restartSteps().isEmpty())
@@ -104,7 +107,7 @@ final class ReversalBuilder {
             case NOT_RUNNING -> {
                 if (!unit.isDown()) {
                     Act stop = UnitVerb.STOP.act(unit.name(), ": it did not run before the run");
-                    stops.add(standIn(source, stop, List.of(UnitVerb.STOP.step(unit.name())), List.of()));
+                    stops.add(StandIns.of(source, stop, List.of(UnitVerb.STOP.step(unit.name())), List.of()));
                 }
                 keepStopped(unit, source, recorded);
             }
@@ -140,7 +143,7 @@ final class ReversalBuilder {
         recorded.forEach(change -> replaceRestart(change, List.of(stop), List.of()));
         if (recorded.isEmpty() && reinstallsPackage(unit) && unit.mayBeStartedByPackage()) {
             Act act = UnitVerb.STOP.act(unit.name(), " if its package starts it");
-            restarts.add(standIn(source, act, List.of(), List.of(stop)));
+            restarts.add(StandIns.of(source, act, List.of(), List.of(stop)));
         }
         exempt.add(List.of(source.on(), unit.name()));
     }
@@ -162,7 +165,7 @@ final class ReversalBuilder {
             if (unit.load().isPresent() && chain.stream().allMatch(UnitDecisions::isProgram)) {
                 UnitVerb verb = unit.load().get();
                 Step step = verb.step(unit.name(), unit.invocationIfOnlyPackageLoaded());
-                restarts.add(standIn(source, act(unit, verb, why(unit, verb)), List.of(), List.of(step)));
+                restarts.add(StandIns.of(source, act(unit, verb, why(unit, verb)), List.of(), List.of(step)));
             }
             return;
         }
@@ -193,24 +196,7 @@ final class ReversalBuilder {
         if (verb == UnitVerb.START) {
             return unit.history().changes().isEmpty() ? ": it ran before the run" : "";
         }
-        return unit.invocationIfOnlyPackageLoaded().isEmpty()
-                ? ": it has loaded changes that are reverted"
-                : ", unless its package does";
-    }
-
-    /**
-     * Returns a change whose undo is one step on a unit. It has the place, the user and the ID of a real change, because
-     * the guards and the journal know only those; its progress is never journalled.
-     */
-    private static Entry standIn(Entry source, Act act, List<Step> steps, List<Step> then) {
-        return new Entry(
-                        source.id(),
-                        source.place(),
-                        source.invocation(),
-                        source.batch(),
-                        new Entry.Intent(List.of(act), new Undo.Steps(steps, then), false, Optional.empty()),
-                        Entry.Progress.NONE)
-                .withStarted(1, List.of());
+        return unit.invocationIfOnlyPackageLoaded().isEmpty() ? StandIns.HAS_LOADED : ", unless its package does";
     }
 
     private void replaceRestart(Entry change, List<Step> steps, List<Act> shown) {

@@ -8,9 +8,11 @@ import java.util.Optional;
  * Whether a reversal is a rollback or an {@code undo}.
  *
  * @param options those of the {@code undo}; none for a rollback
+ * @param followsRollback whether it only removes what a rollback, which has restarted the services, has left
  */
-record ReversalMode(boolean isUndo, UndoOptions options) {
-    static final ReversalMode ROLLBACK = new ReversalMode(false, UndoOptions.NONE);
+record ReversalMode(boolean isUndo, UndoOptions options, boolean followsRollback) {
+    static final ReversalMode ROLLBACK = new ReversalMode(false, UndoOptions.NONE, false);
+    static final ReversalMode CLEAN_UP = new ReversalMode(false, UndoOptions.NONE, true);
 
     /** Returns the last later run that has changed a subject, or anything in it if it is a tree. */
     Optional<String> laterRun(String on, Subject subject) {

@@ -9,9 +9,10 @@ import dev.rappel.engine.ledger.Subject;
 import dev.rappel.engine.ledger.Subjects;
 import dev.rappel.engine.ledger.UndoOptions;
 import dev.rappel.engine.module.Act;
+import dev.rappel.engine.module.MemberRestart;
+import dev.rappel.engine.module.ServiceGuard;
 import dev.rappel.engine.module.StepRunner;
 import dev.rappel.engine.module.Undo;
-import dev.rappel.engine.module.UndoForecast;
 import dev.rappel.engine.plan.allowance.ActSignature;
 import dev.rappel.engine.plan.observe.HostObserver;
 import dev.rappel.engine.plan.resolve.CallResolution;
@@ -50,8 +51,17 @@ public record ReversalPlanner(
         SubjectQuery.Access access,
         Function<Entry, Optional<CallResolution.Ready<?, ?>>> calls,
         Predicate<Entry> rewritten,
+        MemberQuery members,
         KnownSecrets secrets) {
     private static final Duration PROBE_TIMEOUT = Duration.ofSeconds(2);
+
+    /** Asks the guards about the checkpoint of a change; see {@link ServiceGuard#restartsAfterRevert}. */
+    @FunctionalInterface
+    public interface MemberQuery {
+        /** Returns the restarts by service. */
+        Map<String, List<MemberRestart>> restartsAfterRevert(Entry change, MemberRestart.Reverted reverted)
+                throws Failure, InterruptedException;
+    }
 
     /** Asks a host something. */
     @FunctionalInterface
@@ -62,18 +72,27 @@ public record ReversalPlanner(
     /** @param entries all changes of the host */
     public Reversal rollback(RollbackScope scope, List<Entry> entries, List<HostRecord> records)
             throws Failure, InterruptedException {
+        return plan(scope, staying(scope, entries), records, ReversalMode.ROLLBACK);
+    }
+
+    /** Plans the removal of the new files that a rollback has left for the {@code always} tasks. */
+    public Reversal cleanUp(RollbackScope scope, List<Entry> entries, List<HostRecord> records)
+            throws Failure, InterruptedException {
+        return plan(scope, staying(scope, entries), records, ReversalMode.CLEAN_UP);
+    }
+
+    private static List<Entry> staying(RollbackScope scope, List<Entry> entries) {
         Set<Long> own = Stream.concat(scope.reverted().stream(), scope.irreversible().stream())
                 .map(Entry::id)
                 .collect(Collectors.toSet());
-        List<Entry> staying = entries.stream()
+        return entries.stream()
                 .filter(entry -> !own.contains(entry.id()) && !entry.onlyRead() && !entry.has(Entry.Mark.PERMANENT))
                 .toList();
-        return plan(scope, staying, records, ReversalMode.ROLLBACK);
     }
 
     public Reversal undo(List<Entry> changes, List<HostRecord> records, UndoOptions options)
             throws Failure, InterruptedException {
-        return plan(RollbackScope.everything(changes), List.of(), records, new ReversalMode(true, options));
+        return plan(RollbackScope.everything(changes), List.of(), records, new ReversalMode(true, options, false));
     }
 
     private Reversal plan(RollbackScope scope, List<Entry> staying, List<HostRecord> records, ReversalMode mode)
@@ -91,7 +110,7 @@ public record ReversalPlanner(
         for (List<Entry> changes : byMachine.values()) {
             MachineStates states = new MachineStates(changes, staying, records);
             if (pending) {
-                ask(mode, () -> observe(states, mode));
+                ask(mode, () -> new MachineObserver(access, secrets, mode).observe(states));
             }
             SubjectDecisions subjects = new SubjectDecisions(
                     states,
@@ -103,7 +122,10 @@ public record ReversalPlanner(
             }
             UnitDecisions units = new UnitDecisions(states, mode, subjects);
             requireUsableSteps(scope, states, mode, subjects, notes);
-            notes.explain(states, mode, subjects, reversal.add(states, subjects, units));
+            MemberRestarts restarts = new MemberRestarts(
+                    members, scope, pending ? OutsideStarts.edits(mode, units.reverted()) : List.of());
+            notes.explain(
+                    states, mode, subjects, reversal.add(states, subjects, units, restarts.besides(changes, units)));
             if (mode.isUndo()) {
                 ContentDifferences.of(subjects, access).forEach(notes::add);
                 requireSameMachine(states, mode, notes);
@@ -120,7 +142,8 @@ public record ReversalPlanner(
                     subjects.pendingPackages(),
                     subjects.alreadyRestored(),
                     checks(states, units, mode, notes),
-                    soak(states, records, mode)));
+                    soak(states, records, mode),
+                    new LateStarts(new MachineObserver(access, secrets, mode), states, subjects, restarts)));
         }
         return reversal.build(expected);
     }
@@ -136,29 +159,6 @@ public record ReversalPlanner(
             if (mode.isUndo() || failure.kind() == Failure.Kind.UNREACHABLE) {
                 throw failure;
             }
-        }
-    }
-
-    private void observe(MachineStates states, ReversalMode mode) throws Failure, InterruptedException {
-        List<Aspect> aspects = Stream.of(Aspect.MACHINE, Aspect.UNITS)
-                .filter(aspect -> states.at(HostRecord.Moment.BEFORE).of(aspect).isKnown())
-                .toList();
-        states.now().merge(SubjectQuery.observe(states.changes(), aspects, access, secrets));
-        // A service may be down while a rollback is planned, and a rollback reads nothing but forecasts.
-        List<Entry> inspected = states.changes().stream()
-                .filter(change -> mode.isUndo() || change.inspections().stream().anyMatch(UndoForecast::areMadeBy))
-                .toList();
-        SubjectQuery.inspect(inspected, access).forEach(states::inspected);
-        // Only these answers tell which units the packages have, and which units have failed.
-        List<Subject.Unit> further = UnitHistory.index(
-                        states, SubjectHistory.index(states).values())
-                .values()
-                .stream()
-                .filter(unit -> unit.changes().isEmpty())
-                .map(unit -> new Subject.Unit(unit.name()))
-                .toList();
-        if (!further.isEmpty()) {
-            states.now().merge(SubjectQuery.observe(access.to(states.privilegedChange()), further, List.of(), secrets));
         }
     }
 

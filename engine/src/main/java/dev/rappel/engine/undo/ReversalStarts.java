@@ -60,6 +60,7 @@ public record ReversalStarts(Reversal reversal) {
 
     private boolean starts(Entry change) {
         return change.acts().stream().anyMatch(act -> restartsByItself(act) && act.kind() != Act.Kind.CREATE)
+                || !reversal.scope().reverted().contains(change) // one of the LateStarts
                 || reversal.lines().stream()
                         .filter(line -> line.place().equals(change.place()))
                         .flatMap(line -> line.outcome().changingActs().stream())

@@ -90,7 +90,8 @@ public final class RollbackPlanner {
                 .forEach((host, entries) -> entries.reversed().stream()
                         .filter(entry -> hasTasks()
                                 && entry.isInEffect()
-                                && !entry.undoTargets().isEmpty())
+                                && (!entry.undoTargets().isEmpty()
+                                        || interrupts(result.lines().getOrDefault(host, List.of()), entry)))
                         .map(entry -> entry.place().play())
                         .filter(play -> plays.get(play).body().size()
                                 < plays.get(play).tasks().size())
@@ -114,6 +115,14 @@ public final class RollbackPlanner {
             }
         }
         return plays(result.lines(), "Undo " + ledger.origin(), "one host at a time", result.clusters());
+    }
+
+    /** Whether the undo of an edit restarts a service that has loaded it. */
+    private static boolean interrupts(List<Reversal.Line> lines, Entry edit) {
+        return lines.stream()
+                .filter(line -> line.place().equals(edit.place()))
+                .flatMap(line -> line.outcome().changingActs().stream())
+                .anyMatch(UnitVerb.RESTART::isIn);
     }
 
     private List<PlayPlan> rollback(Map<String, List<HostRecord>> records) throws InterruptedException {

@@ -20,6 +20,10 @@ public final class States {
         UNITS("units"),
         /** Has the beginning of each running service's InvocationID. */
         INVOCATIONS("invocations"),
+        /** Has the paths that the command line of each running service names, and its environment files. */
+        NAMED_PATHS("named paths"),
+        /** Has the user who is to start, restart or reload each unit; an empty string for the login user. From the plan. */
+        PLANNED_STARTS("planned starts"),
         /** Has the {@code names} of the units that have failed. It is the part of {@link #UNITS} that is worth storing. */
         FAILED_UNITS("failed units");
 

@@ -53,7 +53,7 @@ public final class SubjectQuery {
 
     /** The attributes that only the present state needs; {@code account} is what released journals have. */
     private static final Set<String> UNRECORDED =
-            Set.of("entries", "units", "account", "UnitFileState", "Triggers", "file");
+            Set.of("entries", "units", "account", "UnitFileState", "Triggers", "Job", "file");
 
     private SubjectQuery() {}
 

@@ -109,6 +109,9 @@ record UndoCheck(List<Play> plays, Inventory inventory, CallResolver calls, Host
                 (on, user) -> HostAccessWithPeers.alone(hosts.to(on, user), hosts, user),
                 this::call,
                 entry -> finder(entry).mayRewriteConfig(entry.on()),
+                (entry, reverted) -> finder(entry)
+                        .restartsAfterRevert(
+                                entry.intent().checkpoint().orElseThrow(), reverted, access(entry), settings(entry)),
                 calls.secrets());
     }
 

@@ -7,6 +7,7 @@ import dev.rappel.engine.ledger.HostRecord;
 import dev.rappel.engine.ledger.HostRecord.Moment;
 import dev.rappel.engine.ledger.Subject;
 import dev.rappel.engine.ledger.Subjects;
+import dev.rappel.engine.module.Disruption;
 import dev.rappel.engine.module.Undo;
 import dev.rappel.engine.undo.States.Aspect;
 import dev.rappel.engine.undo.UnitRules.Fact;
@@ -30,6 +31,7 @@ final class UnitDecisions {
     private static final Set<String> ON_DEMAND = Set.of("static", "indirect", "transient");
 
     /**
+     * @param source the change under whose task and user the unit gets its further steps
      * @param load what it needs if its goal is to run, apart from the recorded steps
      * @param revertedSources those of its sources that are reverted
      * @param invocationIfOnlyPackageLoaded its InvocationID if it needs a restart only because of its own package, whose
@@ -39,6 +41,7 @@ final class UnitDecisions {
      */
     record UnitDecision(
             UnitHistory history,
+            Entry source,
             Goal goal,
             boolean isDown,
             Optional<UnitVerb> load,
@@ -58,6 +61,8 @@ final class UnitDecisions {
     /** The ID of the oldest change whose undo steps alter something that a service may have read. */
     private final long firstEdit;
 
+    private final OutsideStarts outside;
+    private final List<String> readers;
     private final List<UnitDecision> all;
     private final Map<String, UnitDecision> byName = new HashMap<>();
 
@@ -65,23 +70,41 @@ final class UnitDecisions {
         this.states = states;
         this.mode = mode;
         this.subjects = subjects;
-        // A file that someone has restored by hand counts, because its service may not have been restarted.
-        this.firstEdit = subjects.histories().stream()
-                .filter(history -> !Set.of(Decision.Action.SKIP, Decision.Action.GIVE_UP)
-                        .contains(subjects.of(history.subject()).action()))
+        this.outside = new OutsideStarts(states, mode, reverted());
+        this.readers = outside.readers();
+        this.firstEdit = reverted().stream()
                 .flatMap(history -> history.changes().stream())
                 .filter(change -> !change.undoSteps().isEmpty())
                 .mapToLong(Entry::id)
                 .min()
                 .orElse(Long.MAX_VALUE);
         // Units are stopped in reverse order, so a service follows the socket or the timer that may have started it.
-        this.all = UnitHistory.index(states, subjects.histories()).values().stream()
+        this.all = UnitHistory.index(states, subjects.histories(), readers).values().stream()
                 .sorted(Comparator.comparing(
                         unit -> !(unit.isUncontrolled() && unit.name().endsWith(".service"))))
                 .map(this::decide)
                 .filter(unit -> unit.goal() != Goal.UNTOUCHED)
                 .toList();
         all.forEach(unit -> unit.history().names().forEach(name -> byName.put(name, unit)));
+    }
+
+    /** A file that someone has restored by hand counts, because its service may not have been restarted. */
+    List<SubjectHistory> reverted() {
+        return subjects.histories().stream()
+                .filter(history -> !Set.of(Decision.Action.SKIP, Decision.Action.GIVE_UP)
+                        .contains(subjects.of(history.subject()).action()))
+                .toList();
+    }
+
+    /** Returns the units that must not be restarted. */
+    Stream<Disruption.Target> leftAlone() {
+        return Stream.concat(
+                        all.stream()
+                                .filter(unit -> !Set.of(Goal.RUNNING, Goal.AS_RECORDED, Goal.FAILED_SINCE)
+                                        .contains(unit.goal()))
+                                .map(UnitDecision::name),
+                        mode.options().skip().stream())
+                .map(Disruption.Unit::new);
     }
 
     List<UnitDecision> all() {
@@ -107,7 +130,11 @@ final class UnitDecisions {
                 .filter(source -> subjects.mayRevert(source.subject()))
                 .toList();
         String now = unit.state(states.now());
+        boolean startedSinceEdit = unit.names().stream().anyMatch(readers::contains) && outside.hasStarted(unit);
         String before = stateBefore(unit);
+        if (before.isEmpty() && startedSinceEdit && unit.isUncontrolled()) {
+            before = outside.stateBefore(unit);
+        }
         Set<Fact> facts = EnumSet.noneOf(Fact.class);
         BiConsumer<Fact, Boolean> note = (fact, holds) -> {
             if (holds) {
@@ -123,6 +150,7 @@ final class UnitDecisions {
                                 .anyMatch(change -> !(change.undo() instanceof Undo.Steps) && !isProgram(change)));
         note.accept(Fact.CONTROLLED, !unit.isUncontrolled());
         note.accept(Fact.SOURCE_REVERTED, !sources.isEmpty());
+        note.accept(Fact.STARTED_SINCE_EDIT, startedSinceEdit);
         note.accept(Fact.GOES_AWAY, sources.stream().anyMatch(UnitDecisions::isNewDefinition));
         note.accept(Fact.ON_DEMAND, ON_DEMAND.contains(unit.get(states.now(), "UnitFileState")));
         note.accept(Fact.RAN_BEFORE, before.equals("active"));
@@ -138,9 +166,11 @@ final class UnitDecisions {
         note.accept(Fact.RELOADED_WITH_CHANGE, reloads.contains(true));
         boolean onlyPackage = !isDown(now)
                 && reloads.isEmpty()
+                && !sources.isEmpty()
                 && sources.stream().allMatch(source -> source.subject() instanceof Subject.OsPackage);
         return new UnitDecision(
                 unit,
+                source(unit, sources),
                 UnitRules.goal(facts),
                 isDown(now),
                 UnitRules.load(facts),
@@ -152,6 +182,17 @@ final class UnitDecisions {
                         .toList(),
                 !unit.changes().isEmpty()
                         || !unit.get(states.now(), "UnitFileState").equals("disabled"));
+    }
+
+    private Entry source(UnitHistory unit, List<SubjectHistory> sources) {
+        Entry any = states.privilegedChange();
+        return Stream.concat(
+                        unit.changes().reversed().stream(),
+                        sources.stream().map(history -> history.changes().getLast()))
+                .findFirst()
+                .or(() -> outside.plannedUser(unit)
+                        .map(user -> any.with(any.invocation().as(user))))
+                .orElse(any);
     }
 
     private static boolean isDown(String state) {

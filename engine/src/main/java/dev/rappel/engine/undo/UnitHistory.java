@@ -41,8 +41,9 @@ record UnitHistory(
         this(name, new LinkedHashSet<>(Set.of(name)), new ArrayList<>(), new ArrayList<>(), new ArrayList<>());
     }
 
-    /** Returns the history of each unit that has one, by its canonical name. */
-    static SequencedMap<String, UnitHistory> index(MachineStates states, Collection<SubjectHistory> subjects) {
+    /** Returns the history of each unit that has one, and of some further units, by its canonical name. */
+    static SequencedMap<String, UnitHistory> index(
+            MachineStates states, Collection<SubjectHistory> subjects, List<String> further) {
         SequencedMap<String, UnitHistory> units = new LinkedHashMap<>();
         Function<String, UnitHistory> of = name -> {
             String id = states.now().of(new Subject.Unit(name)).get("Id");
@@ -65,6 +66,9 @@ record UnitHistory(
                     .distinct()
                     .forEach(name -> of.apply(name).sources.add(source));
         }
+        further.forEach(name -> {
+            var _ = of.apply(name);
+        });
         // A unit that has failed may have done so because of the run; see UnitRules.
         States.words(states.now().of(Aspect.FAILED_UNITS).get("names")).stream()
                 .filter(name ->

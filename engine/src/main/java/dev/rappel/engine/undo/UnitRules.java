@@ -7,7 +7,8 @@ import java.util.Set;
  * Decides how a unit ends as it was before the run. Pure.
  *
  * <p>A reversal considers the units that the run or its rollbacks have stopped, started or reloaded, those whose package
- * or unit file it reverts, and those that have failed during the run. It leaves all others alone.
+ * or unit file it reverts, those that have failed during the run, and the {@link OutsideStarts}. It leaves all others
+ * alone.
  *
  * <ol>
  *   <li>A unit that did not run is stopped before its files are reverted, and is not started.
@@ -40,6 +41,8 @@ final class UnitRules {
         CONTROLLED,
         /** Its package, its unit file or a drop-in is reverted. */
         SOURCE_REVERTED,
+        /** It reads something that is reverted, and has started since the first edit, by whatever cause. */
+        STARTED_SINCE_EDIT,
         /** Its package or its unit file is new, and is removed. */
         GOES_AWAY,
         /** It cannot be enabled, so it runs when a socket, a timer or another unit needs it. */
@@ -64,7 +67,8 @@ final class UnitRules {
 
     static Goal goal(Set<Fact> facts) {
         boolean uncontrolled = !facts.contains(Fact.CONTROLLED);
-        boolean unrelated = uncontrolled && !facts.contains(Fact.SOURCE_REVERTED);
+        boolean unrelated =
+                uncontrolled && !facts.contains(Fact.SOURCE_REVERTED) && !facts.contains(Fact.STARTED_SINCE_EDIT);
         if (unrelated && !(facts.contains(Fact.FAILED) && facts.contains(Fact.RAN_BEFORE))) {
             return Goal.UNTOUCHED;
         } else if (facts.contains(Fact.SKIP_GIVEN)) {
@@ -105,7 +109,7 @@ final class UnitRules {
     static Optional<UnitVerb> load(Set<Fact> facts) {
         if (facts.contains(Fact.DOWN)) {
             return Optional.of(UnitVerb.START);
-        } else if (facts.contains(Fact.STARTED_WITH_CHANGE)) {
+        } else if (facts.contains(Fact.STARTED_WITH_CHANGE) || facts.contains(Fact.STARTED_SINCE_EDIT)) {
             return Optional.of(UnitVerb.RESTART);
         }
         return Optional.of(UnitVerb.RELOAD).filter(_ -> facts.contains(Fact.RELOADED_WITH_CHANGE));

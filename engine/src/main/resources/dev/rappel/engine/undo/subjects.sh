@@ -44,7 +44,7 @@ tree() {
 }
 
 unit() {
-  systemctl show -p Id,ActiveState,SubState,InvocationID,UnitFileState,Triggers,LoadState,FragmentPath -- "$1" | {
+  systemctl show -p Id,ActiveState,SubState,InvocationID,Job,UnitFileState,Triggers,LoadState,FragmentPath -- "$1" | {
     load='' file=''
     while IFS='=' read -r key value; do
       case $key in LoadState) load=$value ;; FragmentPath) file=$value ;; *) put "$key" "$value" ;; esac
@@ -55,6 +55,25 @@ unit() {
     elif [ ! -L "/etc/systemd/system/$1" ] && { [ "$load" = not-found ] || [ ! -e "${file:-/}" ]; }; then
       put file missing
     fi
+  }
+}
+
+named_paths() {
+  { systemctl show -p Id,MainPID,ExecStart,EnvironmentFiles -- '*.service' && echo; } | {
+    service='' pid=0 words=''
+    while IFS='=' read -r key value; do
+      case $key in
+        Id) service=$value ;;
+        MainPID) pid=$value ;;
+        ?*) words="$words $value" ;;
+        *)
+          [ "$pid" = 0 ] || put "$service" "$(
+            { echo "$words $(readlink "/proc/$pid/exe")" && cat "/proc/$pid/cmdline"; } | tr '\0 =:,' '\n' | grep ^/ | tr '\n' ' '
+          )"
+          pid=0 words=''
+          ;;
+      esac
+    done
   }
 }
 
@@ -114,7 +133,8 @@ for subject do
     ;;
   # systemctl would need a request for each unit. systemd has kept these links for journald since version 236.
   invocations) find /run/systemd/units -name 'invocation:*.service' -printf "$index %f %.8l\n" | sed 's/ invocation:/ /' ;;
-  'unit '*) unit "$name" ;;
+  'named paths') named_paths ;;
+    'unit '*) unit "$name" ;;
   'package '*) package "$name" ;;
   'user '*) user "$name" ;;
   'group '*) group "$name" ;;

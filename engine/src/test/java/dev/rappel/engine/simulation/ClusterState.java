@@ -35,6 +35,24 @@ record ClusterState(SortedMap<String, HostState> hosts, String leader, boolean d
         return !dataUpgraded || !binary.equals(HostState.OLD_BINARY);
     }
 
+    /** Returns a host's state after an attempt to start its member. */
+    HostState started(HostState host) {
+        boolean fails = host.serviceFiles().containsValue(HostState.FAILS_TO_START)
+                || !canReadData(host.file(HostState.BINARY));
+        return fails ? host.crashed() : host.started();
+    }
+
+    Operation boot(String name) {
+        return new Operation(
+                Operation.Kind.BOOT,
+                name,
+                "",
+                "",
+                true,
+                host(name),
+                started(host(name).rebooted()));
+    }
+
     ClusterState after(Operation operation) {
         SortedMap<String, HostState> next = new TreeMap<>(hosts);
         next.put(operation.host(), operation.after());

@@ -159,6 +159,22 @@ final class EngineAdapter {
     Optional<Trace> execute(
             Command command, Trace past, List<Fault> faults, Pace pace, BiConsumer<PlanRunner, ClusterState> beforeStep)
             throws Failure, InterruptedException, IOException {
+        return executeOn(
+                command,
+                past,
+                faults,
+                pace,
+                (runner, cluster) -> cluster.beforeEachStep(() -> beforeStep.accept(runner, cluster.state())));
+    }
+
+    /** @param planned is called once, between the plan and the run */
+    Optional<Trace> executeOn(
+            Command command,
+            Trace past,
+            List<Fault> faults,
+            Pace pace,
+            BiConsumer<PlanRunner, SimulatedCluster> planned)
+            throws Failure, InterruptedException, IOException {
         KnownSecrets secrets = new KnownSecrets();
         Ledger ledger = ledger(past, secrets);
         if (command == Command.UNDO) {
@@ -179,7 +195,7 @@ final class EngineAdapter {
                 secrets,
                 "run-" + past.events(Event.RunStarted.class).count(),
                 plan -> pace.orContinuing(lastRun(past), plan),
-                runner -> cluster.beforeEachStep(() -> beforeStep.accept(runner, cluster.state())));
+                runner -> planned.accept(runner, cluster));
         return Optional.of(past.followedBy(recorder.entries()));
     }
 

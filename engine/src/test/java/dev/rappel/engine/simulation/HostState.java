@@ -22,8 +22,9 @@ record HostState(
      *
      * @param invocation the number of its latest start
      * @param restarts how often systemd has restarted it since it was last started on request
+     * @param boots how often its host has crashed
      */
-    record Unit(int invocation, int restarts, boolean failed) {}
+    record Unit(int invocation, int restarts, boolean failed, int boots) {}
 
     static final String BINARY = "bin";
 
@@ -52,7 +53,7 @@ record HostState(
 
     static HostState initial() {
         Map<String, String> files = Map.of(CONFIG, "old", "b", "old", BINARY, OLD_BINARY);
-        return new HostState(files, List.of(), List.of(), files, new Unit(1, 0, false));
+        return new HostState(files, List.of(), List.of(), files, new Unit(1, 0, false, 0));
     }
 
     String file(String path) {
@@ -115,20 +116,28 @@ record HostState(
     }
 
     HostState stopped() {
-        return new HostState(files, backups, saved, Map.of(), new Unit(invocation(), unit.restarts(), false));
+        return new HostState(
+                files, backups, saved, Map.of(), new Unit(invocation(), unit.restarts(), false, unit.boots()));
     }
 
     HostState crashed() {
-        return new HostState(files, backups, saved, Map.of(), new Unit(invocation(), unit.restarts(), true));
+        return new HostState(
+                files, backups, saved, Map.of(), new Unit(invocation(), unit.restarts(), true, unit.boots()));
     }
 
     /** Returns the state after systemd has restarted the crashed member. To keep the checks simple, it loads no edit. */
     HostState respawned() {
-        return new HostState(files, backups, saved, loaded, new Unit(invocation() + 1, unit.restarts() + 1, false));
+        return new HostState(
+                files, backups, saved, loaded, new Unit(invocation() + 1, unit.restarts() + 1, false, unit.boots()));
+    }
+
+    /** Returns the state early in a boot. Files and backups are on disk; what systemd has kept in {@code /run} is gone. */
+    HostState rebooted() {
+        return new HostState(files, backups, saved, Map.of(), new Unit(invocation() + 1, 0, false, unit.boots() + 1));
     }
 
     HostState started() {
-        return new HostState(files, backups, saved, serviceFiles(), new Unit(invocation() + 1, 0, false));
+        return new HostState(files, backups, saved, serviceFiles(), new Unit(invocation() + 1, 0, false, unit.boots()));
     }
 
     /** Describes what a command can see and an operator cares about: the files, and what the member runs with. */

@@ -50,6 +50,12 @@ enum Invariant {
     DATA_STAYS_READABLE,
     /** A host that is reported as rolled back is as it was before the play, and serves. */
     ROLLED_BACK_IS_VERIFIED,
+    /** A host's crash makes no verdict false: a member that is done or rolled back runs the files that it would without it. */
+    BOOTED_MEMBER_RUNS_ITS_FILES,
+    /** No task works on a host whose member the playbook has stopped, and a boot has started again. */
+    STOPPED_MEMBER_IS_DOWN,
+    /** If a playbook succeeds without a host's crash, it does so after one, at the latest when it is resumed. */
+    CRASHED_RUN_RESUMES,
     /** A rescued failure is not rolled back, nor is one under {@code --no-rollback}. */
     NO_NEEDLESS_ROLLBACK,
     /** A host that has entered a block runs its {@code always}, after the rollback if there is one, or in its {@code undo}. */

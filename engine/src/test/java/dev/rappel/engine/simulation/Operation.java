@@ -29,6 +29,8 @@ record Operation(
         CRASH,
         /** The member has crashed, and systemd has restarted it. */
         RESPAWN,
+        /** The host has crashed, and has booted its member from the files on disk. */
+        BOOT,
         /** A query has got a shared answer from before the latest command or probe. */
         STALE_ANSWER,
         /** The member was started with files that the guard had not reviewed. */
@@ -50,7 +52,7 @@ record Operation(
 
         /** Whether this happens to the host without the engine's doing. */
         boolean isExternal() {
-            return this == HAND_EDIT || this == CRASH || this == RESPAWN || this == DISCONNECT;
+            return this == HAND_EDIT || this == CRASH || this == RESPAWN || this == BOOT || this == DISCONNECT;
         }
     }
 

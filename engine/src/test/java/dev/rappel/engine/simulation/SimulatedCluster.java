@@ -20,9 +20,11 @@ import dev.rappel.engine.value.Value;
 import java.nio.channels.ByteChannel;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -85,8 +87,15 @@ final class SimulatedCluster implements Hosts {
     /** The hosts whose start the guard has reviewed since the run has last changed them. */
     private final Set<String> reviewed = new HashSet<>();
 
+    /** How often each host has lost its connection in a crash. */
+    private final Map<String, Integer> losses = new HashMap<>();
+
+    /** The hosts that have crashed since the engine has last connected to them. */
+    private final Set<String> disconnected = new HashSet<>();
+
     private ClusterState state;
     private Runnable beforeStep = () -> {};
+    private Runnable afterScript = () -> {};
 
     /** How many commands and probes have run. */
     private int probes;
@@ -104,8 +113,21 @@ final class SimulatedCluster implements Hosts {
         beforeStep = action;
     }
 
+    /** Sets what happens between the end of a script and its reply. */
+    void afterEachScript(Runnable action) {
+        afterScript = action;
+    }
+
     synchronized ClusterState state() {
         return state;
+    }
+
+    /** Crashes a host and boots it. A script that is on its way fails, but the next connection succeeds. */
+    synchronized void crash(String host) {
+        apply(Operation.Kind.BOOT, host, "", "", true, state.boot(host).after());
+        losses.merge(host, 1, Integer::sum);
+        disconnected.add(host);
+        observations.changed(host);
     }
 
     /** Records an operation that leaves the host's own state as it is. */
@@ -151,14 +173,21 @@ final class SimulatedCluster implements Hosts {
     private ScriptResult runShared(String host, Script script) throws Failure, InterruptedException {
         beforeStep.run();
         requireReachable(host);
-        if (script.text().endsWith(SCRIPT) && Verb.STATUS.isOf(script)) {
+        if (disconnected.remove(host)) {
+            throw unreachable(host);
+        } else if (script.text().endsWith(SCRIPT) && Verb.STATUS.isOf(script)) {
             Answer answer = observations.about(host).share(Verb.STATUS, Duration.ofDays(1), () -> answer(host, script));
             checkAge(host, answer);
             return answer.result();
         } else if (script.impact() instanceof Script.Impact.Any) {
             observations.changed(host);
         }
-        return run(host, script);
+        ScriptResult result = run(host, script);
+        afterScript.run();
+        if (disconnected.remove(host)) {
+            throw unreachable(host);
+        }
+        return result;
     }
 
     private synchronized Answer answer(String host, Script script) throws Failure {
@@ -206,8 +235,14 @@ final class SimulatedCluster implements Hosts {
         for (int i = 0; i < words.size(); i++) {
             if (words.get(i).equals(States.Aspect.UNITS.key())) {
                 states.append("%d db.service %s\n".formatted(i, active));
+            } else if (words.get(i).equals(States.Aspect.INVOCATIONS.key())) {
+                states.append(
+                        "%d sshd.service boot-%d\n".formatted(i, now.unit().boots()));
+                states.append(now.isRunning() ? "%d db.service %08d\n".formatted(i, now.invocation()) : "");
+            } else if (words.get(i).equals(States.Aspect.NAMED_PATHS.key())) {
+                states.append("%d db.service %s\n".formatted(i, HostState.CONFIG));
             } else if (words.get(i).startsWith("unit db")) {
-                states.append("%1$d Id db.service\n%1$d ActiveState %2$s\n%1$d InvocationID %3$d\n"
+                states.append("%1$d Id db.service\n%1$d ActiveState %2$s\n%1$d InvocationID %3$08d\n"
                         .formatted(i, active, now.invocation()));
             }
         }
@@ -276,9 +311,7 @@ final class SimulatedCluster implements Hosts {
         }
 
         private HostState start() {
-            boolean fails = before.serviceFiles().containsValue(HostState.FAILS_TO_START)
-                    || !state.canReadData(before.file(HostState.BINARY));
-            return fails ? before.crashed() : before.started();
+            return state.started(before);
         }
 
         private UndoInspection.Status inspectFile() {
@@ -402,6 +435,11 @@ final class SimulatedCluster implements Hosts {
     }
 
     @Override
+    public synchronized int lostConnections(String host) {
+        return losses.getOrDefault(host, 0);
+    }
+
+    @Override
     public Observations observations() {
         return observations;
     }
@@ -410,6 +448,7 @@ final class SimulatedCluster implements Hosts {
     public HostAccess to(String host, RunAs runAs) throws Failure {
         beforeStep.run();
         requireReachable(host);
+        disconnected.remove(host);
         return new HostAccess() {
             @Override
             public String name() {

@@ -5,6 +5,7 @@ import dev.rappel.engine.module.Disruption;
 import dev.rappel.engine.module.GuardSettings;
 import dev.rappel.engine.module.GuardVerdict;
 import dev.rappel.engine.module.HostAccess;
+import dev.rappel.engine.module.MemberRestart;
 import dev.rappel.engine.module.MembersOnHost;
 import dev.rappel.engine.module.ModuleCall;
 import dev.rappel.engine.module.Script;
@@ -18,8 +19,10 @@ import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.value.Value;
 import java.time.Duration;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
+import java.util.SequencedMap;
 
 /** Guards the members of a {@link SimulatedCluster} as etcd's guard does its own. */
 record SimulatedGuard(SimulatedCluster cluster, Optional<String> id, ServiceCluster shared, Interleaving interleaving)
@@ -34,6 +37,7 @@ record SimulatedGuard(SimulatedCluster cluster, Optional<String> id, ServiceClus
         this(cluster, Optional.of("cluster"), ServiceCluster.UNSHARED, _ -> {});
     }
 
+    private static final String INVOCATION = "invocation";
     static final String CHECK = "guard check";
     static final Disruption.Unit UNIT = new Disruption.Unit("db");
 
@@ -73,7 +77,28 @@ record SimulatedGuard(SimulatedCluster cluster, Optional<String> id, ServiceClus
 
     @Override
     public Optional<Value.MapValue> checkpoint(HostAccess host, GuardSettings settings) throws Failure {
-        return Optional.of(SimulatedModule.content(observe(host).file(HostState.BINARY)));
+        SequencedMap<String, Value> fields = new LinkedHashMap<>(
+                SimulatedModule.content(observe(host).file(HostState.BINARY)).fields());
+        fields.put(INVOCATION, invocation(host));
+        return Optional.of(new Value.MapValue(fields));
+    }
+
+    private Value invocation(HostAccess host) throws Failure {
+        return new Value.Text("start " + observe(host).invocation());
+    }
+
+    /** It knows only the binary, so that the engine must find the readers of the other files by itself. */
+    @Override
+    public List<MemberRestart> restartsAfterRevert(
+            HostAccess host, Value.MapValue checkpoint, MemberRestart.Reverted reverted, GuardSettings settings)
+            throws Failure {
+        boolean needed = reverted.controlled().isEmpty()
+                && observe(host).isRunning()
+                && !invocation(host).equals(checkpoint.fields().get(INVOCATION))
+                && reverted.acts().stream().anyMatch(act -> act.subject().equals(HostState.BINARY));
+        return needed
+                ? List.of(new MemberRestart("db.service", UNIT, SimulatedCluster.Verb.RESTORE_SERVICE.step("", "-1")))
+                : List.of();
     }
 
     @Override

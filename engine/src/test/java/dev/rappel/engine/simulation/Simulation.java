@@ -42,6 +42,8 @@ final class Simulation {
         Search KILLS = (scenario, directory, isEnough) -> new Simulation(scenario, directory).runUntil(isEnough);
         Search STOPS = (scenario, directory, isEnough) -> new StopSimulation(scenario, directory).runUntil(isEnough);
 
+        Search CRASHES =
+                (scenario, directory, isEnough) -> new HostCrashSimulation(scenario, directory).runUntil(isEnough);
         Search WINDOWS =
                 (scenario, directory, isEnough) -> new WindowSimulation(scenario, directory).runUntil(isEnough);
 

@@ -38,6 +38,8 @@ final class SimulationTest {
     private static final int SAMPLE_STOPS = 2;
     private static final String WINDOW_SEEDS = "1-16,50,179";
 
+    private static final String CRASH_SEEDS = "1-20";
+
     @TempDir(factory = InMemory.class)
     Path directory;
 
@@ -68,6 +70,11 @@ final class SimulationTest {
         simulateSample(Simulation.Search.WINDOWS, WINDOW_SEEDS, 2);
     }
 
+    @Test
+    void no_crash_of_a_host_violates_an_invariant() throws Exception {
+        simulateSample(Simulation.Search.CRASHES, CRASH_SEEDS, 3);
+    }
+
     private void simulateSample(Simulation.Search search, String sampleSeeds, int sampleTrials) throws Exception {
         Optional<String> seeds = Optional.ofNullable(System.getProperty("simulation.seeds"));
 
@@ -86,6 +93,7 @@ final class SimulationTest {
         simulate(Simulation.Search.KILLS, seeds, Integer.getInteger("simulation.trials", 24));
         simulate(Simulation.Search.STOPS, seeds, Integer.getInteger("simulation.trials", 8));
         simulate(Simulation.Search.WINDOWS, seeds, Integer.getInteger("simulation.trials", 6));
+        simulate(Simulation.Search.CRASHES, seeds, Integer.getInteger("simulation.trials", 6));
     }
 
     private void simulate(Simulation.Search search, long[] seeds, int maxTrials) throws Exception {

@@ -9,6 +9,7 @@ import dev.rappel.engine.module.ObservationMethod;
 import dev.rappel.engine.module.ServiceInstance;
 import dev.rappel.engine.module.ServiceStart;
 import dev.rappel.engine.module.Undo;
+import dev.rappel.engine.module.UnitController;
 import dev.rappel.engine.simulation.SimulatedCluster.Verb;
 import java.util.List;
 import java.util.Map;
@@ -16,7 +17,8 @@ import java.util.Optional;
 import java.util.Set;
 
 /** Models {@code systemd}. The state {@code current} is {@code started} with {@code reads}. */
-final class UnitModule extends SimulatedModule<UnitModule.Arguments, UnitModule.Status> {
+final class UnitModule extends SimulatedModule<UnitModule.Arguments, UnitModule.Status>
+        implements UnitController<UnitModule.Arguments, UnitModule.Status> {
     record Arguments(String task, String state) {}
 
     /** @param invocation 0 if the member is down */
@@ -89,6 +91,16 @@ final class UnitModule extends SimulatedModule<UnitModule.Arguments, UnitModule.
     @Override
     public boolean changesAnything(ModuleCall<Arguments> call, List<Act> acts) {
         return !acts.isEmpty();
+    }
+
+    @Override
+    public List<String> startedUnits(ModuleCall<Arguments> call) {
+        return call.args().state().equals("stopped") ? List.of() : List.of(SimulatedGuard.UNIT.name());
+    }
+
+    @Override
+    public Optional<String> runningInvocation(Status status) {
+        return Optional.of(String.valueOf(status.invocation())).filter(_ -> status.isRunning());
     }
 
     @Override

@@ -24,6 +24,9 @@
  * <p>{@code WindowSimulation} gives the same scenarios hooks and a pace, kills or stops them, and resumes them across
  * their pause.
  *
+ * <p>{@code HostCrashSimulation} crashes a host before or after any step of a playbook, its rollback or its
+ * {@code undo}, with or without the engine. The host boots its member from the files on disk.
+ *
  * <p>{@code ConcurrentRunsTest} interleaves two or three runs on one cluster step by step, with and without a login,
  * each limited to its own hosts. At any step a run may be killed, paused or disconnected, and an alarm raised or
  * cleared. Commands, stops and reboots may take effect minutes after they began, a change may have several acts, and a

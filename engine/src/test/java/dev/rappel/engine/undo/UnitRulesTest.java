@@ -35,7 +35,12 @@ final class UnitRulesTest {
         CONTROLLED DOWN_BEFORE ON_DEMAND                           | NOT_RUNNING       |
         CONTROLLED RAN_BEFORE UNKNOWN                              | AS_RECORDED       |
         CONTROLLED                                                 | AS_RECORDED       |
-        SOURCE_REVERTED RAN_BEFORE NO_UNIT_FILE                    | RUNNING           |
+        STARTED_SINCE_EDIT RAN_BEFORE                              | RUNNING           | RESTART
+            STARTED_SINCE_EDIT RAN_BEFORE DOWN FAILED SURVIVED_RUN     | RUNNING           | START
+            STARTED_SINCE_EDIT RAN_BEFORE RELOADED_WITH_CHANGE         | RUNNING           | RESTART
+            STARTED_SINCE_EDIT RAN_BEFORE DOWN STOPPED_SINCE           | STOPPED_SINCE     |
+            STARTED_SINCE_EDIT DOWN_BEFORE                             | NOT_RUNNING       |
+            SOURCE_REVERTED RAN_BEFORE NO_UNIT_FILE                    | RUNNING           |
         SOURCE_REVERTED RAN_BEFORE ON_DEMAND STARTED_WITH_CHANGE   | RUNNING           | RESTART
         SOURCE_REVERTED RAN_BEFORE ON_DEMAND DOWN                  | UNTOUCHED         |
         SOURCE_REVERTED DOWN_BEFORE                                | NOT_RUNNING       |

@@ -10,6 +10,7 @@ import dev.rappel.engine.module.Disruption;
 import dev.rappel.engine.module.GuardSettings;
 import dev.rappel.engine.module.GuardVerdict;
 import dev.rappel.engine.module.HostAccess;
+import dev.rappel.engine.module.MemberRestart;
 import dev.rappel.engine.module.ServiceGuard;
 import dev.rappel.engine.module.ServiceMember;
 import dev.rappel.engine.module.StartReview;
@@ -32,6 +33,7 @@ import dev.rappel.engine.value.YamlNodes;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.Set;
@@ -235,13 +237,17 @@ public final class MemberFinder {
     }
 
     /** Returns what each guard needs to judge a later rollback to the host's present state, by service. */
-    public Value.MapValue checkpoint(HostAccess host, GuardSettings settings) throws InterruptedException {
+    public Value.MapValue checkpoint(HostAccess host, GuardSettings settings) throws Failure, InterruptedException {
         SequencedMap<String, Value> byService = new LinkedHashMap<>();
         for (ServiceGuard guard : guardsOn(host.name())) {
             try {
                 guard.checkpoint(host, settings).ifPresent(value -> byService.put(guard.service(), value));
             } catch (Failure unknown) {
-                // A host whose service cannot be examined must still be repairable.
+                // A host whose service cannot be examined must still be repairable. One that has crashed may be back
+                // for the change, whose rollback then needs the checkpoint.
+                if (unknown.kind() == Failure.Kind.UNREACHABLE) {
+                    throw unknown;
+                }
             }
         }
         return new Value.MapValue(byService);
@@ -257,6 +263,19 @@ public final class MemberFinder {
             }
         }
         return Optional.empty();
+    }
+
+    /** See {@link ServiceGuard#restartsAfterRevert}. Returns the restarts by service. */
+    public Map<String, List<MemberRestart>> restartsAfterRevert(
+            Value.MapValue checkpoint, MemberRestart.Reverted reverted, HostAccess host, GuardSettings settings)
+            throws Failure, InterruptedException {
+        Map<String, List<MemberRestart>> restarts = new LinkedHashMap<>();
+        for (ServiceGuard guard : guardsOn(host.name())) {
+            if (checkpoint.fields().get(guard.service()) instanceof Value.MapValue own) {
+                restarts.put(guard.service(), guard.restartsAfterRevert(host, own, reverted, settings));
+            }
+        }
+        return restarts;
     }
 
     /** Asks all guards of a host about a start. */

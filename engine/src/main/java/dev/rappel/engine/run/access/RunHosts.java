@@ -129,6 +129,11 @@ public final class RunHosts {
         reconnector.markLost(place, on, loss);
     }
 
+    /** See {@link Hosts#lostConnections}. */
+    public int lostConnections(String host) throws Failure {
+        return connections.lostConnections(host);
+    }
+
     /** See {@link HostAliases#take}. */
     public HostAliases.Hold hold(String host) throws InterruptedException {
         return machines.take(host);

@@ -12,6 +12,7 @@ import dev.rappel.engine.module.GuardSettings;
 import dev.rappel.engine.module.GuardVerdict;
 import dev.rappel.engine.module.Handover;
 import dev.rappel.engine.module.HostAccess;
+import dev.rappel.engine.module.MemberRestart;
 import dev.rappel.engine.module.Parallel;
 import dev.rappel.engine.module.ServiceCluster;
 import dev.rappel.engine.module.ServiceMember;
@@ -397,6 +398,14 @@ public final class Guards {
     public Optional<GuardVerdict.Denied> refusalToRevert(Entry change) throws Failure, InterruptedException {
         return finder(change.place().play())
                 .refusalToRevert(change.intent().checkpoint().orElseThrow(), hosts.open(change), settings(change));
+    }
+
+    /** See {@link MemberFinder#restartsAfterRevert}. */
+    public Map<String, List<MemberRestart>> restartsAfterRevert(Entry change, MemberRestart.Reverted reverted)
+            throws Failure, InterruptedException {
+        return finder(change.place().play())
+                .restartsAfterRevert(
+                        change.intent().checkpoint().orElseThrow(), reverted, hosts.open(change), settings(change));
     }
 
     /** Asks the guards about a start of a rollback. */

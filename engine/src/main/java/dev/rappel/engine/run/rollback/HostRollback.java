@@ -182,7 +182,18 @@ public final class HostRollback {
     /** Removes the new files that a rollback has left for the {@code always} tasks. Returns why that failed. */
     public Optional<Failure> afterAlways(String host) {
         return Optional.ofNullable(postponed.remove(host))
-                .flatMap(scope -> run(host, () -> plan(host, scope)).result().failure());
+                .flatMap(scope -> run(
+                                host,
+                                () -> unblocked(
+                                        host,
+                                        scope,
+                                        () -> planner(host)
+                                                .cleanUp(
+                                                        scope,
+                                                        log.ledger().entries(host),
+                                                        log.ledger().records(host))))
+                        .result()
+                        .failure());
     }
 
     /**
@@ -278,12 +289,25 @@ public final class HostRollback {
                 .findFirst()
                 .orElse(new Place(0, 0, 0, host, ""));
         return new ReversalPlanner(
-                (on, user) -> hosts.open(place, on, user), guards::callOf, guards::mayRewriteConfig, log.secrets());
+                (on, user) -> hosts.open(place, on, user),
+                guards::callOf,
+                guards::mayRewriteConfig,
+                guards::restartsAfterRevert,
+                log.secrets());
     }
 
     private Reversal plan(String host, RollbackScope scope) throws Failure, InterruptedException {
-        Reversal reversal = RunHosts.retryOnce(() -> planner(host)
-                .rollback(scope, log.ledger().entries(host), log.ledger().records(host)));
+        return unblocked(
+                host,
+                scope,
+                () -> planner(host)
+                        .rollback(
+                                scope, log.ledger().entries(host), log.ledger().records(host)));
+    }
+
+    private static Reversal unblocked(String host, RollbackScope scope, RunControl.Wait<Reversal, Failure> plan)
+            throws Failure, InterruptedException {
+        Reversal reversal = RunHosts.retryOnce(plan);
         if (reversal.blocker().isPresent()) {
             PlannedOutcome.Blocked blocker = reversal.blocker().get();
             throw Failure.of(Failure.Kind.STUCK, "cannot restore \"" + blocker.what() + "\"")

@@ -24,6 +24,7 @@ import dev.rappel.engine.run.guard.Request;
 import dev.rappel.engine.run.state.HostAliases;
 import dev.rappel.engine.run.state.RunLog;
 import dev.rappel.engine.text.Failure;
+import dev.rappel.engine.undo.LateStarts;
 import dev.rappel.engine.undo.Reversal;
 import dev.rappel.engine.undo.ReversalStarts;
 import java.util.ArrayList;
@@ -47,7 +48,7 @@ import java.util.stream.Stream;
  *   <li>Every guard is asked before anything is restored, so that a refusal leaves the host as it is.
  *   <li>The undo steps run, newest change first. The first that fails stops the rollback, because a service must not
  *       start on partially restored files.
- *   <li>The services that were running are restarted, in the same order.
+ *   <li>The services that were running are restarted, in the same order, and then the {@link LateStarts}.
  *   <li>The members are awaited, the host is observed again, and it must pass the {@link RestoredHostCheck}.
  * </ol>
  *
@@ -94,6 +95,11 @@ final class Rollback {
     /** The changes whose rollback would take down a member that was down when the guards were first asked. */
     private final Set<Entry> repairs = new HashSet<>();
 
+    private final List<LateStarts> lateStarts;
+
+    /** How often each machine's connection had been lost when the guards last judged the data. */
+    private final Map<String, Integer> judgedAt = new HashMap<>();
+
     private final RollbackVerification verification;
     private boolean touched;
 
@@ -111,7 +117,9 @@ final class Rollback {
         this.pass = pass;
         this.scope = reversal.scope();
         this.starts = new ReversalStarts(reversal);
-        this.unrecorded = reversal.unrecorded();
+        this.unrecorded = new HashSet<>(reversal.unrecorded());
+        this.lateStarts =
+                reversal.expected().stream().map(Reversal.Expected::lateStarts).toList();
         this.alreadyRestored = reversal.expected().stream()
                 .flatMap(machine -> machine.alreadyRestored().stream())
                 .toList();
@@ -119,7 +127,7 @@ final class Rollback {
         this.changes = scope.reverted().stream().filter(Entry::isInEffect).toList();
         this.pending = changes.stream()
                 .filter(change -> !change.state().hasReached(State.RESTARTED))
-                .toList();
+                .collect(Collectors.toCollection(ArrayList::new));
         this.verification = new RollbackVerification(log, hosts, guards, changes);
     }
 
@@ -167,7 +175,9 @@ final class Rollback {
         checkGuards();
         touched = true;
         restore();
-        List<Failure> failures = restart();
+        List<Failure> failures = new ArrayList<>();
+        addLateRestarts().ifPresent(failures::add);
+        failures.addAll(0, restart());
         if (failures.isEmpty() && !changes.isEmpty()) {
             failures.addAll(awaitMembers());
             if (failures.isEmpty() && changes.stream().anyMatch(Entry::controlsService)) {
@@ -199,12 +209,7 @@ final class Rollback {
             if (unfit.isPresent()) {
                 throw new Request.ForRollback(change, false).refusal(unfit.get());
             }
-            DisruptedMembers members = guards.disruptedByUndo(change);
-            found.put(change, members);
-            affected.put(change, members.guarded());
-            if (!members.down().isEmpty()) {
-                repairs.add(change);
-            }
+            found.put(change, findMembers(change));
         }
         List<AffectedMember> members =
                 affected.values().stream().flatMap(List::stream).toList();
@@ -216,6 +221,15 @@ final class Rollback {
         if (!members.isEmpty()) {
             requireDataUsable(); // The answer may have changed while the guards waited or transferred leadership.
         }
+    }
+
+    private DisruptedMembers findMembers(Entry change) throws Failure, InterruptedException {
+        DisruptedMembers members = guards.disruptedByUndo(change);
+        affected.put(change, members.guarded());
+        if (!members.down().isEmpty()) {
+            repairs.add(change);
+        }
+        return members;
     }
 
     private List<AffectedMember> membersOf(Entry change) {
@@ -238,9 +252,18 @@ final class Rollback {
     private void requireDataUsable() throws Failure, InterruptedException {
         for (Entry change : scope.checkpointsFor(pending)) {
             Optional<GuardVerdict.Denied> denied = guards.refusalToRevert(change);
+            judgedAt.put(change.on(), hosts.lostConnections(change.on()));
             if (denied.isPresent()) {
                 throw new Request.ForRollback(change, false).refusal(denied.get());
             }
+        }
+    }
+
+    /** A host that was lost may have booted a member with the files that are about to be reverted. */
+    private void requireDataStillUsable(Entry change) throws Failure, InterruptedException {
+        HostAccess _ = hosts.open(change);
+        if (judgedAt.getOrDefault(change.on(), Integer.MAX_VALUE) < hosts.lostConnections(change.on())) {
+            requireDataUsable();
         }
     }
 
@@ -277,6 +300,33 @@ final class Rollback {
                         ? failure
                         : failure.help((failure.help() + "\n" + manualHelp(i)).strip());
             }
+        }
+    }
+
+    /** Returns a failure instead of throwing it, because the services that are down must still be started. */
+    private Optional<Failure> addLateRestarts() throws Failure, InterruptedException {
+        try {
+            for (LateStarts machine : lateStarts) {
+                for (Entry restart : RunHosts.retryOnce(() -> machine.restartsBesides(scope.reverted()))) {
+                    if (log.ledger().isUndo()) {
+                        throw Failure.of(
+                                        Failure.Kind.STUCK,
+                                        restart.acts().getFirst().subject() + " has started during the undo")
+                                .why(
+                                        "it may run files that have been reverted since, and its restart is not in the plan")
+                                .help("resume the undo to plan that restart");
+                    }
+                    unrecorded.add(restart);
+                    pending.addFirst(restart);
+                    var _ = findMembers(restart);
+                }
+            }
+            return Optional.empty();
+        } catch (Failure failure) {
+            if (failure.kind() == Failure.Kind.UNREACHABLE) {
+                throw failure;
+            }
+            return Optional.of(failure);
         }
     }
 
@@ -360,7 +410,10 @@ final class Rollback {
             // Connecting has its own retries, which must not be doubled.
             HostAccess _ = hosts.open(change);
             try (HostAliases.Hold _ = hosts.hold(change.on())) {
-                verification.note(change, RunHosts.retryOnce(() -> verification.run(change, step, check)));
+                verification.note(change, RunHosts.retryOnce(() -> {
+                    requireDataStillUsable(change);
+                    return verification.run(change, step, check);
+                }));
             }
         }
     }
@@ -389,7 +442,8 @@ final class Rollback {
         }
         asked.clear(); // A member that was found during the rollback may have been too broken for its guard to query.
         List<Failure> failures = new ArrayList<>();
-        for (Entry change : Stream.concat(scope.reverted().stream(), scope.irreversible().stream())
+        for (Entry change : Stream.of(scope.reverted(), scope.irreversible(), pending)
+                .flatMap(List::stream)
                 .toList()) {
             for (Interruption interruption : change.interruptions()) {
                 if (interruption.ranBefore() && asked.stream().noneMatch(interruption.member()::isSame)) {

@@ -223,6 +223,10 @@ public final class RunPlaybook {
         return calls.guards(play(play), host);
     }
 
+    public RunAs privileges(Task task, String host) {
+        return calls.privileges(task, host(host));
+    }
+
     /** Whether any task of a play is certain to run as this user on a host. */
     public boolean runsAs(int play, String host, RunAs user) {
         return calls.privileges(play(play), host(host)).contains(user);

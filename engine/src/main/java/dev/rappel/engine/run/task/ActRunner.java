@@ -29,7 +29,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** Performs the acts that the gate has let through, and finds out what one that has failed has left. */
-public record ActRunner(RunLog log, RunControl control, RunHosts hosts, Guards guards) {
+public record ActRunner(RunLog log, RunControl control, RunHosts hosts, Guards guards, StoppedUnitCheck stoppedUnits) {
     private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
 
     /** How long to retry observing a host after it has reconnected. */
@@ -65,6 +65,7 @@ public record ActRunner(RunLog log, RunControl control, RunHosts hosts, Guards g
         Attempt<?, ?> attempt = request.attempt();
         Act act = request.act();
         TaskHostAccess host = hosts.open(attempt).applying(attempt.changeId());
+        stoppedUnits.require(attempt, act, host);
         if (request.number() == all.size() - 1
                 && !act.disrupts()
                 && !act.steps().isEmpty()

@@ -47,13 +47,13 @@ public record ChangeJournal(
         if (!attempt.module().writesOnlyLocally()
                 && needed.acts().stream()
                         .anyMatch(act -> act.disrupts() || act.kind().changes())) {
-            recorder.beforeChange(attempt);
+            recorder.beforeChange(attempt, needed.acts(), undo);
         }
         try {
             Optional<Value.MapValue> checkpoint = undo instanceof Undo.Steps
                             && RollbackScope.needsCheckpoint(
                                     log.ledger().open(place.host()), log.machineOf(ready.on()), ready.privileges())
-                    ? Optional.of(guards.checkpoint(attempt))
+                    ? Optional.of(RunHosts.retryOnce(() -> guards.checkpoint(attempt)))
                     : Optional.empty();
             List<Act> journalled = new ArrayList<>();
             for (Request.ForAct act : acts) {

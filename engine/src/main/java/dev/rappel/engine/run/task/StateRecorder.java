@@ -5,13 +5,17 @@ import dev.rappel.engine.host.ProbeResult;
 import dev.rappel.engine.ledger.Entry;
 import dev.rappel.engine.ledger.HostRecord;
 import dev.rappel.engine.ledger.Place;
+import dev.rappel.engine.module.Act;
 import dev.rappel.engine.module.Probe;
+import dev.rappel.engine.module.Undo;
+import dev.rappel.engine.plan.observe.CommandRules;
 import dev.rappel.engine.plan.resolve.WriteScope;
 import dev.rappel.engine.run.access.RunHosts;
 import dev.rappel.engine.run.state.Attempt;
 import dev.rappel.engine.run.state.RunLog;
 import dev.rappel.engine.run.state.RunPlaybook;
 import dev.rappel.engine.text.Failure;
+import dev.rappel.engine.undo.States;
 import dev.rappel.engine.undo.SubjectQuery;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -19,6 +23,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 
@@ -33,6 +38,9 @@ public final class StateRecorder {
     private final RunHosts hosts;
     private final Set<Machine> observed = ConcurrentHashMap.newKeySet();
 
+    /** The machines on which the run has started no service since their running services were recorded. */
+    private final Set<Machine> undisturbed = ConcurrentHashMap.newKeySet();
+
     public StateRecorder(RunLog log, RunPlaybook playbook, RunHosts hosts) {
         this.log = log;
         this.playbook = playbook;
@@ -44,18 +52,66 @@ public final class StateRecorder {
         return log.scope() == WriteScope.HOSTS && playbook.rollback(play).isEmpty();
     }
 
+    void beforeChange(Attempt<?, ?> attempt, List<Act> acts, Undo undo) throws InterruptedException {
+        Machine machine = new Machine(attempt.place().play(), attempt.place().host(), attempt.on());
+        beforePlay(attempt, machine);
+        if (undo instanceof Undo.Steps
+                && !acts.stream().allMatch(Entry::isServiceControl)
+                && undisturbed.add(machine)) {
+            beforeEdit(attempt);
+        }
+        if (acts.stream().map(CommandRules::withInferredEffects).anyMatch(Entry::loadsService)) {
+            undisturbed.remove(machine);
+        }
+    }
+
+    /** Records which services run, so that a rollback can tell the run's earlier starts from those that load this edit. */
+    private void beforeEdit(Attempt<?, ?> attempt) throws InterruptedException {
+        Place place = attempt.place();
+        if (log.scope() != WriteScope.HOSTS || log.ledger().isHandlingFailure(place.host())) {
+            return;
+        }
+        List<HostRecord.State> states = new ArrayList<>(plannedStarts(attempt));
+        if (states.isEmpty() && !isNeeded(place.play())) {
+            return;
+        }
+        try {
+            HostRecord.State running = RunHosts.retryOnce(() -> SubjectQuery.observe(
+                            hosts.open(attempt), List.of(), List.of(States.Aspect.INVOCATIONS), log.secrets()))
+                    .of(States.Aspect.INVOCATIONS);
+            if (running.isKnown()) {
+                states.add(running);
+                log.emit(new Event.StatesRecorded(
+                        log.now(), new HostRecord(place.host(), attempt.on(), HostRecord.Moment.EDIT, states)));
+            }
+        } catch (Failure unknown) {
+            // The change meets the same failure, and reports it.
+        }
+    }
+
+    private List<HostRecord.State> plannedStarts(Attempt<?, ?> attempt) {
+        Map<String, String> users = new TreeMap<>();
+        new PlannedStarts(playbook, attempt.place().host())
+                .from(attempt.place().play(), attempt.on())
+                .forEach((unit, user) -> users.put(unit, user.user().orElse("")));
+        return users.isEmpty() ? List.of() : List.of(new HostRecord.State(States.Aspect.PLANNED_STARTS.key(), users));
+    }
+
     /** Records the services and the checks of a machine, unless the play has changed it for this host already. */
-    void beforeChange(Attempt<?, ?> attempt) throws InterruptedException {
+    private void beforePlay(Attempt<?, ?> attempt, Machine machine) throws InterruptedException {
         Place place = attempt.place();
         if (log.ledger().isHandlingFailure(place.host())
-                || !observed.add(new Machine(place.play(), place.host(), attempt.on()))
+                || !observed.add(machine)
                 || log.ledger().open(place.host()).stream()
                         .anyMatch(entry -> entry.on().equals(attempt.on()))
                 || !isNeeded(place.play())) {
             return;
         }
         try {
-            List<HostRecord.State> states = SubjectQuery.before(hosts.open(attempt), log.secrets());
+            List<HostRecord.State> states =
+                    new ArrayList<>(RunHosts.retryOnce(() -> SubjectQuery.before(hosts.open(attempt), log.secrets())));
+            states.addAll(plannedStarts(attempt));
+            undisturbed.add(machine);
             List<HostRecord.Check> checks = new ArrayList<>();
             for (HostRecord.Check check :
                     attempt.on().equals(place.host()) ? checks(place) : List.<HostRecord.Check>of()) {

@@ -293,6 +293,11 @@ public final class AnsibleCommandModule<A extends Record & AnsibleCommand>
      * for every such command; one that interrupts a member unexpectedly is guarded all the same.
      */
     @Override
+    public List<String> startedUnits(ModuleCall<A> call) {
+        return CommandDisruptions.of(call.args(), Optional.empty()).units();
+    }
+
+    @Override
     public boolean mayDisrupt(Map<String, String> arguments) {
         return CommandDisruptions.mayDeclare(arguments)
                 || Stream.of("cmd", "argv")

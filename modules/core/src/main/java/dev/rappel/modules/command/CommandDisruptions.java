@@ -78,6 +78,16 @@ record CommandDisruptions(List<DisruptingCommand> found, Optional<String> declar
         return interrupted(declared).filter(name -> !name.equals(WHOLE_HOST)).map(UnitName::withType);
     }
 
+    /** The units that the text or {@code disrupts} names. */
+    List<String> units() {
+        return Stream.concat(
+                        found.stream()
+                                .flatMap(command -> command.systemdUnit().stream())
+                                .map(UnitName::withType),
+                        declaredUnit().stream())
+                .toList();
+    }
+
     /** The interrupted targets, in order. */
     List<Disruption.Target> targets() {
         Stream<Disruption.Target> recognized = found.stream()

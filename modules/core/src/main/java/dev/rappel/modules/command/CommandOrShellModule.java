@@ -278,6 +278,11 @@ public final class CommandOrShellModule<A extends Record & CommandOrShellArgumen
     }
 
     @Override
+    public List<String> startedUnits(ModuleCall<A> call) {
+        return disruptions(call.args()).units();
+    }
+
+    @Override
     public boolean mayDisrupt(Map<String, String> arguments) {
         return CommandDisruptions.mayDeclare(arguments);
     }

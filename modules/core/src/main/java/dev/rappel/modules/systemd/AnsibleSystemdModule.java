@@ -144,6 +144,17 @@ public final class AnsibleSystemdModule implements UnitController<AnsibleSystemd
     }
 
     @Override
+    public List<String> startedUnits(ModuleCall<AnsibleSystemdArguments> call) {
+        return call
+                .args()
+                .name()
+                .filter(_ -> !call.args().wants(SystemdArguments.State.STOPPED))
+                .map(UnitName::withType)
+                .stream()
+                .toList();
+    }
+
+    @Override
     public boolean mayDisrupt(Set<String> argumentNames) {
         return argumentNames.contains("state");
     }

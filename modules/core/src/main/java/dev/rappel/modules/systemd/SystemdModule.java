@@ -221,6 +221,12 @@ public record SystemdModule(ModuleSpec<SystemdArguments> spec) implements UnitCo
     }
 
     @Override
+    public List<String> startedUnits(ModuleCall<SystemdArguments> call) {
+        return call.args().name().filter(_ -> isStarted(call)).map(UnitName::withType).stream()
+                .toList();
+    }
+
+    @Override
     public boolean mayDisrupt(Set<String> argumentNames) {
         return argumentNames.contains("state");
     }

@@ -5,6 +5,7 @@ import dev.rappel.engine.module.GuardSettings;
 import dev.rappel.engine.module.GuardVerdict;
 import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.module.MemberData;
+import dev.rappel.engine.module.MemberRestart;
 import dev.rappel.engine.module.MembersOnHost;
 import dev.rappel.engine.module.Script;
 import dev.rappel.engine.module.ScriptResult;
@@ -178,6 +179,13 @@ public final class EtcdGuard implements ServiceGuard {
     public GuardVerdict canRevertTo(HostAccess host, Value.MapValue checkpoint, GuardSettings settings)
             throws Failure, InterruptedException {
         return HostCheckpoint.of(checkpoint).canRevert(host, settings);
+    }
+
+    @Override
+    public List<MemberRestart> restartsAfterRevert(
+            HostAccess host, Value.MapValue checkpoint, MemberRestart.Reverted reverted, GuardSettings settings)
+            throws Failure, InterruptedException {
+        return HostCheckpoint.of(checkpoint).restartsAfter(reverted, host, settings);
     }
 
     @Override

@@ -1,8 +1,10 @@
 package dev.rappel.modules.etcd.guard;
 
+import dev.rappel.engine.module.Disruption;
 import dev.rappel.engine.module.GuardSettings;
 import dev.rappel.engine.module.GuardVerdict;
 import dev.rappel.engine.module.HostAccess;
+import dev.rappel.engine.module.MemberRestart;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.value.Value;
 import dev.rappel.modules.Failures;
@@ -15,10 +17,16 @@ import dev.rappel.modules.etcd.cluster.MemberReport;
 import dev.rappel.modules.etcd.database.BackendProgress;
 import dev.rappel.modules.etcd.database.BackendSummary;
 import dev.rappel.modules.etcd.database.HostDatabase;
+import dev.rappel.modules.etcd.host.member.DiscoveredMember;
+import dev.rappel.modules.etcd.host.member.MemberTimeouts;
+import dev.rappel.modules.etcd.host.start.FileImpact;
+import dev.rappel.modules.etcd.host.start.MemberStart;
+import dev.rappel.modules.etcd.host.start.Occasion;
 import dev.rappel.modules.etcd.host.start.StartFindings;
 import dev.rappel.modules.etcd.host.start.Waivers;
 import dev.rappel.modules.etcd.rpc.ListedMember;
 import dev.rappel.modules.etcd.version.MinorVersion;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -55,6 +63,59 @@ record HostCheckpoint(List<MemberCheckpoint> members) {
         return GuardVerdict.UNCONDITIONAL;
     }
 
+    /** Returns the restarts of the members that have started with something that is reverted. */
+    List<MemberRestart> restartsAfter(MemberRestart.Reverted reverted, HostAccess host, GuardSettings settings)
+            throws Failure, InterruptedException {
+        List<MemberRestart> restarts = new ArrayList<>();
+        for (MemberCheckpoint before : members) {
+            if (reverted.controlled().stream()
+                    .anyMatch(target -> target instanceof Disruption.Unit(String name)
+                            && HostMembers.isSameUnit(name, before.unit()))) {
+                continue;
+            }
+            Optional<DiscoveredMember> started = discover(host, before, settings)
+                    .filter(now -> before.precedesStartOf(now) && hasLoaded(reverted, before, now));
+            if (started.isPresent()) {
+                DiscoveredMember member = started.get();
+                Duration deadline = awaitLoaded(host, before.unit(), member, settings);
+                restarts.add(new MemberRestart(
+                        before.unit(),
+                        member.supervisor().target(member),
+                        member.supervisor().startRestored(member, MemberTimeouts.of(member, Optional.of(deadline)))));
+            }
+        }
+        return restarts;
+    }
+
+    /** An act on a package or an image names none of the member's files. Its reversal shows in the installed binary. */
+    private static boolean hasLoaded(MemberRestart.Reverted reverted, MemberCheckpoint before, DiscoveredMember now) {
+        MemberStart start = MemberStart.of(Occasion.ROLLBACK, now);
+        return !reverted.controlled().contains(now.supervisor().target(now))
+                && (reverted.acts().stream().anyMatch(act -> new FileImpact(act, start).needsRestart())
+                        || (now.runsOldBinary() && now.installed().equals(before.installed())));
+    }
+
+    /** Returns empty if discovery fails. {@link #canRevert} refuses the rollback for that, unless it is waived. */
+    private static Optional<DiscoveredMember> discover(HostAccess host, MemberCheckpoint before, GuardSettings settings)
+            throws Failure, InterruptedException {
+        try {
+            return MemberCheckpoint.discover(host, before.unit(), EtcdGuardSettings.unit(settings, host.name()));
+        } catch (Failure failure) {
+            Failures.throwIfUnreachable(failure);
+            return Optional.empty();
+        }
+    }
+
+    /** Returns the deadline of a start. */
+    private Duration awaitLoaded(HostAccess host, String unit, DiscoveredMember member, GuardSettings settings)
+            throws Failure, InterruptedException {
+        Duration deadline =
+                settings.fromVariables(EtcdGuardSettings.class, host.name()).startDeadline();
+        new LoadingMember(host, unit, EtcdGuardSettings.connections(settings, host, unit, members.size() == 1))
+                .await(member, deadline);
+        return deadline;
+    }
+
     private Optional<GuardVerdict.Denied> check(HostAccess host, MemberCheckpoint before, GuardSettings settings)
             throws Failure, InterruptedException {
         HostMembers.Member member = HostMembers.query(host, before.unit()).findOrStopped(before.unit());
@@ -72,6 +133,14 @@ record HostCheckpoint(List<MemberCheckpoint> members) {
             return Optional.empty();
         }
         ClusterState cluster = ClusterSurvey.of(host, connections);
+        Optional<DiscoveredMember> loading =
+                cluster.on(host.name()).isEmpty() && VersionRules.mayRaiseData(before, now, cluster)
+                        ? discover(host, before, settings)
+                        : Optional.empty();
+        if (loading.isPresent()) {
+            var _ = awaitLoaded(host, before.unit(), loading.get(), settings);
+            cluster = ClusterSurvey.of(host, connections);
+        }
         boolean serving =
                 cluster.on(host.name()).filter(MemberReport.Answered::isHealthy).isPresent();
         Optional<GuardVerdict.Denied> moved = new DirectoryCheck(host, before, now, serving).evaluate();

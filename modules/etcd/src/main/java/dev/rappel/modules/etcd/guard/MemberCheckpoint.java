@@ -41,21 +41,28 @@ record MemberCheckpoint(
     static final String DATABASE_DIRECTORY = "/member/snap";
 
     /**
-     * Observes a member without contacting it. Discovery runs the member's binary with the play's privileges, so it is
-     * limited to static pods and to units that are meant to run etcd. Of any other member only the version is known.
+     * Discovery runs the member's binary with the play's privileges, so it is limited to static pods and to units that
+     * are meant to run etcd.
      */
+    static Optional<DiscoveredMember> discover(HostAccess host, String unit, String configuredUnit)
+            throws Failure, InterruptedException {
+        return unit.contains("etcd") || HostMembers.isSameUnit(unit, configuredUnit)
+                ? Optional.of(new MemberDiscovery(BinaryVersionCache.persistent()).on(host, unit))
+                        .filter(found -> found.installed().isPresent())
+                : Optional.empty();
+    }
+
+    /** Observes a member without contacting it. Of one that cannot be {@linkplain #discover discovered}, only the version is known. */
     static MemberCheckpoint observe(HostAccess host, HostMembers.Member member, String configuredUnit)
             throws Failure, InterruptedException {
         String pid = member.hasProcess() && member.state() == HostMembers.State.ACTIVE
                 ? member.pids().getFirst()
                 : "";
-        if (member.unit().contains("etcd") || HostMembers.isSameUnit(member.unit(), configuredUnit)) {
-            DiscoveredMember found = new MemberDiscovery(BinaryVersionCache.persistent()).on(host, member.unit());
-            if (found.installed().isPresent()
-                    && (member.kind() != HostMembers.Kind.OTHER
-                            || found.container().isPresent())) {
-                return ofDiscovered(host, member.unit(), pid, found);
-            }
+        Optional<DiscoveredMember> found = discover(host, member.unit(), configuredUnit)
+                .filter(one -> member.kind() != HostMembers.Kind.OTHER
+                        || one.container().isPresent());
+        if (found.isPresent()) {
+            return ofDiscovered(host, member.unit(), pid, found.get());
         }
         Optional<VersionNumber> running =
                 member.hasProcess() ? versionOf(host, member.pids().getFirst()) : Optional.empty();
@@ -137,6 +144,23 @@ record MemberCheckpoint(
                         : installed.equals(before.installed)
                                 && database.equals(before.database)
                                 && wal.equals(before.wal));
+    }
+
+    /** Whether the member has had a start since this checkpoint, or has one queued. One that is stopped again does not count. */
+    boolean precedesStartOf(DiscoveredMember now) {
+        if (now.process().isEmpty()
+                && !now.isStarting()
+                && !now.property("ActiveState").equals("failed")) {
+            return false;
+        }
+        // A member that was down may only be in the same crash loop, which a rollback need not end.
+        return isUp()
+                ? !invocation.equals(now.property("InvocationID"))
+                        || (invocation.isEmpty()
+                                && !now.process()
+                                        .map(process -> Long.toString(process.pid()))
+                                        .equals(Optional.of(pid)))
+                : now.isRunning() && (invocation.isEmpty() || !invocation.equals(now.property("InvocationID")));
     }
 
     Value toValue() {

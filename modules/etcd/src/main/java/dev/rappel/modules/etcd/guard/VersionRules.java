@@ -64,6 +64,17 @@ final class VersionRules {
                 : Optional.empty();
     }
 
+    /** Whether the member's start may take the data beyond what the checkpoint reads. A peer on the old version prevents that. */
+    static boolean mayRaiseData(MemberCheckpoint before, MemberCheckpoint now, ClusterState cluster) {
+        return before.reads()
+                .filter(reads -> newerMayHaveRun(before, now, reads)
+                        && cluster.answered().stream()
+                                .flatMap(member ->
+                                        MinorVersion.parse(member.status().version()).stream())
+                                .allMatch(minor -> minor.compareTo(reads) > 0))
+                .isPresent();
+    }
+
     private static boolean newerMayHaveRun(MemberCheckpoint before, MemberCheckpoint now, MinorVersion minor) {
         boolean startedSince = now.invocation().isEmpty() || !now.invocation().equals(before.invocation());
         return now.running()

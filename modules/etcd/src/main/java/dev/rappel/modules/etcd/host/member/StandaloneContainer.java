@@ -43,6 +43,11 @@ public record StandaloneContainer(String engine, String container) implements Su
     }
 
     @Override
+    public Step startRestored(DiscoveredMember member, MemberTimeouts timeouts) {
+        return control(member, timeouts, "restart");
+    }
+
+    @Override
     public Step stop(DiscoveredMember member, MemberTimeouts timeouts) {
         return control(member, timeouts, "stop");
     }
@@ -56,7 +61,7 @@ public record StandaloneContainer(String engine, String container) implements Su
     public Undo.Steps undoStart(DiscoveredMember member, MemberTimeouts timeouts) {
         return new Undo.Steps(
                 List.of(stop(member, timeouts)),
-                member.process().isPresent() ? List.of(control(member, timeouts, "start")) : List.of());
+                member.process().isPresent() ? List.of(startRestored(member, timeouts)) : List.of());
     }
 
     private Step control(DiscoveredMember member, MemberTimeouts timeouts, String action) {

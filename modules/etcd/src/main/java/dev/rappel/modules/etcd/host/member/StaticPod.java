@@ -76,6 +76,11 @@ public final class StaticPod implements Supervisor {
     }
 
     @Override
+    public Step startRestored(DiscoveredMember member, MemberTimeouts timeouts) {
+        return start(member, timeouts);
+    }
+
+    @Override
     public Step stop(DiscoveredMember member, MemberTimeouts timeouts) {
         return park(member, timeouts, "stop");
     }

@@ -33,6 +33,9 @@ public sealed interface Supervisor permits SystemdUnit, StaticPod, StandaloneCon
      */
     Step start(DiscoveredMember member, MemberTimeouts timeouts);
 
+    /** Like {@link #start}, at the end of a rollback. It replaces any process, because a boot may have started one meanwhile. */
+    Step startRestored(DiscoveredMember member, MemberTimeouts timeouts);
+
     /** Returns a step that stops the member until it is started or its host reboots, and waits for it to exit. */
     Step stop(DiscoveredMember member, MemberTimeouts timeouts);
 

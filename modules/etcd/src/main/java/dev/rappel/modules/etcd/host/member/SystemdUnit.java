@@ -66,6 +66,11 @@ public sealed class SystemdUnit implements Supervisor permits ContainerUnit {
     }
 
     @Override
+    public Step startRestored(DiscoveredMember member, MemberTimeouts timeouts) {
+        return control(member, timeouts, "back");
+    }
+
+    @Override
     public Step stop(DiscoveredMember member, MemberTimeouts timeouts) {
         return control(member, timeouts, "stop");
     }
@@ -83,7 +88,7 @@ public sealed class SystemdUnit implements Supervisor permits ContainerUnit {
         // A member that was stopped before stays stopped.
         return new Undo.Steps(
                 List.of(control(member, timeouts, "stop")),
-                member.process().isPresent() ? List.of(control(member, timeouts, "back")) : List.of());
+                member.process().isPresent() ? List.of(startRestored(member, timeouts)) : List.of());
     }
 
     Step control(DiscoveredMember member, MemberTimeouts timeouts, String action) {

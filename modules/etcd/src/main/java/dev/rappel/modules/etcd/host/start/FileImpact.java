@@ -12,7 +12,15 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Finds the files of a start that an act on a path affects. An act on a directory affects all that is in it. */
-record FileImpact(Act act, MemberStart start) {
+public record FileImpact(Act act, MemberStart start) {
+    /** Whether the act changes something that the member reads only when it starts, unlike its own certificates. */
+    public boolean needsRestart() {
+        ReferencedFiles referenced = new ReferencedFiles(start.config(), "/");
+        return !changesOnlyPermissions(act)
+                && (onBinary()
+                        || onOptions()
+                        || overlaps(Stream.concat(referenced.trust().stream(), referenced.tokenKeys().stream())));
+    }
 
     /** An empty directory is no content either. */
     static boolean changesOnlyPermissions(Act act) {

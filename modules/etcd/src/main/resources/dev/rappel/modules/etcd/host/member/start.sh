@@ -81,6 +81,8 @@ fi
 # A unit that waits for its next try is not started by a start.
 do=$how
 [ "$do/$sub" != start/auto-restart ] || do=restart
+# A boot during the rollback may have started it before the last file was restored.
+case $keep/$active in yes/active | yes/activating) do=restart ;; esac
 # One that failed too often is refused.
 [ "$do" = stop ] || systemctl reset-failed "$u" 2>/dev/null
 old=$main began=$(now) why=
