@@ -3,6 +3,7 @@ package dev.rappel.cli.command;
 import dev.rappel.cli.help.Examples;
 import dev.rappel.cli.session.ShippedFiles;
 import dev.rappel.cli.terminal.ExitCode;
+import dev.rappel.engine.platform.DurableFiles;
 import dev.rappel.engine.text.DidYouMean;
 import dev.rappel.engine.text.Failure;
 import java.io.IOException;
@@ -120,6 +121,7 @@ public final class PlaybooksCommand implements Callable<Integer> {
                 Files.createDirectories(copy.getKey().toAbsolutePath().getParent());
                 // Do not copy the permissions: the original may be read-only.
                 Files.write(copy.getKey(), copy.getValue());
+                DurableFiles.flush(copy.getKey());
             }
             return List.copyOf(copies.keySet());
         } catch (IOException e) {

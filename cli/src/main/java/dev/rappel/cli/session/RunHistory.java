@@ -8,6 +8,7 @@ import dev.rappel.engine.plan.Plan;
 import dev.rappel.engine.plan.PlanDirectory;
 import dev.rappel.engine.plan.PlanRequest;
 import dev.rappel.engine.plan.resolve.WriteScope;
+import dev.rappel.engine.platform.DurableFiles;
 import dev.rappel.engine.secret.KnownSecrets;
 import dev.rappel.engine.text.Failure;
 import java.io.IOException;
@@ -52,6 +53,7 @@ public record RunHistory(Path directory, Optional<Path> former) {
                         StandardOpenOption.CREATE,
                         StandardOpenOption.APPEND,
                         StandardOpenOption.SYNC);
+                DurableFiles.flushName(marker);
             } catch (IOException e) {
                 throw Failure.of(Failure.Kind.REFUSED, "cannot write " + marker)
                         .because(e)

@@ -132,6 +132,9 @@ public final class OutputFile {
         try (OutputStream out = regularFile().isPresent() ? Files.newOutputStream(target) : openStream()) {
             out.write(content);
         }
+        if (regularFile().isPresent()) {
+            DurableFiles.flush(target);
+        }
     }
 
     /** Opens what is not a {@link #regularFile}. */

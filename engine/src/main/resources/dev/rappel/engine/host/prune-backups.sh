@@ -23,6 +23,7 @@ delete() {
     find "$@" -xdev -type d -exec chmod u+rwx {} \; 2>/dev/null
     rm -rf --one-file-system -- "$@" || return
   fi
+  flush "$1"
   parent=${1%/*}
   while :; do
     case $parent/ in /var/lib/rappel/backup/* | */.rappel-backup*/*) ;; *) return 0 ;; esac
@@ -56,13 +57,14 @@ delete_keys() {
   if [ -f "$backup.tar" ] && grep -qasE "$key" "$backup.tar"; then
     # shellcheck disable=SC2016 # tar runs the command
     key=$key tar -xf "$backup.tar" --to-command='! grep -IE "$key" >/dev/null || printf "%s\n" "$TAR_FILENAME"' >"$backup.secrets"
-    tar --delete --no-wildcards -f "$backup.tar" -T "$backup.secrets" || return
+    tar --delete --no-wildcards -f "$backup.tar" -T "$backup.secrets" && sha256sum <"$backup.tar" >"$backup.sha256" &&
+      flush "$backup.tar" "$backup.sha256" "$backup.secrets" || return
     while IFS= read -r file; do echo "rappel-undo secret $directory/${file#./}"; done <"$backup.secrets"
   fi
   keys=$(find "$@" -type f ! -path "$backup.tar" -exec grep -lsIE "$key" {} +)
   [ -z "$keys" ] || printf '%s\n' "$keys" | while IFS= read -r file; do
     echo "rappel-undo secret $directory/${name%.rappel-before-*}${file#"$backup"}"
-    case $file in "$backup"/*) [ -f "$file" ] && rm -f -- "$file" ;; *) false ;; esac || exit
+    case $file in "$backup"/*) [ -f "$file" ] && rm -f -- "$file" && flush "$file" ;; *) false ;; esac || exit
   done
 }
 
@@ -89,7 +91,7 @@ if [ -d "$index/new" ]; then
   for run in "$index"/[0-9]*; do [ ! -d "$run" ] || last=${run##*/}; done
   last=${last%%-*}
   current=$index/$((last > 0 ? last + 1 : 1000000000))-$run_name
-  echo "$size" >"$index/new/.size" && mv -T -- "$index/new" "$current" || current=$index/new
+  echo "$size" >"$index/new/.size" && flush_content "$index/new/.size" && replace_files "$index/new" "$current" || current=$index/new
 fi
 
 set --
@@ -109,4 +111,5 @@ for run do
   fi
 done
 rmdir -- "$index" 2>/dev/null
+flush "$index"
 exit "$status"

@@ -1,33 +1,56 @@
 # shellcheck shell=sh
-# Gives the file $2 the owner, mode, ACL, capabilities and SELinux label of the file $1. Other extended attributes, such
-# as an IMA signature, describe the old content.
-take_attributes() (
-  model=$(readlink -f -- "$1") || exit
-  # First, because it clears capabilities and the setuid bit.
-  chown "$(stat -c %u:%g -- "$model")" -- "$2" || exit
-  PATH=$PATH:/usr/sbin:/sbin
-  # Some versions of the cp of uutils empty the target.
-  has_gnu_cp() { case $(cp --version) in *GNU*) ;; *) false ;; esac; }
-  # The new file may have inherited an ACL from its directory that the old one does not have.
-  case $(ls -ld -- "$model" "$2") in *[-xtT]+\ *)
+# Functions that give the new file $2 the attributes of the file $1, which it replaces. Other extended attributes than
+# these, such as an IMA signature, describe the old content.
+
+# Some versions of the cp of uutils empty the target of --attributes-only.
+has_gnu_cp() { case $(cp --version) in *GNU*) ;; *) false ;; esac; }
+
+# Copies the ACL, and sets the mode $3. The new file may have inherited an ACL that the old one does not have.
+take_acl() {
+  [ -n "$3" ] || return
+  case $(ls -ld -- "$1" "$2") in *[-xtT]+\ *)
     if has_gnu_cp; then
-      cp --attributes-only --preserve=mode -- "$model" "$2"
+      cp --attributes-only --preserve=mode -- "$1" "$2"
     else
-      getfacl -cnp -- "$model" | setfacl --set-file=- -- "$2"
+      getfacl -cnp -- "$1" | setfacl --set-file=- -- "$2"
     fi 2>/dev/null
     ;;
   esac
-  chmod "$(stat -c %a -- "$model")" -- "$2" || exit
+  chmod "$3" -- "$2"
+}
+
+take_capabilities() (
+  PATH=$PATH:/usr/sbin:/sbin
   if command -v getcap > /dev/null; then
-    capabilities=$(getcap "$model" 2>/dev/null)
-    [ -z "$capabilities" ] || setcap "${capabilities#"$model" }" "$2" || exit
-  elif [ -x "$model" ] && has_gnu_cp; then
+    capabilities=$(getcap "$1" 2>/dev/null)
+    [ -z "$capabilities" ] || setcap "${capabilities#"$1" }" "$2"
+  elif [ -x "$1" ] && has_gnu_cp; then
     # Without libcap's tools, capabilities can only be copied along with the other extended attributes.
-    cp --attributes-only --preserve=xattr -- "$model" "$2" 2>/dev/null
+    cp --attributes-only --preserve=xattr -- "$1" "$2" 2>/dev/null || :
   fi
-  [ ! -e /sys/fs/selinux/enforce ] || [ "$(stat -c %C -- "$model")" = "$(stat -c %C -- "$2")" ] ||
-    chcon --reference="$model" -- "$2"
 )
+
+take_label() {
+  [ ! -e /sys/fs/selinux/enforce ] || [ "$(stat -c %C -- "$1")" = "$(stat -c %C -- "$2")" ] ||
+    chcon --reference="$1" -- "$2"
+}
+
+# Copies owner, mode, ACL, capabilities and SELinux label.
+take_attributes() (
+  model=$(readlink -f -- "$1") || exit
+  # First, because it clears capabilities and the setuid bit.
+  chown "$(stat -c %u:%g -- "$model")" -- "$2" && take_acl "$model" "$2" "$(stat -c %a -- "$model")" &&
+    take_capabilities "$model" "$2" && take_label "$model" "$2"
+)
+
+# The same for a file whose owner and mode a task has set. As with chown, a new owner gets no capabilities. What the
+# user may not set is skipped.
+take_extended_attributes() {
+  [ -f "$1" ] && [ ! -L "$1" ] || return 0
+  take_acl "$1" "$2" "$(stat -c %a -- "$2")" || return
+  [ "$(stat -c %u:%g -- "$1")" != "$(stat -c %u:%g -- "$2")" ] || take_capabilities "$1" "$2" 2>/dev/null
+  take_label "$1" "$2" 2>/dev/null || :
+}
 
 # Replaces the file $1 with the text $2, using durable.sh. A new file gets the mode 644.
 write_file() (

@@ -28,3 +28,7 @@ flush_each() {
 
 # Flushes the entry $1 and everything under it. Further parameters are tests of find that select among them.
 flush_tree() { find -H "$@" -print0 2>/dev/null | flush_each; }
+
+# Flushes the entry $1 and those under it, if their attributes have changed since the time $2, in seconds since the epoch.
+# It is best effort: a service may delete its files meanwhile, and those of the kernel cannot be flushed.
+flush_changed() { flush_tree "$1" -newerct "@$(($2 - 2))" 2>/dev/null || :; }

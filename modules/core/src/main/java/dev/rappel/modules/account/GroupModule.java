@@ -8,6 +8,7 @@ import dev.rappel.engine.module.ModuleSpec;
 import dev.rappel.engine.module.ObservationMethod;
 import dev.rappel.engine.module.Remover;
 import dev.rappel.engine.module.ScriptResult;
+import dev.rappel.engine.module.ShellResource;
 import dev.rappel.engine.module.Step;
 import dev.rappel.engine.module.Undo;
 import dev.rappel.engine.text.Failure;
@@ -24,6 +25,8 @@ import java.util.Set;
 
 /** Creates, changes or removes a group. */
 public sealed class GroupModule implements Remover<GroupArguments, GroupModule.Group> permits AnsibleGroupModule {
+    private static final String FLUSH = ShellResource.compact(GroupModule.class, "flush-accounts.sh");
+
     /** The operation named in the error message "only root may …". */
     static final String ROOT = "change users and groups";
 
@@ -126,7 +129,7 @@ public sealed class GroupModule implements Remover<GroupArguments, GroupModule.G
                             call,
                             "gid " + state.gid().orElseThrow(),
                             new Group(true, Optional.empty(), "", Optional.empty()),
-                            ScriptFactory.step("exec groupdel \"$1\"", name));
+                            ScriptFactory.step(FLUSH + "groupdel \"$1\"", name));
         }
         Group promised = new Group(true, args.gid().or(state::gid), state.members(), state.first());
         if (state.gid().isPresent()) {
@@ -136,7 +139,7 @@ public sealed class GroupModule implements Remover<GroupArguments, GroupModule.G
                     "gid " + state.gid().get() + " → " + args.gid().orElseThrow(),
                     promised,
                     ScriptFactory.step(
-                            "exec groupmod -g \"$2\" \"$1\"",
+                            FLUSH + "groupmod -g \"$2\" \"$1\"",
                             name,
                             Long.toString(args.gid().orElseThrow())));
         }
@@ -146,7 +149,7 @@ public sealed class GroupModule implements Remover<GroupArguments, GroupModule.G
                 args.gid().map(g -> "new, gid " + g).orElse("new"),
                 promised,
                 ScriptFactory.step(
-                        "exec groupadd ${2:+-g \"$2\"} $3 \"$1\"",
+                        FLUSH + "groupadd ${2:+-g \"$2\"} $3 \"$1\"",
                         name,
                         args.gid().map(gid -> Long.toString(gid)).orElse(""),
                         args.system() ? "-r" : ""));
@@ -172,7 +175,7 @@ public sealed class GroupModule implements Remover<GroupArguments, GroupModule.G
     public Undo undo(Group before, ModuleCall<GroupArguments> call, Change.Some<Group> change) {
         String name = call.args().name();
         if (before.gid().isEmpty()) {
-            return new Undo.Steps(List.of(), List.of(PathChangeSteps.run(UserUndo.OWNERSHIP + """
+            return new Undo.Steps(List.of(), List.of(PathChangeSteps.run(FLUSH + UserUndo.OWNERSHIP + """
                             gid=$(getent group "$1" | cut -d : -f 3)
                             [ -n "$gid" ] || exit 0
                             if cut -d : -f 4 /etc/passwd | grep -qx "$gid" || owns_files -group "$1"; then
@@ -182,8 +185,8 @@ public sealed class GroupModule implements Remover<GroupArguments, GroupModule.G
                             fi
                             """, name)));
         }
-        return new Undo.Steps(
-                List.of(ScriptFactory.step("""
+        return new Undo.Steps(List.of(
+                ScriptFactory.step(FLUSH + """
                     if getent group "$1" > /dev/null; then groupmod -g "$2" "$1"
                     else groupadd -g "$2" "$1" && gpasswd -M "$3" "$1"
                     fi

@@ -50,7 +50,8 @@ record UserUndo(UserModule.User before, UserArguments args, List<Act> acts) {
         kept=/var/lib/rappel/account/$1.${rappel_change:-0}
         [ -z "${rappel_undo_secrets-}" ] || [ ! -f "$kept" ] || ! retain "$kept" || exit 0
         rm -f "$kept"
-        rmdir "${kept%/*}" /var/lib/rappel 2>/dev/null || :
+        rmdir "${kept%/*}" /var/lib/rappel 2>/dev/null
+        flush "$kept"
         """;
 
     Undo undo() {

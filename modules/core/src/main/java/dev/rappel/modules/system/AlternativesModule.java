@@ -7,6 +7,7 @@ import dev.rappel.engine.module.ModuleCall;
 import dev.rappel.engine.module.ModuleSpec;
 import dev.rappel.engine.module.Remover;
 import dev.rappel.engine.module.ScriptResult;
+import dev.rappel.engine.module.ShellResource;
 import dev.rappel.engine.module.Step;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.modules.ScriptFactory;
@@ -20,6 +21,11 @@ import java.util.Optional;
 /** Installs, selects or removes an alternative. */
 public final class AlternativesModule extends ConfigModule<AlternativesArguments, AlternativesModule.Observed>
         implements Remover<AlternativesArguments, AlternativesModule.Observed> {
+    /** Flushes the links and the database, which update-alternatives does not. */
+    private static final String FLUSH = ShellResource.DURABLE + """
+        trap 'flush /etc/alternatives /var/lib/dpkg/alternatives /var/lib/alternatives /usr/bin "$2"' EXIT
+        """;
+
     private static final String QUERY = ScriptFactory.text(AlternativesModule.class, "alternatives.sh");
     private static final int DEFAULT_PRIORITY = 50;
 
@@ -215,11 +221,12 @@ public final class AlternativesModule extends ConfigModule<AlternativesArguments
         alternative.subcommands().forEach(one -> words.addAll(List.of("--slave", one.link(), one.name(), one.path())));
         String[] arguments = words.toArray(String[]::new);
         return selects
-                ? ScriptFactory.step("update-alternatives \"$@\" && update-alternatives --set \"$3\" \"$4\"", arguments)
+                ? ScriptFactory.step(
+                        FLUSH + "update-alternatives \"$@\" && update-alternatives --set \"$3\" \"$4\"", arguments)
                 : run(arguments);
     }
 
     private static Step run(String... arguments) {
-        return ScriptFactory.step("update-alternatives \"$@\"", arguments);
+        return ScriptFactory.step(FLUSH + "update-alternatives \"$@\"", arguments);
     }
 }

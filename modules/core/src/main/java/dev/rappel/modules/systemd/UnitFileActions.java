@@ -36,7 +36,7 @@ final class UnitFileActions {
     static final String CHANGE = COMMON + """
         umask 022
         allocate "$record"
-        links > "$backup" && flush "$backup" || exit
+        links > "$backup.new" && replace_files "$backup.new" "$backup" || exit
         systemctl --quiet ${3:+"$3"} "$2" -- "$1" || exit
         # What was said to hold until the next boot is somewhere else; the unit itself may be gone by now.
         case $2 in disable | unmask) systemctl --quiet --runtime "$2" -- "$1" 2>/dev/null ;; esac
@@ -46,6 +46,7 @@ final class UnitFileActions {
     /** Restores the recorded links. $1 unit, $2 the action to roll back. */
     private static final String ROLL_BACK = COMMON + """
         search "$record" || exit 0
+        [ -e "$backup" ] || { discard; exit; }
         [ -e "$backup.changed" ] || changed || exit
         while IFS= read -r l; do
           case $l in "$tab"*) ;; *) continue ;; esac

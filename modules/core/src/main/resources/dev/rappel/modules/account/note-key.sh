@@ -3,5 +3,5 @@
 for file in "$1" "$1.pub"; do
   allocate "$file"
   identify "$file"
-  (umask 077 && printf %s "$fingerprint" >"$backup.written") || exit
+  (umask 077 && printf %s "$fingerprint" >"$backup.written" && flush "$backup.written") || exit
 done

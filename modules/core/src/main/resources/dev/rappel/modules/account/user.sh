@@ -1,6 +1,9 @@
 # Users of the host's own. $1 what to do, $2 user; what follows stands at each part.
+# include: durable-trees.sh
 what=$1 n=$2
 shift 2
+# The account tools flush their new files, but not the renames.
+[ "$what" = look ] || trap 'flush /etc' EXIT
 kept=/var/lib/rappel/account/$n.${rappel_change:-0}
 # The hash and, after it, when the password ages: the fields of shadow(5) behind the name.
 shadow_of() {
@@ -10,11 +13,13 @@ shadow_of() {
 # Keeps them for the way back; only root may read them.
 keep() (
   umask 077
-  [ -s "$kept" ] || { mkdir -p "${kept%/*}" && shadow_of > "$kept"; }
+  [ -s "$kept" ] || { mkdir -p "${kept%/*}" && shadow_of > "$kept" && flush "$kept"; }
 )
 forget() {
+  flush /etc
   rm -f "$kept"
-  rmdir "${kept%/*}" /var/lib/rappel 2>/dev/null || :
+  rmdir "${kept%/*}" /var/lib/rappel 2>/dev/null
+  flush "$kept"
 }
 setting() { sed -n "s/^$1[[:space:]]*//p" /etc/login.defs /usr/etc/login.defs 2>/dev/null | head -n 1; }
 case $what in
@@ -57,10 +62,10 @@ new) # group or nothing, options of useradd
   # Without -g, useradd refuses where there is a group of the user's name.
   [ -n "$g" ] || ! getent group "$n" > /dev/null || g=$n
   [ -z "$g" ] || set -- -g "$g" "$@"
-  exec useradd -M "$@" "$n"
+  useradd -M "$@" "$n"
   ;;
 change) # options of usermod
-  exec usermod "$@" "$n"
+  usermod "$@" "$n"
   ;;
 password) # hash; never an argument of a program, which all users could see
   keep && printf '%s:%s\n' "$n" "$1" | chpasswd -e
@@ -73,14 +78,16 @@ home) # folder, then perhaps the skeleton and a umask
   mode=$(setting HOME_MODE) mask=${3:-$(setting UMASK)}
   [ -n "$mode" ] || mode=$(printf %o $((0777 & ~${mask:-022})))
   chown -R -h "$n:" "$1" && chmod "$mode" "$1" || exit
-  ! command -v restorecon > /dev/null || restorecon -R "$1"
+  ! command -v restorecon > /dev/null || restorecon -R "$1" || exit
+  flush_tree "$1"
   ;;
 key) # file, kind, length or nothing, comment or nothing
   [ ! -e "$1" ] || exit 0
   # As the user, who might have put links in the way.
   runuser -u "$n" -- mkdir -p -m 700 -- "${1%/*}" &&
     runuser -u "$n" -- ssh-keygen -q -t "$2" ${3:+-b "$3"} -N '' -C "${4:-$n@$(uname -n)}" -f "$1" || exit
-  ! command -v restorecon > /dev/null || restorecon -R "${1%/*}"
+  ! command -v restorecon > /dev/null || restorecon -R "${1%/*}" || exit
+  flush "$1" "$1.pub"
   ;;
 remove)
   keep && userdel "$@" "$n"
@@ -109,7 +116,7 @@ password-back)
   ;;
 keep) ;; # Released plans have this step, and are compared with today's steps.
 age) # options of chage
-  exec chage "$@" "$n"
+  chage "$@" "$n"
   ;;
 home-back) # the old home, the new one
   [ -e "$1" ] || [ ! -d "$2" ] || usermod -d "$1" -m "$n"

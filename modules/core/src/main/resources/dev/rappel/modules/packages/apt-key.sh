@@ -1,5 +1,6 @@
 # shellcheck shell=sh
 # $1 is the operation and $2 the keyring, or nothing for all of apt's; further parameters are listed at each operation.
+# include: durable.sh
 operation=$1 keyring=$2
 shift 2
 export APT_KEY_DONT_WARN_ON_DANGEROUS_USAGE=1
@@ -29,4 +30,5 @@ delete) # ID
   ! exists || apt_key del "$1"
   ;;
 remove-empty) [ -s "$keyring" ] || rm -f "$keyring" "$keyring~" ;;
-esac
+esac || exit
+case $operation in add | delete | remove-empty) flush "${keyring:-/etc/apt/trusted.gpg}" /etc/apt/trusted.gpg.d ;; esac

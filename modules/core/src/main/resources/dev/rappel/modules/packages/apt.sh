@@ -1,5 +1,6 @@
 # shellcheck shell=sh
 # Runs apt-get as Ansible does. $1 is the operation; its parameters are listed at each one.
+# include: durable.sh
 operation=$1
 shift
 set -f
@@ -32,8 +33,9 @@ simulate() {
 }
 
 restore_policy() {
-  ! grep -qs '^# Temporary policy of Rappel' $policy || rm -f $policy
-  if [ -e $policy.rappel-before ] || [ -L $policy.rappel-before ]; then mv -n $policy.rappel-before $policy; fi
+  ! grep -qs '^# Temporary policy of Rappel' $policy || { rm -f $policy && flush $policy; }
+  if [ -e $policy ] || [ -L $policy ]; then return 0; fi
+  if [ -e $policy.rappel-before ] || [ -L $policy.rappel-before ]; then replace_files $policy.rappel-before $policy; fi
 }
 
 # Makes invoke-rc.d get the status $1. If this shell is killed, the file that is left defers to the host's own policy.
@@ -41,9 +43,9 @@ set_policy() {
   restore_policy
   [ -n "$1" ] || return 0
   trap 'restore_policy; [ -z "$scratch" ] || rm -rf "$scratch"' EXIT
-  if [ -e $policy ] || [ -L $policy ]; then mv $policy $policy.rappel-before || exit; fi
+  if [ -e $policy ] || [ -L $policy ]; then replace_files $policy $policy.rappel-before || exit; fi
   read -r self _ < /proc/self/stat
-  cat > $policy <<END && chmod 755 $policy || exit
+  cat > $policy.rappel-new <<END && chmod 755 $policy.rappel-new && replace_files $policy.rappel-new $policy || exit
 #!/bin/sh
 # Temporary policy of Rappel
 [ "\$(cut -d ' ' -f 22 /proc/$self/stat 2>/dev/null)" != $(cut -d ' ' -f 22 "/proc/$self/stat") ] || exit $1
@@ -127,7 +129,7 @@ apply-deb) # status of policy-rc.d or nothing, file, extra field, options of dpk
   dpkg $options -i "$file"
   ;;
 restore-policy) restore_policy ;;
-request-refresh) mkdir -p ${pending%/*} && : > $pending ;;
+request-refresh) mkdir -p ${pending%/*} && : > $pending && flush $pending ;;
 cancel-refresh) rm -f $pending ;;
 sources) # text; prints the one-line source files that contain it
   [ -d /etc/apt ] || { echo 'apt is not installed' >&2; exit 127; }

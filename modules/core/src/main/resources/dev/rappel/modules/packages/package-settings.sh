@@ -5,6 +5,7 @@
 #   moved STAMP PATH   the same, for a removal, which always renames it
 #   enable UNIT        the scripts of an rpm disable its units when it is removed,
 #   disable UNIT       and apply the presets when it is installed
+# include: durable-units.sh
 stamp() { stat -c %.9Y -- "$1" 2>/dev/null; }
 
 # Prints "setting SETTING" for each one of the installed packages that follow the package tool $1.
@@ -47,7 +48,8 @@ each_setting() {
 # Runs before a package comes back, because its scripts may start its service.
 prepare_setting() {
   file=${3#* }
-  [ "$2" != moved ] || [ -e "$file" ] || [ "$(stamp "$file.rpmsave")" != "${3%% *}" ] || cp -a -- "$file.rpmsave" "$file"
+  [ "$2" != moved ] || [ -e "$file" ] || [ "$(stamp "$file.rpmsave")" != "${3%% *}" ] ||
+    { cp -a -- "$file.rpmsave" "$file" && flush "$file"; }
 }
 
 is_edited() { rpm -V --nodeps --noscripts "$1" | grep '^..5' | grep -qF " $2"; }
@@ -55,7 +57,7 @@ is_edited() { rpm -V --nodeps --noscripts "$1" | grep '^..5' | grep -qF " $2"; }
 restore_setting() {
   case $2 in
   held) apt-mark hold "$1" ;;
-  enable | disable) [ "$(systemctl is-enabled -- "$3")" = "${2}d" ] || systemctl "$2" -- "$3" ;;
+  enable | disable) [ "$(systemctl is-enabled -- "$3")" = "${2}d" ] || { systemctl "$2" -- "$3" && flush_unit_links; } ;;
   edited | moved)
     file=${3#* }
     if [ "$(stamp "$file.rpmsave")" != "${3%% *}" ]; then
@@ -64,12 +66,12 @@ restore_setting() {
     fi
     # Someone may have reinstalled the package and edited the file again.
     if [ "$(stamp "$file")" != "${3%% *}" ] && is_edited "$1" "$file"; then
-      mv -f -- "$file" "$file.rpmold" && report saved "$file.rpmold" || return
+      replace_files "$file" "$file.rpmold" && report saved "$file.rpmold" || return
     fi
     # rpm has met the copy from prepare_setting, and has put that or the default aside.
     [ "$(stamp "$file.rpmorig")" != "${3%% *}" ] || rm -f -- "$file.rpmorig"
     find "$file.rpmnew" -maxdepth 0 -newercc "$file.rpmsave" -delete 2>/dev/null
-    mv -f -- "$file.rpmsave" "$file"
+    replace_files "$file.rpmsave" "$file"
     ;;
   esac
 }

@@ -4,7 +4,9 @@ import dev.rappel.engine.module.Effect;
 import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.module.Script;
 import dev.rappel.engine.module.Sha256;
+import dev.rappel.engine.module.ShellResource;
 import dev.rappel.engine.platform.DurableFiles;
+import dev.rappel.engine.platform.LocalCommand;
 import dev.rappel.engine.platform.OutputFile;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.modules.QueryModule;
@@ -60,13 +62,17 @@ record FetchTransfer(HostPath source, String sha256, Path local) implements Effe
         }
     }
 
-    private static void copyPermissions(Path from, Path to) throws IOException {
+    private static void copyPermissions(Path from, Path to) throws IOException, Failure, InterruptedException {
         for (String attribute : List.of("unix:uid", "unix:gid", "unix:permissions")) {
             Object value = Files.getAttribute(from, attribute);
             if (!value.equals(Files.getAttribute(to, attribute))) {
                 Files.setAttribute(to, attribute, value);
             }
         }
+        // Java cannot read a POSIX ACL or a label. Best effort, because the script needs Linux's tools.
+        String script = ShellResource.library("attributes.sh") + "take_extended_attributes \"$@\"";
+        var _ = LocalCommand.of("sh", "-c", script, "sh", from.toString(), to.toString())
+                .run();
     }
 
     /** Returns the number of chunks. */

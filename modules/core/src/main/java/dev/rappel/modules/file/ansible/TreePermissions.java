@@ -38,9 +38,9 @@ record TreePermissions(List<Scope> scopes) {
     private static final String READ = ScriptFactory.text(TreePermissions.class, "tree-permissions.sh");
     private static final String REAL_PATHS = ScriptFactory.text(TreePermissions.class, "real-paths.sh");
     private static final String SET =
-            BackupScripts.FUNCTIONS + ScriptFactory.text(TreePermissions.class, "set-tree-permissions.sh");
+            BackupScripts.WRITING_FUNCTIONS + ScriptFactory.text(TreePermissions.class, "set-tree-permissions.sh");
     private static final String RESTORE =
-            BackupScripts.FUNCTIONS + ScriptFactory.text(TreePermissions.class, "restore-tree-permissions.sh");
+            BackupScripts.WRITING_FUNCTIONS + ScriptFactory.text(TreePermissions.class, "restore-tree-permissions.sh");
     private static final String INSPECT = BackupScripts.FUNCTIONS
             + BackupScripts.REPORT
             + ScriptFactory.text(TreePermissions.class, "inspect-tree-permissions.sh");

@@ -1,5 +1,7 @@
 package dev.rappel.modules.file.archive;
 
+import dev.rappel.engine.module.ShellResource;
+
 /**
  * Scripts that inspect an archive's destination and extract the archive.
  */
@@ -98,7 +100,7 @@ final class ArchiveScripts {
      * Sets ownership and mode. $1 directory, $2 owner in chown's format or empty, $3 file mode or
      * empty, $4 directory mode, then names in the directory.
      */
-    static final String SET_PERMISSIONS = """
+    static final String SET_PERMISSIONS = ShellResource.library("durable-trees.sh") + """
         cd -- "$1" || exit
         owner=$2 mode=$3 folders=$4
         shift 4
@@ -107,6 +109,7 @@ final class ArchiveScripts {
         [ -z "$mode" ] || all "$@" | xargs -0 -r sh -c 'files=$0 folders=$1
           shift
           find "$@" -maxdepth 0 -type f -exec chmod -- "$files" {} + &&
-            find "$@" -maxdepth 0 -type d -exec chmod -- "$folders" {} +' "$mode" "$folders"
+            find "$@" -maxdepth 0 -type d -exec chmod -- "$folders" {} +' "$mode" "$folders" || exit
+        all "$@" | flush_each
         """;
 }

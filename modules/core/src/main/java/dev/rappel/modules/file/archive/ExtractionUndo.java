@@ -30,15 +30,21 @@ import java.util.stream.Stream;
  */
 record ExtractionUndo(UnpackedState before, HostPath staged, Optional<String> source, Duration deadline) {
     /** The shell functions that an extraction script needs: {@code extract DIRECTORY COMMAND}. */
-    static final String FUNCTIONS = BackupScripts.FUNCTIONS + load("manifest.sh");
+    static final String FUNCTIONS =
+            BackupScripts.WRITING_FUNCTIONS + ShellResource.library("durable-trees.sh") + load("manifest.sh");
 
     /** Backs up the entries to be overwritten. $1 directory, $2 unused, then names of files and links in it. */
     static final String BACK_UP = FUNCTIONS + load("back-up.sh");
 
     private static final String PREPARE = FUNCTIONS + load("prepare.sh");
-    private static final String ROLL_BACK = BackupScripts.UNDO_FUNCTIONS + load("manifest.sh") + load("roll-back.sh");
-    private static final String INSPECT =
-            FUNCTIONS + BackupScripts.INSPECTION_FUNCTIONS + load("inspect-extraction.sh");
+    private static final String ROLL_BACK = BackupScripts.UNDO_FUNCTIONS
+            + ShellResource.library("durable-trees.sh")
+            + load("manifest.sh")
+            + load("roll-back.sh");
+    private static final String INSPECT = BackupScripts.FUNCTIONS
+            + load("manifest.sh")
+            + BackupScripts.INSPECTION_FUNCTIONS
+            + load("inspect-extraction.sh");
 
     /** The step that begins the notes. It is not among the act's steps, whose parameters saved plans compare. */
     record Preparation(Step step) implements Effect {}

@@ -121,7 +121,7 @@ final class DownloadScripts {
         { [ -z "$7" ] || chown -- "$7" "$part"; } && chmod -- "$6" "$part" || exit
         rm -f -- "$part.rc"
         set -- "$part" "$dest"
-        """ + PathChangeSteps.NOTE_AND_MOVE + """
+        """ + PathChangeSteps.KEEP_ATTRIBUTES + PathChangeSteps.NOTE_AND_MOVE + """
         echo "$sum"
         """;
 

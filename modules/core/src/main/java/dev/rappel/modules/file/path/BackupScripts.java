@@ -22,11 +22,11 @@ import java.time.Duration;
  * about the change have the same name plus a suffix. A version that an undo preserves is {@code saved/ID/etc/NAME}.
  */
 public final class BackupScripts {
-    /** The shell functions that locate, create and delete backups. */
+    /** The shell functions that locate and check backups. */
     public static final String FUNCTIONS = load("backup-store.sh");
 
-    /** {@link #FUNCTIONS}, and those that flush what a script has changed. */
-    public static final String WRITING_FUNCTIONS = FUNCTIONS + ShellResource.DURABLE;
+    /** {@link #FUNCTIONS}, and those that delete backups and flush what a script has changed. */
+    public static final String WRITING_FUNCTIONS = FUNCTIONS + ShellResource.DURABLE + load("discard.sh");
 
     /** The shell function {@code report STATUS SUBJECT}. */
     public static final String REPORT = load("report.sh");
@@ -41,10 +41,10 @@ public final class BackupScripts {
     public static final String NOTE_WRITTEN = "(\n" + WRITING_FUNCTIONS + load("note-written.sh") + ") || exit\n";
 
     /** Notes the creation time of the file $1, which is being copied to $6. */
-    static final String NOTE_SOURCE = "(\n" + FUNCTIONS + load("note-source.sh") + ")\n";
+    static final String NOTE_SOURCE = "(\n" + WRITING_FUNCTIONS + load("note-source.sh") + ")\n";
 
     private static final String BACK_UP = WRITING_FUNCTIONS + load("back-up.sh");
-    private static final String TIDY = FUNCTIONS + BackupIndex.FUNCTIONS + load("tidy.sh");
+    private static final String TIDY = WRITING_FUNCTIONS + BackupIndex.FUNCTIONS + load("tidy.sh");
     private static final Duration DEADLINE = Duration.ofMinutes(5);
 
     private BackupScripts() {}
@@ -53,9 +53,14 @@ public final class BackupScripts {
         return ShellResource.compact(BackupScripts.class, file);
     }
 
-    /** Returns the step that backs up a file or link before it is replaced. */
-    public static Step backUp(HostPath path) {
-        return PathChangeSteps.run(BACK_UP, path.text(), "");
+    /**
+     * Returns the step that backs up a file or link before it is replaced.
+     *
+     * @param hashed whether the undo has the file's digest; otherwise it is noted on the host
+     */
+    public static Step backUp(HostPath path, boolean hashed) {
+        // Not a parameter, which saved plans compare.
+        return PathChangeSteps.run((hashed ? "is_hashed=yes\n" : "") + BACK_UP, path.text(), "");
     }
 
     /**

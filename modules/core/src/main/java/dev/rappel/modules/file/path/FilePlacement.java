@@ -301,8 +301,8 @@ public record FilePlacement(
         List<Step> steps = new ArrayList<>();
         if (isNotedOnHost(state.at())) {
             steps.add(BackupScripts.backUpAndNote(dest, content.sha256()));
-        } else if (state.at() instanceof PathEntry.RegularFile) {
-            steps.add(BackupScripts.backUp(dest));
+        } else if (state.at() instanceof PathEntry.RegularFile old) {
+            steps.add(BackupScripts.backUp(dest, old.sha256().isPresent()));
         }
 
         HostPath target = isStaged() ? dest.stagingPath() : dest;
@@ -320,7 +320,8 @@ public record FilePlacement(
         }
         if (isStaged()) {
             String move = content.sha256().isEmpty() ? PathChangeSteps.NOTE_AND_MOVE : PathChangeSteps.MOVE;
-            steps.add(PathChangeSteps.run(move, target.text(), dest.text()));
+            String keep = finish.isPresent() ? "" : PathChangeSteps.KEEP_ATTRIBUTES;
+            steps.add(PathChangeSteps.run(keep + move, target.text(), dest.text()));
         }
         return steps;
     }

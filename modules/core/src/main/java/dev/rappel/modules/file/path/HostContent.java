@@ -24,7 +24,8 @@ public record HostContent(HostPath source, HostPath dest, String sha256) impleme
         }
         [ "$2" != "$3" ] || { flush "$2"; exit; }
         shift
-        """ + PathChangeSteps.MOVE;
+        """
+            + PathChangeSteps.KEEP_ATTRIBUTES + PathChangeSteps.MOVE;
 
     @Override
     public Optional<HostPath> origin() {

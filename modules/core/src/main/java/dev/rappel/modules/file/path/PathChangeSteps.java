@@ -46,21 +46,21 @@ public final class PathChangeSteps {
         [ "$(stat -L -c %u:%g -- "$1")" = "$3" ] || chown -- "$3" "$1" || exit
         chmod -- "$2" "$1" || exit
         # A file of the kernel cannot be flushed.
-        flush "$1" 2>/dev/null || :
+        flush "$(readlink -f -- "$1")" 2>/dev/null || :
         """;
 
     /** Sets the owner of a link. $1 link, $2 uid:gid. */
-    public static final String LINK_OWNER = """
+    public static final String LINK_OWNER = ShellResource.library("durable-trees.sh") + """
         [ -L "$1" ] || exit 0
-        chown -h -- "$2" "$1"
+        chown -h -- "$2" "$1" && printf '%s\\0' "$1" | flush_each
         """;
 
     /**
      * Sets permissions recursively. $1 directory, $2 mode or empty, $3 owner in chown's format or
      * empty. Skips entries that already match, because chown clears setuid bits.
      */
-    static final String WITHIN = """
-        folder=$1 mode=$2 owner=$3
+    static final String WITHIN = ShellResource.library("durable-trees.sh") + """
+        folder=$1 mode=$2 owner=$3 began=$(date +%s)
         if [ -n "$owner" ]; then
           user=${owner%%:*}
           group=${owner#"$user"}
@@ -70,17 +70,19 @@ public final class PathChangeSteps {
           [ -z "$group" ] || set -- "$@" ${user:+-o} ! -group "$group"
           find -H "$folder" -mindepth 1 -ignore_readdir_race ! -type l \\( "$@" \\) -exec chown -- "$owner" {} + || exit
         fi
-        [ -z "$mode" ] || find -H "$folder" -mindepth 1 -ignore_readdir_race ! -type l ! -perm "$mode" -exec chmod -- "$mode" {} +
+        [ -z "$mode" ] || find -H "$folder" -mindepth 1 -ignore_readdir_race ! -type l ! -perm "$mode" -exec chmod -- "$mode" {} + || exit
+        flush_changed "$folder" "$began"
         """;
 
     /** Restores permissions. Takes uid:gid, mode and path for each entry. */
-    static final String WITHIN_BACK = """
-        while [ $# -ge 3 ]; do
+    static final String WITHIN_BACK = ShellResource.library("durable-trees.sh") + """
+        (while [ $# -ge 3 ]; do
           if [ -e "$3" ] && [ ! -L "$3" ]; then
             chown -- "$1" "$3" && chmod -- "$2" "$3" || exit
           fi
           shift 3
-        done
+        done) || exit
+        printf '%.0s%.0s%s\\0' "$@" | flush_each 2>/dev/null || :
         """;
 
     /** The shell function {@code make_link LINK TARGET}. */
@@ -108,15 +110,19 @@ public final class PathChangeSteps {
           [ -e "$2" ] && chcon --reference="$2" -- "$1" 2>/dev/null || selinux=new
         fi
         replace_files "$1" "$2" || exit
-        [ -z "$selinux" ] || restorecon -- "$2" 2>/dev/null || :
+        [ -z "$selinux" ] || ! restorecon -- "$2" 2>/dev/null || flush "$2"
         """;
+
+    /** Precedes {@link #MOVE} for a file that keeps the ACL and the capabilities of the one that it replaces. */
+    public static final String KEEP_ATTRIBUTES =
+            ShellResource.library("attributes.sh") + "take_extended_attributes \"$2\" \"$1\" || exit\n";
 
     /** Like {@link #MOVE}, for content whose hash was unknown when the change began. */
     public static final String NOTE_AND_MOVE = BackupScripts.NOTE_WRITTEN + MOVE;
 
     /** Removes the unvalidated temporary file $1 and its wget config. */
-    public static final String REMOVE_STAGED = """
-        rm -f -- "$1" "$1.rc"
+    public static final String REMOVE_STAGED = ShellResource.DURABLE + """
+        rm -f -- "$1" "$1.rc" && flush "$1"
         """;
 
     /** Whether the step runs a task's validation command. */

@@ -1,3 +1,4 @@
 # shellcheck shell=sh
 # Gives $2 the access and modification times of $1.
-touch -c -r "$1" -- "$2"
+# include: durable.sh
+touch -c -r "$1" -- "$2" && flush "$2"

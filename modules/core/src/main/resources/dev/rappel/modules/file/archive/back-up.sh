@@ -1,6 +1,5 @@
 # shellcheck shell=sh disable=SC2154
 # Backs up the entries of the directory $1 that an extraction replaces. Their names start at $3.
-# include: durable.sh
 allocate "$notes"
 cd -- "$1" || exit
 shift 2
@@ -9,4 +8,4 @@ if ! printf './%s\0' "$@" | tar --xattrs --xattrs-include='*' --no-recursion -cf
   discard
   exit 1
 fi
-replace_files "$backup.new" "$backup.tar"
+sha256sum <"$backup.new" >"$backup.sha256" && flush_content "$backup.sha256" && replace_files "$backup.new" "$backup.tar"

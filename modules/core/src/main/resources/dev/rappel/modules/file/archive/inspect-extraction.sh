@@ -36,7 +36,7 @@ elif ! search "$notes"; then
   if [ -n "$(find_other is_repetition)" ]; then status=applied; else status=no_backup; fi
 elif [ ! -f "$backup.written" ]; then
   status=kept
-elif [ "$replaced" -gt 0 ] && [ ! -f "$backup.tar" ]; then
+elif [ "$replaced" -gt 0 ] && ! has_tar; then
   status=no_backup
 elif ! cd -- "$directory" || changed_since "$backup.original" "$backup.written" | sed 's/^/changed /' | grep .; then
   # The lines tell the edits that the run has made from later ones.

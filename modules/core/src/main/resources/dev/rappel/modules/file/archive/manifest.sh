@@ -18,6 +18,8 @@ changed_since() {
 # Whether the archive, if it is the file $1 on the host, is still the one that was extracted.
 is_source_intact() { [ -z "$1" ] || [ "$(sha256sum 2>/dev/null <"$1")" = "$(cat -- "$backup.source")" ]; }
 
+has_tar() { [ -f "$backup.tar" ] && is_intact "$backup.tar"; }
+
 # Runs the command that extracts into the directory $1, and notes what it has written, even if it fails.
 extract() {
   search "$notes"
@@ -25,6 +27,9 @@ extract() {
   shift
   "$@"
   extracted=$?
-  [ ! -f "$backup.names" ] || { manifest >"$backup.new" && mv -f -- "$backup.new" "$backup.written"; }
+  if [ -f "$backup.names" ]; then
+    flush_each <"$backup.names" || extracted=1
+    manifest >"$backup.new" && replace_files "$backup.new" "$backup.written"
+  fi
   return "$extracted"
 }

@@ -7,4 +7,5 @@ printf %s "$2" >"$backup.id" || exit
 [ -z "$3" ] || sha256sum <"$3" >"$backup.source" || exit
 [ -z "$3" ] || stat -L -c %.9W -- "$3" >"$backup.created" 2>/dev/null
 shift 3
-printf './%s\0' "$@" >"$backup.names" && manifest >"$backup.original"
+printf './%s\0' "$@" >"$backup.names" && manifest >"$backup.new" && flush "$backup".* &&
+  replace_files "$backup.new" "$backup.original"

@@ -10,6 +10,7 @@ if [ ! -f "$backup.original" ] || { [ "$replaced" -gt 0 ] && [ ! -f "$backup.tar
   discard
   exit
 fi
+[ "$replaced" = 0 ] || has_tar || { echo "the backup of $directory has changed" >&2; exit 1; }
 cd -- "$directory" || { [ "$replaced" = 0 ] && discard; exit; }
 if is_source_intact "$source"; then
   changed=$(changed_since "$backup.original" "$backup.written")
@@ -44,6 +45,7 @@ fi
 for name do if is_directory "$name" || ! is_changed "$name"; then printf './%s\0' "$name"; fi; done |
   xargs -0 -r rm -fd -- 2>/dev/null
 [ ! -f "$backup.tar" ] || tar --xattrs --xattrs-include='*' --no-overwrite-dir -xpf "$backup.tar" || exit
+flush_each <"$backup.names" || exit
 [ ! -s "$backup.secrets" ] || report kept "$subject"
 for name do
   if exists "./$name"; then

@@ -42,7 +42,7 @@ search() { locate "$1" && any_root has_own; }
 
 has_other() {
   for other in "$root$at/$prefix"*; do
-    case $other in "$backup" | "$backup".*) ;; *) exists "$other" && "$@" "$other" && return ;; esac
+    case $other in "$backup" | "$backup".* | *.sha256 | *.label) ;; *) exists "$other" && "$@" "$other" && return ;; esac
   done
   return 1
 }
@@ -83,14 +83,6 @@ allocate() {
 # Removes the backup directories that are empty.
 clean_up() { [ -z "$root" ] || (cd -- "${root%/*}/" && rmdir -p -- "${root##*/}$at") 2>/dev/null || :; }
 
-discard() {
-  if ! rm -rf -- "$backup" "$backup".* 2>/dev/null; then
-    find "$backup" -xdev -type d -exec chmod u+rwx {} \;
-    rm -rf -- "$backup" "$backup".* || return
-  fi
-  clean_up
-}
-
 # Sets fingerprint to absent, link:TARGET, file:SHA256 or other.
 identify() {
   if [ -L "$1" ]; then
@@ -102,4 +94,10 @@ identify() {
   else
     fingerprint=absent
   fi
+}
+
+# Whether the file $1 has the digest that was recorded with the backup. Earlier releases recorded none.
+is_intact() {
+  { read -r recorded <"$backup.sha256"; } 2>/dev/null || return 0
+  [ "$(sha256sum 2>/dev/null <"$1")" = "$recorded" ]
 }

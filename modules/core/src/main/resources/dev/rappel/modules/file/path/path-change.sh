@@ -22,7 +22,7 @@ is_original() {
   esac
 }
 
-has_backup() { exists "$backup" && case $before in file:*) is_original "$backup" ;; esac; }
+has_backup() { exists "$backup" && case $before in file:*) is_original "$backup" ;; *) is_intact "$backup" ;; esac; }
 
 # Whether the act was interrupted between the backup and the replacement.
 is_unreplaced() { [ ! -L "$path" ] && [ ! -L "$backup" ] && [ "$path" -ef "$backup" ]; }

@@ -38,11 +38,19 @@ elif [ "${before%%:*}" = link ]; then
   if is_superseded || { [ -L "$path" ] && ! is_as_written && ! is_forced "$subject"; }; then exit 0; fi
   make_way && make_link "$path" "${before#link:}" || exit
 else
-  echo "the backup of $path is missing" >&2
+  echo "the backup of $path is missing or has changed" >&2
   exit 1
 fi
+if { read -r label <"$backup.label"; } 2>/dev/null && [ "$(stat -c %C -- "$path")" != "$label" ]; then
+  restorecon -R -- "$path" 2>/dev/null
+  chcon -h -- "$label" "$path" 2>/dev/null
+fi
 discard || exit
-has_owner || chown -h -- "$ids" "$path" || exit
+if ! has_owner; then
+  chown -h -- "$ids" "$path" || exit
+  # See flush_each.
+  [ ! -L "$path" ] || touch -c -a -- "${path%/*}/" 2>/dev/null
+fi
 has_mode || chmod -- "$mode" "$path" || exit
 # Also if an earlier attempt has restored the path, and was killed before its flush.
 flush "$path"

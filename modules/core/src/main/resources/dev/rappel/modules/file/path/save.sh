@@ -10,7 +10,7 @@ preserve() (
   if [ -n "$root" ]; then saved=$root/saved/$change$at/${1##*/}; else saved=$at/${prefix%before-}saved-$change~; fi
   while exists "$saved" && { [ -L "$1" ] || [ ! "$1" -ef "$saved" ]; }; do saved=$saved~; done
   exists "$saved" || { [ -f "$1" ] && [ ! -L "$1" ] && ln -- "$1" "$saved" 2>/dev/null; } ||
-    mv -T -- "$1" "$saved" || exit
+    replace_files "$1" "$saved" || exit
   flush "$saved" || exit
   report saved "$saved"
 )

@@ -5,7 +5,7 @@ search "$1" || exit 0
 
 # Later changes of this run have backed up the secret too, without knowing it.
 mark_secret() {
-  case $1 in *"$prefix${change%-*}"-????????) : >"$1.secret" ;; esac
+  case $1 in *"$prefix${change%-*}"-????????) : >"$1.secret" && flush "$1.secret" ;; esac
   false
 }
 

@@ -61,6 +61,7 @@ abstract class UndoFixture extends FileModulesFixture {
     }
 
     String backups() throws Exception {
-        return sh("find " + state + " -name '*.rappel-before-*' -exec grep -rh '' {} + | sort | xargs");
+        return sh("find " + state
+                + " -name '*.rappel-before-*' ! -name '*.sha256' -exec grep -rh '' {} + | sort | xargs");
     }
 }

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.SerializationFeature;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import dev.rappel.engine.module.MachineIdentity;
+import dev.rappel.engine.platform.DurableFiles;
 import dev.rappel.modules.etcd.rpc.MemberStatus;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -73,6 +74,7 @@ record SnapshotMetadataFile(Path snapshot) {
                 StandardOpenOption.TRUNCATE_EXISTING,
                 StandardOpenOption.WRITE,
                 StandardOpenOption.SYNC);
+        DurableFiles.flushName(file());
     }
 
     private static Map<String, Object> write(SnapshotHost host) {

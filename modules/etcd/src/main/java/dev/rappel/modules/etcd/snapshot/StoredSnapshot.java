@@ -1,5 +1,6 @@
 package dev.rappel.modules.etcd.snapshot;
 
+import dev.rappel.engine.platform.DurableFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -68,6 +69,7 @@ record StoredSnapshot(
     boolean delete() throws IOException {
         boolean existed = Files.deleteIfExists(file);
         Files.deleteIfExists(new SnapshotMetadataFile(file).file());
+        DurableFiles.flushName(file);
         return existed;
     }
 }

@@ -9,6 +9,7 @@ import dev.rappel.engine.module.ModuleCall;
 import dev.rappel.engine.module.ModuleSpec;
 import dev.rappel.engine.module.ObservationMethod;
 import dev.rappel.engine.module.Undo;
+import dev.rappel.engine.platform.DurableFiles;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.text.LocalPaths;
 import dev.rappel.engine.value.DefaultFromVariable;
@@ -116,8 +117,8 @@ public final class AuthExportModule
     public Value.MapValue act(HostAccess host, ModuleCall<Arguments> call, Act act)
             throws Failure, InterruptedException {
         try {
-            Files.writeString(
-                    call.args().dest(), variables(host, call), StandardOpenOption.CREATE_NEW, StandardOpenOption.SYNC);
+            Files.writeString(call.args().dest(), variables(host, call), StandardOpenOption.CREATE_NEW);
+            DurableFiles.flush(call.args().dest());
         } catch (IOException e) {
             throw Failure.of(Failure.Kind.FAILED, "cannot write " + call.args().dest())
                     .help("name a new file in a directory that you can write to");

@@ -3,6 +3,7 @@ package dev.rappel.modules.etcd.host.binary;
 import dev.rappel.engine.host.LocalFileDigest;
 import dev.rappel.engine.module.FileContent;
 import dev.rappel.engine.platform.DirectoryDeleter;
+import dev.rappel.engine.platform.DurableFiles;
 import dev.rappel.engine.platform.UserCacheDirectory;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.modules.etcd.host.member.BinaryVersionCache;
@@ -12,7 +13,6 @@ import java.nio.file.DirectoryNotEmptyException;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -69,7 +69,7 @@ record LocalRelease(Map<String, FileContent.Local> binaries) {
             if (!extract(archive.file(), temporary).contains("etcd")) {
                 throw unreadable(archive.file(), "it contains no etcd binary");
             }
-            Files.move(temporary, directory, StandardCopyOption.ATOMIC_MOVE);
+            DurableFiles.replace(temporary, directory);
         } catch (FileAlreadyExistsException | DirectoryNotEmptyException _) {
             // Another process extracted the same archive first.
         } finally {

@@ -1,11 +1,11 @@
 package dev.rappel.modules.etcd.host.member;
 
+import dev.rappel.engine.platform.DurableFiles;
 import dev.rappel.engine.platform.UserCacheDirectory;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
@@ -74,7 +74,7 @@ public final class BinaryVersionCache {
         if (all.size() > 2 * MAX_ENTRIES) {
             Path temporary = Files.createTempFile(file.getParent(), "sums", null);
             Files.write(temporary, lines.values());
-            Files.move(temporary, file, StandardCopyOption.ATOMIC_MOVE);
+            DurableFiles.replace(temporary, file);
         }
     }
 
