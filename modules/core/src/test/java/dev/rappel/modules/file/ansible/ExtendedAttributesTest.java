@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.rappel.modules.LoopbackServer;
+import dev.rappel.modules.file.CopyModule;
 import dev.rappel.modules.file.download.AnsibleGetUrlModule;
 import dev.rappel.testkit.Rounds;
 import java.nio.charset.StandardCharsets;
@@ -51,6 +52,19 @@ final class ExtendedAttributesTest extends FileModulesFixture {
         assertThat(note("f")).isEqualTo("f");
         assertThat(acl("f")).isEqualTo("user:4242:r--");
         assertThat(modes(".")).isEqualTo("f:f640");
+    }
+
+    @Test
+    void a_validated_native_copy_and_a_fetch_keep_the_acl_and_the_capabilities() throws Exception {
+        sh("echo old > f; echo fetched > source");
+        setAcl("f", "access", "user::rw-,user:4242:r--,group::---,mask::r--,other::---");
+        assumeTrue(sh("setcap cap_net_bind_service=p f 2>/dev/null && echo set").equals("set"));
+
+        run(new CopyModule(), "dest: @/f, content: b, validate: 'grep -q b %s'");
+        run(new FetchModule(), "src: @/source, dest: @/f, flat: true");
+
+        assertThat(sh("cat f; getcap f")).contains("fetched", "cap_net_bind_service");
+        assertThat(acl("f")).isEqualTo("user:4242:r--");
     }
 
     @Test
