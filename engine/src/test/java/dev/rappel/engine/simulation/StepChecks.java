@@ -40,7 +40,7 @@ final class StepChecks {
                 case Operation operation -> {
                     if (operation.kind() == Operation.Kind.COMMAND) {
                         checkTurn(operation, trace.prefix(i));
-                    } else {
+                    } else if (!followsBoot(i)) {
                         checkAvailability(operation, state);
                     }
                     checkUndo(operation, state);
@@ -57,6 +57,13 @@ final class StepChecks {
                 }
             }
         }
+    }
+
+    /** No guard can foresee the crash of a peer between its verdict and the step that it has allowed. */
+    private boolean followsBoot(int index) {
+        return index > 0
+                && trace.entries().get(index - 1) instanceof Operation previous
+                && previous.kind() == Operation.Kind.BOOT;
     }
 
     private void checkAvailability(Operation operation, ClusterState state) {

@@ -17,6 +17,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.FutureTask;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -51,6 +52,14 @@ final class HostCrashIT {
     private static final String RESTART = "{systemd: {name: planned, state: restarted}}";
     private static final String LOADED =
             "for name in planned naming bystander; do echo $(cat /run/$name.loaded); done | xargs";
+
+    @AfterEach
+    void cleanUp(TestSite site) throws Exception {
+        assertThat(site.host(HOST).exec("""
+                systemctl disable --now planned naming bystander
+                rm -f /etc/go /etc/slow /etc/app.conf /usr/local/sbin/mv /run/*.loaded
+                """).ok()).isTrue();
+    }
 
     @ParameterizedTest
     @ValueSource(booleans = {true, false})

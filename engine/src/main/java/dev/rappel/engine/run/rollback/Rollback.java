@@ -338,6 +338,9 @@ final class Rollback {
             try {
                 if (!change.restartSteps().isEmpty()) {
                     warnings = requireStartable(change).warnings();
+                    if (unrecorded.contains(change)) { // The result lists only the acts of tasks.
+                        change.acts().forEach(act -> log.progress(change.place(), act.line()));
+                    }
                     restart(change, change.restartSteps());
                     reached(List.of(change), State.RESTARTED);
                 }
