@@ -13,11 +13,12 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The real dnf and zypper, locales, and ownership of new files, on one host. */
+/** The real dnf and zypper, locales, ownership of new files, hidepid and logind, on one host. */
 @LabTest
 @Tag("commands")
 @Tag("slow")
@@ -213,5 +214,165 @@ final class HostVariantsIT {
         } finally {
             exec("zypper -n removerepo missing");
         }
+    }
+
+    /** Runs until {@link #finishWork} or a signal, but for at most three minutes. Records any overlap with itself. */
+    private static final String WORK = """
+        #!/bin/sh
+        exec >/dev/null 2>&1 3</srv/work
+        flock -n 3 || touch /srv/work/overlap
+        trap '' HUP TERM
+        mktemp /srv/work/started.XXXXXX
+        [ "$(ls /srv/work | grep -c started)" = 1 ] || exit 0
+        for _ in $(seq 180); do [ -e /srv/work/go ] || sleep 1; done
+        touch /srv/work/finished
+        """;
+
+    private static final String HIDEPID = "mount -o remount,hidepid=2 /proc";
+    private static final String KILL_USER_PROCESSES = """
+        mkdir -p /run/systemd/logind.conf.d
+        printf '[Login]\\nKillUserProcesses=yes\\n' >/run/systemd/logind.conf.d/kill.conf
+        systemctl restart systemd-logind
+        """;
+    private static final String STARTED = "ls /srv/work/started.*";
+    private static final String LOGGED_OUT = "! systemctl list-units --state=active 'session-*.scope' | grep session-";
+
+    private static void restricted(String restriction, Executable test) throws Throwable {
+        exec("rm -rf /srv/work; mkdir -m 777 /srv/work");
+        site.host(HOST).putText(WORK, "/usr/bin/work", "755", "root");
+        exec(restriction);
+        try {
+            test.execute();
+        } finally {
+            finishWork();
+            exec("""
+                mount -o remount,hidepid=0 /proc
+                rm -f /etc/sudoers.d/zz-work /run/systemd/logind.conf.d/kill.conf
+                systemctl reset-failed; systemctl restart systemd-logind
+                """);
+        }
+    }
+
+    private static void finishWork() throws Exception {
+        exec("touch /srv/work/go; flock /srv/work true");
+    }
+
+    private static void await(String condition) throws Exception {
+        exec("timeout 120 sh -c \"until $1; do sleep 0.3; done\"", condition);
+    }
+
+    private static String[] ansible(String... tasks) throws Exception {
+        site.write(
+                "play.yml",
+                "- hosts: all\n  gather_facts: false\n  tasks:\n    - " + String.join("\n    - ", tasks) + "\n");
+        return new String[] {"run", "--yes", "--ansible", "play.yml", "-i", "hosts.yml"};
+    }
+
+    private static String expect(int status, String... arguments) throws Exception {
+        LocalCommand.Result result = site.rappel(arguments).run();
+        assertThat(result.status()).as(result.out() + result.err()).isEqualTo(status);
+        return (result.out() + result.err()).replaceAll("\\s+", " ");
+    }
+
+    private static void killDuring(String task) throws Exception {
+        Process run = site.started(directory.resolve("killed.txt"), ansible(task));
+        try {
+            await(STARTED);
+        } finally {
+            run.destroyForcibly().waitFor();
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "command: work, become: true",
+                "command: sudo work",
+                "command: work, become: true, become_user: daemon"
+            })
+    void hidepid_does_not_hide_the_command_of_a_killed_run(String task) throws Throwable {
+        restricted(HIDEPID, () -> {
+            killDuring("{" + task + "}");
+            expect(0, "resume", "--yes");
+            assertThat(exec("ls /srv/work /run/lock")).doesNotContain("overlap", "finished", "rappel-command");
+        });
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {HIDEPID, "true"})
+    void hidepid_or_not_a_timeout_kills_what_sudo_has_started_before_the_rescue(String restriction) throws Throwable {
+        restricted(restriction, () -> {
+            String output = expect(
+                    0, ansible("{block: [{shell: echo | sudo work 8>&-, timeout: 3}], rescue: [command: work]}"));
+            assertThat(exec("ls /srv/work")).doesNotContain("overlap", "finished");
+            assertThat(output.contains("the guards may miss a member")).isEqualTo(restriction.equals(HIDEPID));
+        });
+    }
+
+    @Test
+    void hidepid_and_a_command_that_cannot_be_killed_block_the_host_until_it_ends() throws Throwable {
+        restricted(HIDEPID + "; echo 'ops ALL=(ALL) NOPASSWD: !/bin/sh' >/etc/sudoers.d/zz-work", () -> {
+            String output = run(
+                    9,
+                    "{copy: {dest: /srv/work/config, content: new}, become: false}",
+                    "{command: {cmd: sudo work, deadline: 3s}, become: false}");
+            assertThat(output).contains("may still be running");
+            assertThat(expect(6, "resume", "--yes")).contains("is still running");
+            expect(6, "undo", "--yes");
+            assertThat(exec("ls /srv/work")).contains("config");
+
+            finishWork();
+            expect(0, "resume", "--yes");
+            assertThat(exec("ls /srv/work")).doesNotContain("overlap", "config");
+        });
+    }
+
+    @Test
+    void logind_spares_the_jobs_of_root_and_the_plan_names_the_others() throws Throwable {
+        restricted(KILL_USER_PROCESSES, () -> {
+            String output = expect(
+                    0,
+                    ansible(
+                            "{shell: 'work; touch /srv/work/job', async: 300, poll: 0, become: true}",
+                            "{shell: 'nohup sleep 301 >/dev/null 2>&1 &', become: true}",
+                            "{name: Job, command: sleep 302, async: 300, poll: 0}",
+                            "{name: Nohup, shell: 'nohup sleep 303 >/dev/null 2>&1 &'}"));
+            await(LOGGED_OUT);
+            finishWork();
+            assertThat(exec("pgrep -ax sleep || true")).contains("sleep 301").doesNotContain("sleep 302", "sleep 303");
+            await("test -e /srv/work/job");
+            assertThat(output).contains("will not survive the run on host1", "run \"Job\", \"Nohup\" as root");
+        });
+    }
+
+    @Test
+    void logind_spares_the_command_of_a_killed_run() throws Throwable {
+        restricted(KILL_USER_PROCESSES, () -> {
+            killDuring("{shell: 'exec 4</srv; flock 4; work; touch /srv/work/restarted', become: true}");
+            await(LOGGED_OUT);
+            finishWork();
+            assertThat(exec("flock /srv ls /srv/work")).contains("restarted");
+        });
+    }
+
+    @Test
+    void logind_has_killed_the_shell_but_not_its_command() throws Throwable {
+        restricted(KILL_USER_PROCESSES, () -> {
+            killDuring("command: work");
+            await(LOGGED_OUT);
+            expect(0, "resume", "--yes");
+            assertThat(exec("ls /srv/work")).doesNotContain("overlap", "finished");
+        });
+    }
+
+    @Test
+    void a_job_that_a_reboot_has_killed_has_failed() throws Exception {
+        expect(
+                0,
+                ansible(
+                        "{command: sleep 600, async: 600, poll: 0, register: job}",
+                        "{reboot: {}, become: true}",
+                        "{async_status: {jid: '{{ job.ansible_job_id }}'}, register: status, ignore_errors: true}",
+                        "assert: {that: status is finished and status is failed}"));
     }
 }

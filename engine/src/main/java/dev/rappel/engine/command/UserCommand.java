@@ -28,6 +28,30 @@ public record UserCommand(List<String> arguments, String input, String directory
         return new UserCommand(List.of("sh", "-c", script), "", directory, environment);
     }
 
+    /** Whether its text shows a process that it does not wait for. A program that daemonizes itself goes unnoticed. */
+    public boolean startsBackgroundProcess() {
+        int option = arguments.indexOf("-c");
+        if (option < 1
+                || option + 1 == arguments.size()
+                || !arguments.get(option - 1).endsWith("sh")) {
+            return detaches(arguments);
+        }
+        boolean awaited = false;
+        for (ShellScriptParser.Command command :
+                ShellScriptParser.parse(arguments.get(option + 1)).reversed()) {
+            awaited |= command.words().getFirst().equals("wait");
+            if ((command.isBackground() && !awaited)
+                    || new UserCommand(command.words(), "", directory, environment).startsBackgroundProcess()) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private static boolean detaches(List<String> arguments) {
+        return !arguments.isEmpty() && arguments.getFirst().matches("(.*/)?(setsid|daemonize|screen|tmux)");
+    }
+
     public List<DisruptingCommand> disruptingCommands() {
         return DisruptingCommand.inArguments(arguments, input);
     }

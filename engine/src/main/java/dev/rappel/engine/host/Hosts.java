@@ -6,6 +6,7 @@ import dev.rappel.engine.text.Failure;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /** Provides access to the hosts of a run. Thread-safe. */
 public interface Hosts {
@@ -82,6 +83,11 @@ public interface Hosts {
     /** Counts the connections to a host that were lost and replaced. The host may have booted at each. Makes no round trip. */
     default int lostConnections(String host) throws Failure {
         return 0;
+    }
+
+    /** Returns what restricts a task of this user. Makes no round trip for root, whom nothing restricts. */
+    default Set<ProcessRestriction> processRestrictions(String host, RunAs runAs) throws Failure, InterruptedException {
+        return Set.of();
     }
 
     /** Whether {@link #clear} has anything to kill. Makes no round trip. */

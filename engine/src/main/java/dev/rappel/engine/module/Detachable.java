@@ -11,4 +11,9 @@ public interface Detachable {
      * @param limit how long the work may take
      */
     Module<?, ?> detached(Duration limit);
+
+    /** Whether this module is a result of {@link #detached}. */
+    default boolean isDetached() {
+        return false;
+    }
 }

@@ -189,12 +189,12 @@ final class FileUpload {
     private void killReceiver(Connection connection, ShellProcessId process) {
         boolean gone = false;
         try {
-            gone = connection.isAlive() && ProcessTree.kill(connection, runAs, process);
+            gone = connection.isAlive() && ProcessTree.kill(connection, runAs, process) == ProcessTree.Outcome.ENDED;
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         } finally {
             if (!gone) {
-                hostConnection.recordUnfinished(connection, runAs, process);
+                hostConnection.recordUnfinished(connection, runAs, process, true);
             }
         }
     }

@@ -95,8 +95,8 @@ final class HostConnection {
     /** Pending actions that close the cached objects of lost connections. */
     private final Queue<Runnable> pendingCleanup = new ConcurrentLinkedQueue<>();
 
-    /** A script that may still be running because its connection was lost. */
-    private record Unfinished(Connection on, RunAs privileges, ShellProcessId process) {}
+    /** A script that may still be running because its connection was lost, or it could not be killed. */
+    private record Unfinished(Connection on, RunAs privileges, ShellProcessId process, boolean modifies) {}
 
     private final RunLocks locks;
     private final AtomicInteger lostConnections = new AtomicInteger();
@@ -223,32 +223,42 @@ final class HostConnection {
     }
 
     /** Records a script that did not finish and may survive the loss of its connection. */
-    void recordUnfinished(Connection on, RunAs privileges, ShellProcessId process) {
-        unfinished.add(new Unfinished(on, privileges, process));
+    void recordUnfinished(Connection on, RunAs privileges, ShellProcessId process, boolean modifies) {
+        unfinished.add(new Unfinished(on, privileges, process, modifies));
     }
 
     /**
-     * Kills scripts left over from lost connections. The host's state must not be read or rolled back while such a
+     * Kills the unfinished scripts. The host's state must not be read or rolled back while such a
      * script is running.
      */
     private void killUnfinished(Connection current) throws Failure, InterruptedException {
         for (Unfinished one : List.copyOf(unfinished)) {
-            if (one.on() == current) {
+            if (one.on() == current && !one.modifies()) {
                 continue;
             }
-            if (!ProcessTree.kill(current, one.privileges(), one.process())) {
-                throw Failure.of(
-                                current.isAlive() ? Failure.Kind.FAILED : Failure.Kind.UNREACHABLE,
-                                "cannot stop a command that was running on %s when the connection was lost"
-                                        .formatted(target.name()))
-                        .why("process %s may still be running on the host"
-                                .formatted(one.process().pid()))
-                        .help("inspect it: %sps -fp %s"
-                                .formatted(
-                                        current.commandPrefix(), one.process().pid()));
+            // Root is tried once per connection, because repeated refusals by sudo can lock the account.
+            ProcessTree.Outcome outcome = one.on() == current
+                    ? ProcessTree.killAs(current, one.privileges(), one.process())
+                    : ProcessTree.kill(current, one.privileges(), one.process());
+            if (outcome == ProcessTree.Outcome.NO_ANSWER) {
+                throw cannotStop(
+                        one.on() == current || !current.isAlive() ? Failure.Kind.UNREACHABLE : Failure.Kind.FAILED,
+                        one,
+                        current);
             }
             boolean _ = unfinished.remove(one);
+            if (outcome == ProcessTree.Outcome.STILL_RUNNING) {
+                recordUnfinished(current, one.privileges(), one.process(), one.modifies());
+                throw cannotStop(Failure.Kind.FAILED, one, current);
+            }
         }
+    }
+
+    private Failure cannotStop(Failure.Kind kind, Unfinished script, Connection current) {
+        return Failure.of(kind, "cannot stop a command that may still be running on " + target.name())
+                .why("process %s started it, and %s could not kill all of its processes"
+                        .formatted(script.process().pid(), current.user()))
+                .help("wait for it to finish, or kill it on the host as root; then resume the run");
     }
 
     private void reacquireLock(Connection current, String who) throws Failure, InterruptedException {
@@ -300,12 +310,17 @@ final class HostConnection {
         shells.acquire();
         try {
             RemoteShell shell = shell(privileges, CONNECT_TIMEOUT);
+            boolean modifies = scripts.stream().anyMatch(script -> script.impact() instanceof Script.Impact.Any);
+            if (modifies && !target.isLocal()) {
+                currentLock().ifPresent(lock -> shell.prepareForChanges(lock.restrictions()));
+            }
             Stopwatch watch = new Stopwatch(scripts);
             try {
                 shell.run(scripts, limit, listener, watch.then(outputs));
             } finally {
                 shell.unfinished()
-                        .ifPresent(process -> recordUnfinished(shell.connection(), shell.privileges(), process));
+                        .ifPresent(
+                                process -> recordUnfinished(shell.connection(), shell.privileges(), process, modifies));
                 returnToPool(shell);
             }
         } finally {

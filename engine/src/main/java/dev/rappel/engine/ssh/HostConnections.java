@@ -3,6 +3,7 @@ package dev.rappel.engine.ssh;
 import dev.rappel.engine.host.HostClaim;
 import dev.rappel.engine.host.Hosts;
 import dev.rappel.engine.host.Observations;
+import dev.rappel.engine.host.ProcessRestriction;
 import dev.rappel.engine.host.RunAs;
 import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.module.Script;
@@ -23,6 +24,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
 import java.util.function.Function;
@@ -133,6 +135,23 @@ public final class HostConnections implements Hosts, AutoCloseable {
     @Override
     public int lostConnections(String host) throws Failure {
         return connection(host).lostConnections();
+    }
+
+    @Override
+    public Set<ProcessRestriction> processRestrictions(String host, RunAs runAs) throws Failure, InterruptedException {
+        HostConnection connection = connection(host);
+        if (connection.target().isLocal() || runAs.equals(SudoShell.ROOT)) {
+            return Set.of();
+        }
+        // An earlier task may have to create the task's user.
+        HostAccess login = to(host, RunAs.LOGIN);
+        Connection current = connection.connection();
+        return SudoShell.isRoot(current, runAs)
+                ? Set.of()
+                : ProcessRestrictionScript.parse(login.run(ProcessRestrictionScript.of(current.user()))
+                        .out()
+                        .lines()
+                        .toList());
     }
 
     @Override

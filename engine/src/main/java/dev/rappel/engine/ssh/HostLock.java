@@ -1,5 +1,6 @@
 package dev.rappel.engine.ssh;
 
+import dev.rappel.engine.host.ProcessRestriction;
 import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.module.Script;
 import dev.rappel.engine.module.ShellResource;
@@ -19,6 +20,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Queue;
+import java.util.Set;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.stream.Stream;
 
@@ -42,7 +44,7 @@ final class HostLock {
 
     /**
      * The script that acquires the lock. $1 is the lock's nonce, $2 describes the requester, $3 is {@link #HOLD_SCRIPT}, $4
-     * is this run's token, $5 identifies the local Rappel process, $6 is {@link OrphanedScript#FIND} and $7
+     * is this run's token, $5 identifies the local Rappel process, $6 is {@link #survey} and $7
      * describes the timeout. No argument may look like the name of a lock-holding process, or this script could be mistaken for the lock holder.
      */
     private static final String ACQUIRE_SCRIPT = HOLDER_FUNCTIONS + """
@@ -83,6 +85,7 @@ final class HostLock {
     private final Queue<OrphanedScript> orphans = new ConcurrentLinkedQueue<>();
 
     private volatile Optional<LockHeartbeat> heartbeat = Optional.empty();
+    private volatile Set<ProcessRestriction> restrictions = Set.of();
 
     private HostLock(Connection connection, String machine, RemoteCommand exec) {
         this.connection = connection;
@@ -143,11 +146,20 @@ final class HostLock {
     List<String> clear(Connection now) throws Failure, InterruptedException {
         List<String> killed = new ArrayList<>();
         for (OrphanedScript orphan = orphans.poll(); orphan != null; orphan = orphans.poll()) {
-            if (orphan.kill(now)) {
-                killed.add(orphan.describe());
+            try {
+                if (orphan.kill(now)) {
+                    killed.add(orphan.describe());
+                }
+            } catch (Failure | InterruptedException e) {
+                orphans.add(orphan); // It must block the next attempt too.
+                throw e;
             }
         }
         return killed;
+    }
+
+    Set<ProcessRestriction> restrictions() {
+        return restrictions;
     }
 
     boolean hasOrphans() {
@@ -194,7 +206,7 @@ final class HostLock {
                                 "rappel_timeout=" + (expires ? timeout.toSeconds() : 0) + "\n" + HOLD_SCRIPT),
                         token,
                         ShellQuoting.quoted(RappelProcessId.current().toString()),
-                        ShellQuoting.quoted(OrphanedScript.FIND),
+                        ShellQuoting.quoted(survey()),
                         ShellQuoting.quoted(
                                 expires
                                         ? "; it expires " + DurationText.print(timeout) + " after its last heartbeat"
@@ -206,7 +218,8 @@ final class HostLock {
             if (expires) {
                 heartbeat = Optional.of(LockHeartbeat.start(exec, timeout));
             }
-            response.stream().map(OrphanedScript::of).flatMap(Optional::stream).forEach(orphans::add);
+            orphans.addAll(OrphanedScript.of(response));
+            restrictions = ProcessRestrictionScript.parse(response);
             return Optional.empty();
         }
         if (!response.contains(LOCKED)) {
@@ -224,6 +237,14 @@ final class HostLock {
                         .reason(Reason.HOLDER_NOT_VISIBLE)
                         .why("the lock holder's process is not visible to " + connection.user())
                         .help("wait for it to finish")));
+    }
+
+    /** Returns the script that reports the host's restrictions and orphans once the lock is taken. */
+    private String survey() throws Failure {
+        return connection.target().isLocal()
+                ? OrphanedScript.FIND
+                : "set -- \"$1\" " + ShellQuoting.quoted(connection.user()) + "\n" + ProcessRestrictionScript.TEXT
+                        + OrphanedScript.FIND;
     }
 
     private static final String TAKEN = "taken";

@@ -1,6 +1,7 @@
 # shellcheck shell=sh
 # For each unit among the parameters, prints a line "--" and then lines NAME=VALUE; see UnitStatus.
 # Only the log needs privileges.
+# include: process-evidence.sh
 set -f
 for unit do
   echo --
@@ -21,7 +22,11 @@ $(systemctl show -p LoadState,ActiveState,SubState,Result,Type,Job,UnitFileState
 END
   if [ "$pid" = 0 ]; then
     # Reads /proc, because in a container the cgroup file system may be mounted at another root than systemd reports.
-    if [ -n "$group" ] && (set +f && grep -qsF -- "$group" /proc/[0-9]*/cgroup); then echo Populated=yes; fi
+    if [ -n "$group" ] && (set +f && grep -qsF -- "$group" /proc/[0-9]*/cgroup); then
+      echo Populated=yes
+    elif [ -n "$group" ] && processes_are_hidden && [ "$(systemctl show -p TasksCurrent -- "$unit")" != TasksCurrent=0 ]; then
+      echo Populated=yes
+    fi
     if [ "$active" = active ] && [ -n "$dependents" ]; then
       # shellcheck disable=SC2086 # a list of units
       systemctl list-units --state=failed --plain --full --no-legend --no-pager -- $dependents |

@@ -16,7 +16,9 @@ rappel_is_held() {
 # Sets session to the process that serves the script's SSH connection.
 rappel_find_session() {
   session=$$
-  while [ "$session" -gt 1 ] && read -r line <"/proc/$session/stat"; do
+  while [ "$session" -gt 1 ]; do
+    # hidepid hides sshd even from its own user.
+    read -r line <"/proc/$session/stat" || return
     case $line in *' (sshd'* | *' (dropbear'*) return ;; esac
     # shellcheck disable=SC2086 # split into fields
     set -- ${line##*) }
@@ -26,12 +28,13 @@ rappel_find_session() {
 }
 
 rappel_watch() {
+# include: process-evidence.sh
   trap '' HUP
   rappel_uptime
   end=$((now + rappel_deadline))
   rappel_find_session
-  while sleep 1 && [ -d "/proc/$rappel_script" ]; do
-    if [ ! -d "/proc/$session" ]; then
+  while sleep 1 && ! process_has_ended "$rappel_script"; do
+    if process_has_ended "$session"; then
       session=self
       cat <&5 7<&- &
       cat <&6 7<&- &
@@ -48,7 +51,7 @@ for rappel_claim in $rappel_claims; do
   # The watchdog is not a child of the script, which may wait for all of its children.
   (
     PATH=/usr/sbin:/usr/bin:/sbin:/bin:$PATH
-    exec 5</dev/null 6</dev/null
+    exec 5</dev/null 6</dev/null 8>&-
     # With a second reader, output after the loss of the connection does not kill the script with SIGPIPE.
     out=/proc/$rappel_script/fd
     if [ -p "$out/1" ] && [ -r "$out/1" ] && [ -p "$out/2" ]; then exec 5<"$out/1" 6<"$out/2"; fi

@@ -10,6 +10,8 @@ while [ $status = 0 ]; do
 done
 [ $status = 124 ] || exit 0
 # Ends the SSH session, so that the run cannot use it again and the next run finds its scripts orphaned.
+# hidepid hides sshd, which is the parent, even from its own user.
+[ -r "/proc/$PPID/stat" ] || kill "$PPID"
 up=$$
 while [ "$up" -gt 1 ] && read -r line <"/proc/$up/stat"; do
   name=${line#*'('}

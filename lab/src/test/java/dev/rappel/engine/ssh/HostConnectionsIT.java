@@ -282,7 +282,7 @@ final class HostConnectionsIT {
             String living = "kill -0 " + words[0] + " && echo yes";
 
             assertThat(ProcessTree.kill(connection, RunAs.LOGIN, new ShellProcessId(words[0], "1", words[1])))
-                    .isTrue();
+                    .isEqualTo(ProcessTree.Outcome.ENDED);
             assertThat(HOSTS.host("plain").exec(living).out()).isEqualTo("yes\n");
 
             String start = "set -- $(sed 's/.*) //' /proc/" + words[0] + "/stat); echo ${20}";
@@ -293,7 +293,7 @@ final class HostConnectionsIT {
                                     words[0],
                                     HOSTS.host("plain").exec(start).out().strip(),
                                     words[1])))
-                    .isTrue();
+                    .isEqualTo(ProcessTree.Outcome.ENDED);
             assertThat(HOSTS.host("plain").exec(living).out()).isEmpty();
         }
     }

@@ -3,6 +3,7 @@ package dev.rappel.engine.plan.disruption;
 import dev.rappel.engine.command.DataChanges;
 import dev.rappel.engine.command.DisruptingCommand;
 import dev.rappel.engine.command.UserCommand;
+import dev.rappel.engine.host.RunAs;
 import dev.rappel.engine.ledger.Place;
 import dev.rappel.engine.module.Act;
 import dev.rappel.engine.module.Disruption;
@@ -103,6 +104,11 @@ public record PlannedStep(
 
     Optional<CallResolution.Ready<?, ?>> call() {
         return resolution instanceof CallResolution.Ready<?, ?> ready ? Optional.of(ready) : Optional.empty();
+    }
+
+    RunAs privileges(CallResolver calls) {
+        return call().map(CallResolution.Ready::privileges)
+                .orElseGet(() -> calls.privileges(task(), evaluation.host()));
     }
 
     public boolean isAnsible() {

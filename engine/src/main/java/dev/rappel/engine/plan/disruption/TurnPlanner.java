@@ -9,7 +9,6 @@ import dev.rappel.engine.plan.PlannedOutcome;
 import dev.rappel.engine.plan.PlayPlan;
 import dev.rappel.engine.plan.observe.CommandRules;
 import dev.rappel.engine.plan.observe.MemberFinder;
-import dev.rappel.engine.plan.resolve.CallResolution;
 import dev.rappel.engine.plan.resolve.CallResolver;
 import dev.rappel.engine.playbook.model.Strategy;
 import java.util.ArrayList;
@@ -55,12 +54,7 @@ public final class TurnPlanner {
         returning.addAll(calls.restartingMembers(plan.number()));
         List<HostCommands.Command> commands = steps.stream()
                 .filter(step -> runsCommand(step, plan.outcomeAt(step.place())))
-                .map(step -> new HostCommands.Command(
-                        step,
-                        step.call()
-                                .map(CallResolution.Ready::privileges)
-                                .orElseGet(() -> calls.privileges(
-                                        step.task(), step.evaluation().host()))))
+                .map(step -> new HostCommands.Command(step, step.privileges(calls)))
                 .toList();
         if (commands.isEmpty()) {
             return new Result(List.of(), steps, List.of());

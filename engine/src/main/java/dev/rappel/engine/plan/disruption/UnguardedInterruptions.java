@@ -178,7 +178,7 @@ final class UnguardedInterruptions {
         return entry.matches("[\\w./][\\w./-]*") ? entry : "'" + entry.replace("'", "''") + "'";
     }
 
-    private static String abbreviate(Collection<String> names) {
+    static String abbreviate(Collection<String> names) {
         return names.stream().limit(MAX_NAMES).collect(Collectors.joining(", "))
                 + (names.size() > MAX_NAMES ? " and " + (names.size() - MAX_NAMES) + " more" : "");
     }

@@ -21,6 +21,7 @@ import dev.rappel.engine.plan.disruption.FailurePaths;
 import dev.rappel.engine.plan.disruption.InterruptionForecast;
 import dev.rappel.engine.plan.disruption.LockstepReview;
 import dev.rappel.engine.plan.disruption.PlannedStep;
+import dev.rappel.engine.plan.disruption.ProcessRestrictionReview;
 import dev.rappel.engine.plan.disruption.StartPlanner;
 import dev.rappel.engine.plan.disruption.TurnPlanner;
 import dev.rappel.engine.plan.observe.HostAccessWithPeers;
@@ -251,6 +252,7 @@ public final class Planner {
         TurnPlanner.Result commands = turns.plan(plan, finder, steps, access);
         plan = plan.withTurns(commands.turns())
                 .withAddedWarnings(commands.warnings())
+                .withAddedWarnings(new ProcessRestrictionReview(calls, hosts, parallel).warnings(steps))
                 .withAddedWarnings(List.copyOf(warnings));
         plan = disruptions.guard(
                 plan, finder, partitions, commands.steps(), access, partition -> tiers(play, partition));

@@ -6,28 +6,37 @@ import dev.rappel.engine.ssh.transport.Connection;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.value.Value;
 import java.time.Duration;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /**
  * A remote shell that is still executing a script for a run that has died. The shell outlives its connection because
  * a process only notices a disconnect when it reads or writes.
  *
  * @param user the user that the shell runs as
- * @param processes the PIDs of the shell, the script and all their descendants
+ * @param processes the PIDs of the shell, the script and all their descendants; empty if only its {@link
+ *     CommandLock} was found
  * @param names the process names, without their arguments, which may contain secrets
  */
 public record OrphanedScript(ShellProcessId shell, String user, List<String> processes, String names) {
     private static final String ORPHAN_PREFIX = "left ";
+    private static final Pattern COMMAND_LOCK = Pattern.compile("command (\\d+) (\\d+) (.+)");
+
+    /** Matches no boot, so that only a lock's holders are killed. Any user can put a PID into the name of a file. */
+    private static final String NO_BOOT = "none";
 
     /**
      * A script that prints one line per orphaned shell, prefixed with {@code $1}, for {@link #of} to parse. It skips
      * shells that have an sshd ancestor, because they are still connected, and shells that are not running a script,
-     * because they are already exiting.
+     * because they are already exiting. It also prints one line per {@link CommandLock}.
      */
-    public static final String FIND = ProcessTree.FUNCTIONS + """
+    public static final String FIND = ProcessTree.FUNCTIONS + CommandLock.FIND + """
         word=$1
-        read -r line <"/proc/$PPID/stat" || exit 0
+        ! processes_are_hidden && read -r line <"/proc/$PPID/stat" || exit 0
         above=${line#*'('}
         above=${above%')'*}
         connected() {
@@ -71,8 +80,21 @@ public record OrphanedScript(ShellProcessId shell, String user, List<String> pro
         processes = List.copyOf(processes);
     }
 
-    /** Parses a line printed by {@link #FIND}; returns empty for any other line. */
-    public static Optional<OrphanedScript> of(String line) {
+    /** Parses the output of {@link #FIND}, and ignores other lines. Of two lines about a shell, the later says more. */
+    public static List<OrphanedScript> of(List<String> lines) {
+        Map<List<String>, OrphanedScript> byShell = new LinkedHashMap<>();
+        for (String line : lines) {
+            parse(line).ifPresent(orphan -> byShell.put(List.of(orphan.shell.pid(), orphan.shell.start()), orphan));
+        }
+        return List.copyOf(byShell.values());
+    }
+
+    private static Optional<OrphanedScript> parse(String line) {
+        Matcher lock = COMMAND_LOCK.matcher(line);
+        if (lock.matches()) {
+            return Optional.of(new OrphanedScript(
+                    new ShellProcessId(lock.group(1), lock.group(2), NO_BOOT), lock.group(3), List.of(), ""));
+        }
         String[] fields = line.split(" ", 7);
         return line.startsWith(ORPHAN_PREFIX) && fields.length == 7
                 ? Optional.of(new OrphanedScript(
@@ -85,7 +107,9 @@ public record OrphanedScript(ShellProcessId shell, String user, List<String> pro
 
     /** Returns a human-readable description of the running script. */
     public String describe() {
-        return "%s (process %s)".formatted(names, processes.get(Math.min(1, processes.size() - 1)));
+        return processes.isEmpty()
+                ? "a command (started by process %s)".formatted(shell.pid())
+                : "%s (process %s)".formatted(names, processes.get(Math.min(1, processes.size() - 1)));
     }
 
     /**
@@ -99,7 +123,7 @@ public record OrphanedScript(ShellProcessId shell, String user, List<String> pro
             return false;
         }
         for (RunAs runAs : SudoShell.usersThatCanKill(connection, user)) {
-            if (ProcessTree.kill(connection, runAs, shell)) {
+            if (ProcessTree.kill(connection, runAs, shell) == ProcessTree.Outcome.ENDED) {
                 return true;
             }
         }
@@ -107,16 +131,26 @@ public record OrphanedScript(ShellProcessId shell, String user, List<String> pro
                         Failure.Kind.LOCKED,
                         "a command left behind by an earlier run is still running on %s"
                                 .formatted(connection.target().name()))
-                .why("%s runs as %s, and %s is not permitted to kill it".formatted(describe(), user, connection.user()))
-                .help("wait for it to finish, or kill it on the host as root or %s: kill -KILL %s"
-                        .formatted(user, String.join(" ", processes)));
+                .why("%s runs as %s, and %s is not permitted to kill it"
+                        .formatted(
+                                describe(), user.equals(connection.user()) ? "another user" : user, connection.user()))
+                .help(
+                        processes.isEmpty()
+                                ? "wait for it to finish, or run again as a user who may become root; -K asks for the password"
+                                : "wait for it to finish, or kill it on the host as root: kill -KILL "
+                                        + String.join(" ", processes));
     }
 
     private boolean hasExited(Connection connection) throws Failure, InterruptedException {
         RemoteShell probe = RemoteShell.open(connection, RunAs.LOGIN);
         try {
-            return probe.runKillScript(
-                    Script.of("[ ! -d \"/proc/$1\" ]", Duration.ofSeconds(15), new Value.Text(shell.pid())));
+            return probe.runKillScript(Script.of(
+                    CommandLock.QUERY_FUNCTIONS
+                            + "holders_have_ended \"$rappel_locks.$1.$2\".*.lock"
+                            + (processes.isEmpty() ? "" : " && process_has_ended \"$1\""),
+                    Duration.ofSeconds(15),
+                    new Value.Text(shell.pid()),
+                    new Value.Text(shell.start())));
         } finally {
             probe.close();
         }

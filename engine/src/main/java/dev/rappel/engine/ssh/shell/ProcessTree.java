@@ -2,16 +2,20 @@ package dev.rappel.engine.ssh.shell;
 
 import dev.rappel.engine.host.RunAs;
 import dev.rappel.engine.module.Script;
+import dev.rappel.engine.module.ShellResource;
 import dev.rappel.engine.platform.Threads;
 import dev.rappel.engine.ssh.transport.Connection;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.value.Value;
 import java.time.Duration;
-import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.Objects;
+import java.util.OptionalInt;
+import java.util.concurrent.atomic.AtomicReference;
 
 /** Kills a shell on a host and its descendants, with SIGTERM and then SIGKILL. */
 public final class ProcessTree {
     private static final Duration TIMEOUT = Duration.ofSeconds(15);
+    private static final int NEEDS_ROOT = 3;
 
     /**
      * Shell functions that find the processes belonging to the shell whose PID is in {@code $top}. These are the
@@ -19,7 +23,7 @@ public final class ProcessTree {
      * earlier scripts are meant to keep running and are excluded. The session is not searched if the calling script
      * is in the same session.
      */
-    static final String FUNCTIONS = """
+    static final String FUNCTIONS = CommandLock.QUERY_FUNCTIONS + """
         scan() {
           for f in /proc/[0-9]*/stat; do
             read -r line <"$f" || continue
@@ -78,80 +82,71 @@ public final class ProcessTree {
         """;
 
     /** Kills the shell with PID $1, start time $2 and boot ID $3, and the script that it is running. */
-    public static final String KILL = FUNCTIONS + """
-        top=$1 start=$2 boot=$3
-        same() {
-          read -r now </proc/sys/kernel/random/boot_id && [ "$now" = "$boot" ] || return 1
-          read -r line <"/proc/$top/stat" || return 1
-          set -- ${line##*) }
-          [ "${20}" = "$start" ]
-        }
-        [ "$start" = - ] || same 2>/dev/null || exit 0
-        # Dead is dead, whether or not its parent has heard of it.
-        living() {
-          for p in $list; do
-            read -r line <"/proc/$p/stat" || continue
-            case ${line##*) } in [ZX]*) ;; *) return 0 ;; esac
-          done 2>/dev/null
-          return 1
-        }
-        meet
-        list=$(members "$top")
-        # Where no process can be started, nothing is known of the others.
-        [ "$list" ] || exit 1
-        # Else the shell would go on with what it was to do next. (If it were only stopped, its
-        # sudo would stop as well, and stay.)
-        kill -KILL "$top" 2>/dev/null
-        kill -TERM $list 2>/dev/null
-        n=0
-        while living && [ $n -lt 20 ]; do
-          sleep 0.1
-          n=$((n + 1))
-        done
-        list=$(members $list)
-        kill -KILL $list 2>/dev/null
-        n=0
-        while living; do
-          [ $n -lt 30 ] || exit 1
-          sleep 0.1
-          n=$((n + 1))
-        done
-        exit 0
-        """;
+    public static final String KILL = FUNCTIONS + ShellResource.compact(ProcessTree.class, "kill-tree.sh");
+
+    /** The result of an attempt to kill. Only {@link #ENDED} is evidence. */
+    public enum Outcome {
+        ENDED,
+        STILL_RUNNING,
+        NO_ANSWER
+    }
 
     private ProcessTree() {}
 
     /**
-     * Kills the shell and its descendants on a best-effort basis. They keep running if the host is unresponsive. An
+     * Kills the shell and its descendants as the given user, or as root if that may be needed and sudo allows it. An
      * unrelated process that has reused the PID is not killed.
-     *
-     * @return whether the processes are gone
      */
-    public static boolean kill(Connection connection, RunAs runAs, ShellProcessId process) throws InterruptedException {
-        AtomicBoolean gone = new AtomicBoolean();
-        Thread killing = Threads.start("kill", () -> gone.set(killNow(connection, runAs, process)));
+    public static Outcome kill(Connection connection, RunAs runAs, ShellProcessId process) throws InterruptedException {
+        OptionalInt status = attempt(connection, runAs, process, !SudoShell.isRoot(connection, runAs));
+        if (!status.equals(OptionalInt.of(NEEDS_ROOT))) {
+            return outcome(status);
+        }
+        Outcome asRoot = killAs(connection, SudoShell.ROOT, process);
+        return asRoot == Outcome.NO_ANSWER ? killAs(connection, runAs, process) : asRoot;
+    }
+
+    /** Like {@link #kill}, but only as the given user, who must be root or the shell's own. */
+    public static Outcome killAs(Connection connection, RunAs runAs, ShellProcessId process)
+            throws InterruptedException {
+        return outcome(attempt(connection, runAs, process, false));
+    }
+
+    private static Outcome outcome(OptionalInt status) {
+        if (status.isEmpty()) {
+            return Outcome.NO_ANSWER;
+        }
+        return status.getAsInt() == 0 ? Outcome.ENDED : Outcome.STILL_RUNNING;
+    }
+
+    private static OptionalInt attempt(Connection connection, RunAs runAs, ShellProcessId process, boolean allOrNone)
+            throws InterruptedException {
+        AtomicReference<OptionalInt> status = new AtomicReference<>(OptionalInt.empty());
+        Thread killing = Threads.start("kill", () -> status.set(killNow(connection, runAs, process, allOrNone)));
         // Opening a channel to a hung host can block for much longer than this timeout.
         if (!killing.join(TIMEOUT)) {
             killing.interrupt();
         }
-        return gone.get();
+        return Objects.requireNonNull(status.get());
     }
 
-    private static boolean killNow(Connection connection, RunAs runAs, ShellProcessId process) {
+    private static OptionalInt killNow(Connection connection, RunAs runAs, ShellProcessId process, boolean allOrNone) {
         try {
             RemoteShell shell = RemoteShell.open(connection, runAs);
             try {
-                return shell.runKillScript(Script.of(
+                Script script = Script.of(
                         KILL,
                         TIMEOUT,
                         new Value.Text(process.pid()),
                         new Value.Text(process.start()),
-                        new Value.Text(process.boot())));
+                        new Value.Text(process.boot()),
+                        new Value.Text(Boolean.toString(allOrNone)));
+                return shell.killScriptStatus(script);
             } finally {
                 shell.close();
             }
         } catch (Failure | InterruptedException e) {
-            return false;
+            return OptionalInt.empty();
         }
     }
 }

@@ -1,9 +1,11 @@
 package dev.rappel.engine.ssh.shell;
 
 import dev.rappel.engine.host.FileStatusBatch;
+import dev.rappel.engine.host.ProcessRestriction;
 import dev.rappel.engine.host.RunAs;
 import dev.rappel.engine.module.OutputListener;
 import dev.rappel.engine.module.Script;
+import dev.rappel.engine.module.ShellResource;
 import dev.rappel.engine.ssh.transport.Connection;
 import dev.rappel.engine.ssh.transport.ShellQuoting;
 import dev.rappel.engine.text.Failure;
@@ -15,6 +17,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.Set;
 import java.util.function.Consumer;
 import net.schmizz.sshj.connection.channel.OpenFailException;
 import org.jspecify.annotations.Nullable;
@@ -35,6 +39,8 @@ public final class RemoteShell {
     /** Scripts of at least this length are cached in the shell instead of being resent. */
     private static final int MIN_CACHED_LENGTH = 200;
 
+    private static final String LEAVE_SESSION = ShellResource.compact(RemoteShell.class, "leave-session.sh");
+
     private final Connection connection;
     private final RunAs runAs;
     private final RemoteCommand exec;
@@ -45,6 +51,10 @@ public final class RemoteShell {
     private boolean usable = true;
     private boolean isKiller;
     private boolean unfinished;
+    private boolean locksCommands;
+
+    /** Shell code to send before the next script. */
+    private String setup = "";
 
     private RemoteShell(Connection connection, RunAs runAs, RemoteCommand exec, String nonce, ShellProcessId process) {
         this.connection = connection;
@@ -155,6 +165,26 @@ public final class RemoteShell {
         return unfinished ? Optional.of(process) : Optional.empty();
     }
 
+    /**
+     * Prepares the shell for scripts that modify a host which this run has locked. They get a {@link CommandLock},
+     * unless they run as root on an unrestricted host, where every process can be seen and killed.
+     */
+    public void prepareForChanges(Set<ProcessRestriction> restrictions) {
+        boolean root = SudoShell.isRoot(connection, runAs);
+        if (locksCommands || (root && restrictions.isEmpty())) {
+            return;
+        }
+        locksCommands = true;
+        setup = CommandLock.FUNCTIONS;
+        if (root) {
+            // LVM's tools would warn about the inherited descriptor.
+            setup += "export LVM_SUPPRESS_FD_WARNINGS=1\n";
+            if (restrictions.contains(ProcessRestriction.KILLED_AT_LOGOUT)) {
+                setup += LEAVE_SESSION;
+            }
+        }
+    }
+
     public void close() {
         usable = false;
         exec.finish();
@@ -181,7 +211,7 @@ public final class RemoteShell {
     public void run(
             List<Script> scripts, int maxOutput, Optional<OutputListener> listener, Consumer<ScriptOutput> outputs)
             throws Failure, InterruptedException {
-        StringBuilder text = new StringBuilder();
+        StringBuilder text = new StringBuilder(setup);
         List<ScriptOutputParser> frames = new ArrayList<>();
         begin(text);
         String files = FileStatusBatch.prelude(scripts);
@@ -197,6 +227,7 @@ public final class RemoteShell {
         byte[] bytes = text.toString().getBytes(StandardCharsets.UTF_8);
         Script current = scripts.getFirst();
         long deadline = System.nanoTime() + current.deadline().toNanos();
+        setup = "";
         usable = false;
         unfinished = true;
         try {
@@ -273,7 +304,9 @@ public final class RemoteShell {
         String end = mark(count, "end");
         String next = last ? "" : "\n" + mark(count + 1, "begin");
         String code = code(script.text(), text);
-        text.append("(\n").append(ShellQuoting.body(script, code)).append(") </dev/null\n");
+        String subshell = "(\n" + ShellQuoting.body(script, code) + ") </dev/null\n";
+        boolean locked = locksCommands && script.impact() instanceof Script.Impact.Any;
+        text.append(locked ? CommandLock.around(subshell, process) : subshell);
         text.append("echo '").append(end).append(" '$?'").append(next).append("'; ");
         text.append("echo '").append(end).append(next).append("' >&2\n");
         return new ScriptOutputParser(
@@ -359,17 +392,24 @@ public final class RemoteShell {
 
     /** Runs a script that kills another script. If the kill script also hangs, no further kill is attempted. */
     public boolean runKillScript(Script script) throws InterruptedException {
+        return killScriptStatus(script).equals(OptionalInt.of(0));
+    }
+
+    /** Like {@link #runKillScript}; returns empty if the script did not finish. */
+    OptionalInt killScriptStatus(Script script) throws InterruptedException {
         isKiller = true;
         try {
-            return run(script, MAX_OUTPUT_BYTES).status() == 0;
+            return OptionalInt.of(run(script, MAX_OUTPUT_BYTES).status());
         } catch (Failure e) {
-            return false;
+            return OptionalInt.empty();
         }
     }
 
     /** Kills the running script and its descendants; returns false if that fails or times out. */
     private boolean kill() throws InterruptedException {
-        boolean gone = !isKiller && connection.isAlive() && ProcessTree.kill(connection, runAs, process);
+        boolean gone = !isKiller
+                && connection.isAlive()
+                && ProcessTree.kill(connection, runAs, process) == ProcessTree.Outcome.ENDED;
         unfinished = !gone;
         return gone;
     }

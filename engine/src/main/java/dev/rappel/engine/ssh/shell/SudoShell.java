@@ -20,6 +20,8 @@ import java.util.regex.Pattern;
  * one-time sudo prompt; otherwise it could become the shell's input.
  */
 public final class SudoShell {
+    public static final RunAs ROOT = RunAs.of("root");
+
     private static final Duration TIMEOUT = Duration.ofSeconds(45);
     private static final Pattern USER = Pattern.compile("[A-Za-z0-9_][A-Za-z0-9_.@-]*\\$?");
 
@@ -53,6 +55,10 @@ public final class SudoShell {
         return runAs.user().filter(user -> !user.equals(connection.user())).isPresent();
     }
 
+    public static boolean isRoot(Connection connection, RunAs runAs) {
+        return runAs.user().orElse(connection.user()).equals("root");
+    }
+
     /** Whether the login user can kill this user's processes without sudo. */
     public static boolean canKill(Connection connection, String user) {
         return user.equals(connection.user()) || connection.user().equals("root");
@@ -62,7 +68,7 @@ public final class SudoShell {
     public static List<RunAs> usersThatCanKill(Connection connection, String user) {
         return canKill(connection, user)
                 ? List.of(RunAs.LOGIN)
-                : List.of(RunAs.of(user), RunAs.of("root")).stream().distinct().toList();
+                : List.of(RunAs.of(user), ROOT).stream().distinct().toList();
     }
 
     /** Starts a shell and applies {@link ShellEnvironmentReset} to it. */

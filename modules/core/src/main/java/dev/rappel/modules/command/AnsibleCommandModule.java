@@ -76,6 +76,11 @@ public final class AnsibleCommandModule<A extends Record & AnsibleCommand>
     }
 
     @Override
+    public boolean isDetached() {
+        return job.isPresent();
+    }
+
+    @Override
     public ModuleSpec<A> spec() {
         return spec;
     }

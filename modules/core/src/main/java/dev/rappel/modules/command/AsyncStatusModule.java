@@ -35,8 +35,8 @@ public final class AsyncStatusModule implements Module<AsyncStatusArguments, Val
             """);
 
     private static final String STATUS = ScriptFactory.text(AsyncStatusModule.class, "job-status.sh");
-    private static final Pattern REPLY =
-            Pattern.compile("(?s)([^\\n]*)\\n(missing|running|(\\d{1,3}) (\\d{1,12}) (\\d{1,12}) (\\d{1,12}))\\n(.*)");
+    private static final Pattern REPLY = Pattern.compile(
+            "(?s)([^\\n]*)\\n(missing|running|lost|(\\d{1,3}) (\\d{1,12}) (\\d{1,12}) (\\d{1,12}))\\n(.*)");
     private static final int KILLED = 137;
     private static final String DIRECTORY = "results_file";
 
@@ -67,6 +67,15 @@ public final class AsyncStatusModule implements Module<AsyncStatusArguments, Val
         return switch (job.group(2)) {
             case "missing" -> describe(empty.put("failed", true).put("msg", "could not find job"), jid, true);
             case "running" -> describe(empty.put(DIRECTORY, job.group(1)), jid, false);
+            case "lost" ->
+                describe(
+                        empty.put(DIRECTORY, job.group(1))
+                                .put("failed", true)
+                                .put(
+                                        "msg",
+                                        "the job has ended without a result: it was killed, or the host has rebooted"),
+                        jid,
+                        true);
             default -> describe(finished(job, reply.err()).put(DIRECTORY, job.group(1)), jid, true);
         };
     }

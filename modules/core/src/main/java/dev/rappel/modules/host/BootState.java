@@ -112,7 +112,8 @@ public record BootState(
         if (!reply.ok() || !properties.containsKey("boot")) {
             throw Failure.of(Failure.Kind.FAILED, "cannot read the host's boot state")
                     .why(reply.lastLines().stream().reduce((_, last) -> last).orElse(""))
-                    .help("/proc must be mounted and systemd must be running on the host");
+                    .help(
+                            "/proc must be mounted and systemd must be running on the host; with hidepid, set `become: true`");
         }
         SequencedMap<String, Unit> all = new TreeMap<>();
         for (String block :

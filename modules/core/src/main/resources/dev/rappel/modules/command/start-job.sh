@@ -10,13 +10,16 @@ rappel_timeout=$(command -v timeout) || {
   exit 1
 }
 umask 077
-mkdir -p -- "$HOME/.rappel-async" && rappel_job=$(mktemp -d "$HOME/.rappel-async/jXXXXXXXXXXXX") || exit
+mkdir -p -- "$HOME/.rappel-async" && rappel_job=$(mktemp -d "$HOME/.rappel-async/j.XXXXXXXXXXXX") || exit
+# The job's processes hold a lock through their standard output, for job-status.sh.
+exec 9> "$rappel_job/out"
+flock 9 2> /dev/null
 (
   trap '' HUP
   rappel_start=$(date +%s)
-  (rappel_command "$@") > "$rappel_job/out" 2> "$rappel_job/err"
+  (rappel_command "$@") >&9 9>&- 2> "$rappel_job/err"
   rappel_status=$?
   echo "$rappel_status $rappel_start $(date +%s) $rappel_limit" > "$rappel_job/status.new" &&
     mv -- "$rappel_job/status.new" "$rappel_job/status"
-) < /dev/null > /dev/null 2>&1 3>&- 4>&- 5>&- 6>&- 7>&- 8>&- 9>&- &
+) < /dev/null > /dev/null 2>&1 3>&- 4>&- 5>&- 6>&- 7>&- 8>&- &
 printf %s "$rappel_job"
