@@ -8,7 +8,7 @@ import java.util.Map;
 
 /** While it is active, only the cluster's original etcd version can start. */
 public record StartFault(TestRoll roll) {
-    private static final String MARKER = "/run/sweep-start-fault";
+    private static final String MARKER = "/var/lib/sweep-start-fault";
 
     /** Prepares the units. This must precede the first run, to which it would otherwise be a configuration change. */
     public void install() throws Exception {
@@ -28,7 +28,7 @@ public record StartFault(TestRoll roll) {
     }
 
     public void deactivate() throws Exception {
-        onAllHosts("rm " + MARKER);
+        onAllHosts("rm " + MARKER + " && sync /var/lib");
     }
 
     /** The failed host runs its original version again, and every member runs the binary that its host has. */

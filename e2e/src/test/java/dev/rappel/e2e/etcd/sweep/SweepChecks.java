@@ -13,6 +13,7 @@ import dev.rappel.e2e.etcd.sweep.SweepScenario.Trait;
 import dev.rappel.e2e.patroni.TestPatroni;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.lab.host.LabHost;
+import dev.rappel.lab.load.LoadReport;
 import dev.rappel.lab.patroni.RowReport;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -75,6 +76,17 @@ final class SweepChecks {
             findings.add(
                     promise + ": " + String.valueOf(broken.getMessage()).strip().replaceAll("\\s+", " "));
         }
+    }
+
+    /** No acknowledged write was lost. */
+    void writes(LoadReport report) throws Exception {
+        verify(
+                "writes",
+                () -> assertThat(report.verdict())
+                        .as(
+                                "%d of %d acknowledged writes lost",
+                                report.lost().size(), report.writes().ok())
+                        .isEqualTo(LoadReport.Verdict.KEPT));
     }
 
     /** No acknowledged row was lost, and the primary has moved at most once. */

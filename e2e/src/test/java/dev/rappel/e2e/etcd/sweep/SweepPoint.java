@@ -13,7 +13,7 @@ import java.util.stream.Collectors;
  * A moment at which the sweep interrupts a run. It names no host, because the order of hosts
  * follows the leader.
  *
- * @param event {@code act_started} or {@code act_ended}
+ * @param event {@code act_started} or {@code act_ended}; for a power cut, also an event of a rollback
  * @param act identifies the act within the playbook, on any host and in any run
  * @param host 1 for the first host on which the act occurs, and so on
  */
@@ -57,14 +57,17 @@ record SweepPoint(String event, String act, int host) {
      * occur.
      */
     static List<SweepPoint> of(List<JsonNode> events) {
-        List<SweepPoint> all = events.stream()
+        return onFirstAndLastHost(events.stream()
                 .filter(SweepPoint::isPoint)
                 .map(new Namer()::pointOf)
-                .distinct()
-                .toList();
+                .toList());
+    }
+
+    static List<SweepPoint> onFirstAndLastHost(List<SweepPoint> all) {
         Map<String, Integer> lastHost =
                 all.stream().collect(Collectors.toMap(SweepPoint::act, SweepPoint::host, Math::max));
         return all.stream()
+                .distinct()
                 .filter(point -> point.host() == 1 || point.host() == lastHost.get(point.act()))
                 .toList();
     }

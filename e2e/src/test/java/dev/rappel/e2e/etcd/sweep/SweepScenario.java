@@ -5,6 +5,7 @@ import dev.rappel.e2e.etcd.TestRoll;
 import dev.rappel.e2e.etcd.TestSite;
 import dev.rappel.lab.load.LoadSpec;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -22,6 +23,8 @@ record SweepScenario(String name, Set<Trait> traits, Preparation preparation) {
 
         /** A member whose new version fails to start must be rolled back to the old one. */
         RESTORES_BINARY,
+        /** The new version fails to start at first, and the power is cut during the rollback. */
+        FAILS_TO_START,
         /** A new run acts again by design, so the second plan is not empty. */
         REPEATS,
         /** The cluster has no quorum at the start, and all members are stopped. */
@@ -67,6 +70,19 @@ record SweepScenario(String name, Set<Trait> traits, Preparation preparation) {
                 throw new AssertionError("this scenario has no rollback");
             };
             return new Stage(roll, List.of(variables), roll.load("sweep/"), done, none, Map.of());
+        }
+
+        List<String> command(String verb, Path playbook, Path inventory) {
+            List<String> arguments = new ArrayList<>(List.of(verb, playbook.toString(), "-i", inventory.toString()));
+            variables.forEach(variable -> arguments.addAll(List.of("-e", variable)));
+            return arguments;
+        }
+
+        /** Fills in the placeholders of a printed command. */
+        List<String> withInputs(List<String> arguments) {
+            List<String> filled = new ArrayList<>(arguments);
+            inputs.forEach((placeholder, value) -> filled.replaceAll(argument -> argument.replace(placeholder, value)));
+            return filled;
         }
 
         Stage withLoad(LoadSpec other) {

@@ -1,6 +1,7 @@
 package dev.rappel.e2e.etcd.sweep;
 
 import static dev.rappel.e2e.etcd.sweep.SweepScenario.Trait.DEGRADED;
+import static dev.rappel.e2e.etcd.sweep.SweepScenario.Trait.FAILS_TO_START;
 import static dev.rappel.e2e.etcd.sweep.SweepScenario.Trait.FOURTH_HOST;
 import static dev.rappel.e2e.etcd.sweep.SweepScenario.Trait.NEEDS_LAST_34;
 import static dev.rappel.e2e.etcd.sweep.SweepScenario.Trait.OUTAGE;
@@ -24,6 +25,7 @@ import dev.rappel.e2e.patroni.TestPatroni;
 import dev.rappel.engine.platform.LocalCommand;
 import dev.rappel.lab.cluster.CertificateAuthority;
 import dev.rappel.lab.cluster.ClusterSpec;
+import dev.rappel.lab.cluster.ConfigStyle;
 import dev.rappel.lab.cluster.KeyFormat;
 import dev.rappel.lab.cluster.LabCluster;
 import dev.rappel.lab.cluster.TlsMode;
@@ -95,7 +97,35 @@ final class SweepScenarios {
             .flatMap(List::stream)
             .toList();
 
+    /** The scenarios of {@link PowerCutSweepIT}. */
+    static final List<SweepScenario> POWER_CUTS = List.of(
+            SweepScenario.of(DOWN_TO_3_6 + "/translated", SweepScenarios::translatedDowngrade, ROLLS_BACK),
+            SweepScenario.of("etcd-downgrade-cancel", SweepScenarios::cancelTranslatedDowngrade),
+            SweepScenario.of("etcd-renew-certificates/same-ca", SweepScenarios::renewCertificates),
+            SweepScenario.of(
+                    DOWN_TO_3_6 + "/rollback", SweepScenarios::translatedDowngrade, ROLLS_BACK, FAILS_TO_START));
+
     private SweepScenarios() {}
+
+    /** The configuration has a feature gate that 3.6 rejects, so the downgrade edits it and keeps the original. */
+    private static Stage translatedDowngrade(TestSite site) throws Exception {
+        TestRoll roll = site.cluster(
+                ClusterSpec.of(3, V3_7_1).style(ConfigStyle.FILE).flag("feature-gates", "FastLeaseKeepAlive=false"));
+        exec(roll, roll.hosts(), "sha256sum /etc/etcd/etcd.conf.yml >/root/original.sha256");
+        return Stage.of(roll, () -> roll.assertAllOn(V3_6_14.toString()), archive(site, V3_6_14))
+                .withRollback(
+                        () -> {
+                            roll.assertAllOn(V3_7_1.toString());
+                            exec(roll, roll.hosts(), "sha256sum --check /root/original.sha256");
+                        },
+                        Map.of("OLD_ARCHIVE", site.release(V3_7_1).archive().toString()));
+    }
+
+    private static Stage cancelTranslatedDowngrade(TestSite site) throws Exception {
+        Stage downgrade = translatedDowngrade(site);
+        run(downgrade.roll(), DOWN_TO_3_6, archive(site, V3_6_14));
+        return Stage.of(downgrade.roll(), downgrade.rolledBack());
+    }
 
     private static Preparation step(EtcdVersion from, EtcdVersion to) {
         return site -> {

@@ -21,7 +21,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
@@ -99,13 +98,7 @@ final class SweepTrial {
         } finally {
             rows.ifPresent(RowCounter::close);
         }
-        checks.verify(
-                "writes",
-                () -> assertThat(report.verdict())
-                        .as(
-                                "%d of %d acknowledged writes lost",
-                                report.lost().size(), report.writes().ok())
-                        .isEqualTo(LoadReport.Verdict.KEPT));
+        checks.writes(report);
         checks.quorum();
         if (completed && checks.findings().isEmpty()) {
             checks.verify("end state", intended.equals(original) ? stage.done() : stage.rolledBack());
@@ -213,21 +206,12 @@ final class SweepTrial {
                     .isFalse();
             notes.add(move.word() + " is not offered here; resumed instead");
         }
-        List<String> next = offered.or(() -> status.next(SweepMove.RESUME)).orElseThrow().stream()
-                .map(this::withInputs)
-                .toList();
+        List<String> next =
+                stage.withInputs(offered.or(() -> status.next(SweepMove.RESUME)).orElseThrow());
         if (move == SweepMove.ROLLBACK && offered.isPresent()) {
             intended = next;
         }
         return Optional.of(next);
-    }
-
-    private String withInputs(String argument) {
-        String filled = argument;
-        for (Map.Entry<String, String> input : stage.inputs().entrySet()) {
-            filled = filled.replace(input.getKey(), input.getValue());
-        }
-        return filled;
     }
 
     /** The limited run may be refused or do its part; either way the complete run must work. */
@@ -294,10 +278,7 @@ final class SweepTrial {
     }
 
     private List<String> command(String verb, Path inventory) {
-        List<String> arguments =
-                new ArrayList<>(List.of(verb, scenario.playbook().toString(), "-i", inventory.toString()));
-        stage.variables().forEach(variable -> arguments.addAll(List.of("-e", variable)));
-        return arguments;
+        return stage.command(verb, scenario.playbook(), inventory);
     }
 
     /** A cluster that took no writes until the end of the run must take one for the verdict. */

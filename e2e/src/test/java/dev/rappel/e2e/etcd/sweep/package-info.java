@@ -7,5 +7,8 @@
  * for lost writes, overlapping stops, disruptions that {@code resume} repeats, the end state, an empty second plan, and
  * leftovers after {@code etcd-clean-up}. The subclasses of {@code SweepSuite}
  * divide the scenarios. The shards run two seeded trials of each, and CI one trial of the downgrade.
+ *
+ * <p>{@code PowerCutSweepIT} cuts the power of the host on which an act has just ended. {@code PowerCutOracle} compares
+ * the host's files before the cut and after the boot, and each member's process with the installed files.
  */
 package dev.rappel.e2e.etcd.sweep;
