@@ -82,9 +82,8 @@ final class FileInstallScript {
             if [ -e "$target" ]; then chcon --reference="$target" "$part" 2>/dev/null && selinux=kept; fi
           fi
           whole=$(stamp "$part")
-          said=$(replace_files "$part" "$target" 2>&1) || fail "$said"
+          said=$(replace_files "$part" "$target" 2>&1 && { rmdir -- "$own"; flush "$own"; }) || fail "$said"
           trap - EXIT
-          rmdir -- "$own"
           [ "$selinux" != new ] || restorecon "$target" 2>/dev/null
           [ "$size" -le 4194304 ] || placed "$target" "$whole" "$hash"
           echo "$word done"

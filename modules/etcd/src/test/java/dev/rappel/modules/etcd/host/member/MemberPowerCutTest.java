@@ -36,6 +36,7 @@ class MemberPowerCutTest {
         unplace.sh       | mkdir b; echo b > b/.rappel-created | @/c b @/f.1
         folder.sh        | :                                 | @/a/b
         unstage.sh       | mkdir a; echo new > a/etcd        | @/a
+        unstage.sh       | mkdir -p a/.rappel.1; : > a/.rappel.1/new | @/a
         remove-leftover.sh | echo old > f.1                  | @/f.1
         draft.sh         | echo old > etcd.yaml              | @/etcd.yaml
         membership/folders.sh     | :                        | 750 1:1 @/a
