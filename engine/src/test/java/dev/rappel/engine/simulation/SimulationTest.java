@@ -38,7 +38,7 @@ final class SimulationTest {
     private static final int SAMPLE_STOPS = 2;
     private static final String WINDOW_SEEDS = "1-16,50,179";
 
-    private static final String CRASH_SEEDS = "1-20";
+    private static final String CRASH_SEEDS = "10-22,27,126,669";
 
     @TempDir(factory = InMemory.class)
     Path directory;

@@ -6,6 +6,7 @@ import dev.rappel.engine.module.Act;
 import dev.rappel.engine.plan.Plan;
 import dev.rappel.engine.plan.PlannedOutcome;
 import dev.rappel.engine.plan.TaskPlan;
+import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.value.Value;
 import java.util.HashMap;
 import java.util.List;
@@ -124,9 +125,27 @@ final class StepChecks {
                 || (operation.kind() == Operation.Kind.MISSING_BACKUP && !trace.isUndo() && !wasRestored(operation))) {
             reporter.report(Invariant.NOTHING_IS_DESTROYED, operation.toString());
         }
-        if (operation.kind().isUndo() && !state.canReadData(operation.after().file(HostState.BINARY))) {
+        if (operation.kind().isUndo()
+                && !state.canReadData(operation.after().file(HostState.BINARY))
+                && !isOvertakenByPeer(operation.host())) {
             reporter.report(Invariant.DATA_STAYS_READABLE, operation.toString());
         }
+    }
+
+    /**
+     * Whether the boot of the last peer on the old binary has upgraded the data after the guard had allowed this host's
+     * reversal. Nothing can prevent that, but the run must admit it.
+     */
+    private boolean isOvertakenByPeer(String host) {
+        return trace.failure().equals(Optional.of(Failure.Kind.STUCK))
+                && trace.indexesOf(
+                                Event.UndoStarted.class,
+                                started -> started.host().equals(host))
+                        .mapToObj(trace::from)
+                        .anyMatch(reversal -> !reversal.initial().dataUpgraded()
+                                && reversal.operations()
+                                        .anyMatch(other -> other.kind() == Operation.Kind.BOOT
+                                                && !other.host().equals(host)));
     }
 
     /** Restoring a file uses up its backup, which a resumed rollback misses if the file was edited in between. */
