@@ -299,7 +299,7 @@ final class HostTroubleIT {
         assertThat(run.exitValue()).as(shown).isEqualTo(8);
         assertThat(shown)
                 .contains("lost the connection to host1 during \"Long work\"")
-                .contains("the interrupted command was killed", "Long work may be partially applied")
+                .contains("the interrupted command has ended", "Long work may be partially applied")
                 .contains("✓ host1  rolled back")
                 .contains("< host1  rolled back")
                 .contains("- host2  untouched")

@@ -4,8 +4,10 @@ import dev.rappel.engine.event.EndState;
 import dev.rappel.engine.host.UnitStatus;
 import dev.rappel.engine.ledger.Entry;
 import dev.rappel.engine.ledger.Interruption;
+import dev.rappel.engine.ledger.ServiceWatch;
 import dev.rappel.engine.ledger.Subjects;
 import dev.rappel.engine.module.Parallel;
+import dev.rappel.engine.module.ServiceInstance;
 import dev.rappel.engine.plan.Plan;
 import dev.rappel.engine.plan.PlayPlan;
 import dev.rappel.engine.plan.observe.AffectedMember;
@@ -81,7 +83,12 @@ record FinalServiceCheck(RunLog log, RunControl control, Plan plan, RunHosts hos
             }
         }
         for (Entry change : changes) {
-            for (String unit : Subjects.units(change)) {
+            // A rollback also watches the units that no task has touched.
+            Stream<String> restored = change.watch().filter(ServiceWatch::restored).stream()
+                    .flatMap(watch -> watch.services().stream())
+                    .map(ServiceInstance::name);
+            for (String unit :
+                    Stream.concat(Subjects.units(change).stream(), restored).toList()) {
                 Target target = unitOn(change.on(), unit);
                 if (!memberUnits.contains(target)) {
                     queries.putIfAbsent(target, () -> ofUnit(change, unit));

@@ -14,7 +14,7 @@ final class FileInstallScript {
      * Fixes the mode and owner of a file that already has the expected content. Exits with status 10 if the file does
      * not have that content.
      */
-    static final String CHECK_EXISTING = HostFileDigest.SCRIPT + """
+    static final String CHECK_EXISTING = HostFileDigest.SCRIPT + ShellResource.DURABLE + """
         # Whether the file is there already
         t=$2 hash=$3 size=$4 mode=$5 owner=$6
         [ -f "$t" ] && [ ! -L "$t" ] || exit 10
@@ -28,13 +28,15 @@ final class FileInstallScript {
         *) case "$2 $3" in "$owner":*" "* | *" $owner":*) ;; *) chown "$owner" "$t" || exit 11 ;; esac ;;
         esac
         [ "$(stat -c %a "$t")" = "$mode" ] || chmod "$mode" "$t" || exit 11
+        flush "$t" || exit 11
         """;
 
     // A large file is synced block by block: one big flush at the end would stall the small fsyncs
     // that
     // databases issue on every write. The SELinux context is copied from the replaced file, or else
     // restored from the policy for the path.
-    private static final String PLACE = HostFileDigest.SCRIPT + ShellResource.DURABLE + """
+    private static final String PLACE =
+            HostFileDigest.SCRIPT + ShellResource.DURABLE + ShellResource.library("attributes.sh") + """
         word=$1 target=$2 hash=$3 size=$4 mode=$5 owner=$6
         fail() { echo "$word fail $1"; exit 1; }
         # Its access control list, if it has one, while nobody can read what is in it.
@@ -76,6 +78,7 @@ final class FileInstallScript {
           [ "$(stat -c %s "$part")" = "$size" ] || fail "the upload is incomplete"
           if [ "$owner" ]; then said=$(chown "$owner" "$part" 2>&1) || fail "$said"; fi
           said=$(chmod "$mode" "$part" 2>&1) || fail "$said"
+          [ ! -x "$target" ] || keep_capabilities "$target" "$part"
           selinux=
           if [ -e /sys/fs/selinux/enforce ]; then
             selinux=new

@@ -23,6 +23,7 @@ final class OutsideStarts {
     private final MachineStates states;
     private final Set<Subject> edited;
     private final Optional<Invocations> beforeEdits;
+    private final States recordedBeforeEdits = new States();
     private final SortedMap<String, String> plannedUsers = new TreeMap<>();
 
     OutsideStarts(MachineStates states, ReversalMode mode, Collection<SubjectHistory> reverted) {
@@ -31,6 +32,9 @@ final class OutsideStarts {
         Optional<Entry> first = edits(mode, reverted).stream().findFirst();
         this.beforeEdits = first.flatMap(edit -> Invocations.before(edit, states.records()));
         for (HostRecord taken : states.records()) {
+            if (first.filter(edit -> taken.nextEntry() <= edit.id()).isPresent()) {
+                taken.states().forEach(recordedBeforeEdits::put);
+            }
             taken.states().stream()
                     .filter(state -> state.subject().equals(States.Aspect.PLANNED_STARTS.key()))
                     .forEach(state -> plannedUsers.putAll(state.attributes()));
@@ -96,6 +100,24 @@ final class OutsideStarts {
                                         && Invocations.of(states.now()).hasBootedSince(before)
                                 : !before.has(unit.name(), invocation))
                         .isPresent();
+    }
+
+    /** Names the time at which a unit has last changed its state, for {@code subjects.sh} and the journal. */
+    static Subject stateChangeOf(String unit) {
+        return new Subject.Other("state change of " + unit);
+    }
+
+    /** Whether systemd has reloaded a unit since the first edit: its state has changed, but not its invocation. */
+    boolean hasReloaded(UnitHistory unit) {
+        String now = unit.get(states.now(), "StateChangeTimestampMonotonic");
+        return unit.get(states.now(), "CanReload").equals("yes")
+                && unit.state(states.now()).equals("active")
+                && beforeEdits
+                        .filter(before -> before.has(unit.name(), unit.get(states.now(), "InvocationID")))
+                        .isPresent()
+                && unit.names().stream()
+                        .map(name -> recordedBeforeEdits.of(stateChangeOf(name)).get("time"))
+                        .anyMatch(before -> !before.isEmpty() && !before.equals(now));
     }
 
     /** Returns its ActiveState before the first edit, as far as a reversal needs it. */

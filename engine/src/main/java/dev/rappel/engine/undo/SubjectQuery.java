@@ -52,8 +52,16 @@ public final class SubjectQuery {
     static final Set<String> LISTS = Set.of("groups", "members");
 
     /** The attributes that only the present state needs; {@code account} is what released journals have. */
-    private static final Set<String> UNRECORDED =
-            Set.of("entries", "units", "account", "UnitFileState", "Triggers", "Job", "file");
+    private static final Set<String> UNRECORDED = Set.of(
+            "entries",
+            "units",
+            "account",
+            "UnitFileState",
+            "Triggers",
+            "Job",
+            "CanReload",
+            "StateChangeTimestampMonotonic",
+            "file");
 
     private SubjectQuery() {}
 
@@ -166,11 +174,25 @@ public final class SubjectQuery {
         return Stream.concat(changed, Subjects.units(change).stream().map(Subject.Unit::new));
     }
 
-    /** Returns the state of a machine before its first change, for the journal. */
-    public static List<HostRecord.State> before(HostAccess host, KnownSecrets secrets)
+    /**
+     * Returns the state of a machine before a change, for the journal.
+     *
+     * @param plannedStarts the units that the playbook is to start, restart or reload, with the user of each task
+     */
+    public static List<HostRecord.State> before(
+            HostAccess host, List<Aspect> aspects, Map<String, RunAs> plannedStarts, KnownSecrets secrets)
             throws Failure, InterruptedException {
-        return recorded(observe(host, List.of(), List.of(Aspect.MACHINE, Aspect.UNITS, Aspect.INVOCATIONS), secrets)
-                .without(Aspect.FAILED_UNITS));
+        States states = observe(
+                host,
+                plannedStarts.keySet().stream()
+                        .map(OutsideStarts::stateChangeOf)
+                        .toList(),
+                aspects,
+                secrets);
+        Map<String, String> users = new HashMap<>();
+        plannedStarts.forEach((unit, user) -> users.put(unit, user.user().orElse("")));
+        states.put(new HostRecord.State(Aspect.PLANNED_STARTS.key(), users));
+        return recorded(states.without(Aspect.FAILED_UNITS));
     }
 
     /** Returns the states in which changes to one machine have left it, for the journal. */

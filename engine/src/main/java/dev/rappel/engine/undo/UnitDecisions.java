@@ -132,7 +132,7 @@ final class UnitDecisions {
         String now = unit.state(states.now());
         boolean startedSinceEdit = unit.names().stream().anyMatch(readers::contains) && outside.hasStarted(unit);
         String before = stateBefore(unit);
-        if (before.isEmpty() && startedSinceEdit && unit.isUncontrolled()) {
+        if (before.isEmpty() && (startedSinceEdit || outside.hasReloaded(unit)) && unit.isUncontrolled()) {
             before = outside.stateBefore(unit);
         }
         Set<Fact> facts = EnumSet.noneOf(Fact.class);
@@ -151,6 +151,7 @@ final class UnitDecisions {
         note.accept(Fact.CONTROLLED, !unit.isUncontrolled());
         note.accept(Fact.SOURCE_REVERTED, !sources.isEmpty());
         note.accept(Fact.STARTED_SINCE_EDIT, startedSinceEdit);
+        note.accept(Fact.RELOADED_SINCE_EDIT, outside.hasReloaded(unit));
         note.accept(Fact.GOES_AWAY, sources.stream().anyMatch(UnitDecisions::isNewDefinition));
         note.accept(Fact.ON_DEMAND, ON_DEMAND.contains(unit.get(states.now(), "UnitFileState")));
         note.accept(Fact.RAN_BEFORE, before.equals("active"));

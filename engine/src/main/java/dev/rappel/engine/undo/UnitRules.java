@@ -43,6 +43,8 @@ final class UnitRules {
         SOURCE_REVERTED,
         /** It reads something that is reverted, and has started since the first edit, by whatever cause. */
         STARTED_SINCE_EDIT,
+        /** The playbook was to start or reload it, and it has been reloaded since the first edit. */
+        RELOADED_SINCE_EDIT,
         /** Its package or its unit file is new, and is removed. */
         GOES_AWAY,
         /** It cannot be enabled, so it runs when a socket, a timer or another unit needs it. */
@@ -67,8 +69,10 @@ final class UnitRules {
 
     static Goal goal(Set<Fact> facts) {
         boolean uncontrolled = !facts.contains(Fact.CONTROLLED);
-        boolean unrelated =
-                uncontrolled && !facts.contains(Fact.SOURCE_REVERTED) && !facts.contains(Fact.STARTED_SINCE_EDIT);
+        boolean unrelated = uncontrolled
+                && !facts.contains(Fact.SOURCE_REVERTED)
+                && !facts.contains(Fact.STARTED_SINCE_EDIT)
+                && !facts.contains(Fact.RELOADED_SINCE_EDIT);
         if (unrelated && !(facts.contains(Fact.FAILED) && facts.contains(Fact.RAN_BEFORE))) {
             return Goal.UNTOUCHED;
         } else if (facts.contains(Fact.SKIP_GIVEN)) {
@@ -112,6 +116,7 @@ final class UnitRules {
         } else if (facts.contains(Fact.STARTED_WITH_CHANGE) || facts.contains(Fact.STARTED_SINCE_EDIT)) {
             return Optional.of(UnitVerb.RESTART);
         }
-        return Optional.of(UnitVerb.RELOAD).filter(_ -> facts.contains(Fact.RELOADED_WITH_CHANGE));
+        return Optional.of(UnitVerb.RELOAD)
+                .filter(_ -> facts.contains(Fact.RELOADED_WITH_CHANGE) || facts.contains(Fact.RELOADED_SINCE_EDIT));
     }
 }

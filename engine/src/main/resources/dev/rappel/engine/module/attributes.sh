@@ -30,6 +30,9 @@ take_capabilities() (
   fi
 )
 
+# As with chown, a new owner gets no capabilities.
+keep_capabilities() { [ "$(stat -c %u:%g -- "$1")" != "$(stat -c %u:%g -- "$2")" ] || take_capabilities "$1" "$2" 2>/dev/null; }
+
 take_label() {
   [ ! -e /sys/fs/selinux/enforce ] || [ "$(stat -c %C -- "$1")" = "$(stat -c %C -- "$2")" ] ||
     chcon --reference="$1" -- "$2"
@@ -43,12 +46,11 @@ take_attributes() (
     take_capabilities "$model" "$2" && take_label "$model" "$2"
 )
 
-# The same for a file whose owner and mode a task has set. As with chown, a new owner gets no capabilities. What the
-# user may not set is skipped.
+# The same for a file whose owner and mode a task has set. What the user may not set is skipped.
 take_extended_attributes() {
   [ -f "$1" ] && [ ! -L "$1" ] || return 0
   take_acl "$1" "$2" "$(stat -c %a -- "$2")" || return
-  [ "$(stat -c %u:%g -- "$1")" != "$(stat -c %u:%g -- "$2")" ] || take_capabilities "$1" "$2" 2>/dev/null
+  keep_capabilities "$1" "$2"
   take_label "$1" "$2" 2>/dev/null || :
 }
 

@@ -44,7 +44,7 @@ tree() {
 }
 
 unit() {
-  systemctl show -p Id,ActiveState,SubState,InvocationID,Job,UnitFileState,Triggers,LoadState,FragmentPath -- "$1" | {
+  systemctl show -p Id,ActiveState,SubState,InvocationID,Job,CanReload,StateChangeTimestampMonotonic,UnitFileState,Triggers,LoadState,FragmentPath -- "$1" | {
     load='' file=''
     while IFS='=' read -r key value; do
       case $key in LoadState) load=$value ;; FragmentPath) file=$value ;; *) put "$key" "$value" ;; esac
@@ -134,6 +134,7 @@ for subject do
   # systemctl would need a request for each unit. systemd has kept these links for journald since version 236.
   invocations) find /run/systemd/units -name 'invocation:*.service' -printf "$index %f %.8l\n" | sed 's/ invocation:/ /' ;;
   'named paths') named_paths ;;
+    'state change of '*) put time "$(systemctl show -p StateChangeTimestampMonotonic -- "${subject##* }" | cut -d = -f 2)" ;;
     'unit '*) unit "$name" ;;
   'package '*) package "$name" ;;
   'user '*) user "$name" ;;

@@ -39,7 +39,6 @@ class DurableSourcesTest {
                         "LeftoverConfig.java", // needs numbered backups; flushes
                         "pod-stop.sh", // a boot unit, which runs again if its rename is lost
                         "UnitQuery.java", // a record in /run
-                        "start-job.sh", // the status of a background job, which ends with its host
                         "JoinPlanner.java", // advice to the operator
                         "MemberToRestore.java"); // likewise
     }

@@ -142,7 +142,7 @@ final class RollbackTest {
         assertThat(failure.what()).contains("lost the connection to h1 during", "keep");
         assertThat(failure.why())
                 .contains("h1 does not answer")
-                .contains("the interrupted command was killed")
+                .contains("the interrupted command has ended")
                 .contains("may be partially applied");
         assertThat(failure.help())
                 .as("there is nothing to look for where all was taken back")

@@ -368,6 +368,19 @@ final class HostConnectionsIT {
     }
 
     @Test
+    void a_replaced_binary_keeps_its_capabilities() throws Exception {
+        HostAccess host = links.to("plain", ROOT);
+        assertThat(host.run(script("cp /bin/true /opt/tool && setcap cap_net_bind_service=p /opt/tool"))
+                        .ok())
+                .isTrue();
+        host.upload(upload("new", "/opt/tool"));
+        assertThat(host.run(script("cat /opt/tool; getcap /opt/tool; rm /opt/tool"))
+                        .out())
+                .startsWith("new")
+                .contains("cap_net_bind_service");
+    }
+
+    @Test
     void a_full_disk_leaves_the_file_that_was_there() throws Exception {
         HostAccess host = links.to("plain", ROOT);
         host.upload(upload("old", "/small/file"));

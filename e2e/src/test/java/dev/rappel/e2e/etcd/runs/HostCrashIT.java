@@ -43,6 +43,7 @@ final class HostCrashIT {
               printf '[Service]\\nExecStart=/usr/local/bin/app %s\\nRestart=always\\n[Install]\\nWantedBy=multi-user.target\\n' \\
                 "$name" >/etc/systemd/system/${name%% *}.service
             done
+            sed -i '1a ExecReload=/bin/cp /etc/app.conf /run/planned.loaded' /etc/systemd/system/planned.service
             systemctl enable --now planned naming bystander
             """;
 
@@ -77,17 +78,48 @@ final class HostCrashIT {
 
         assertEnds(run.get(), ROLLED_BACK);
         assertThat(exec(roll, HOST, LOADED)).isEqualTo("old old new");
+        assertThat(run.get().out() + run.get().err()).contains("planned is running", "naming is running");
     }
 
     @Test
     void a_rollback_restarts_nothing_that_has_not_loaded_the_edit(TestSite site) throws Exception {
         TestRoll roll = withServices(site);
-        String invocations = "systemctl show -p InvocationID planned naming";
+        String invocations = "systemctl show -p InvocationID,StateChangeTimestampMonotonic planned naming";
         String before = exec(roll, HOST, invocations);
 
-        Operator.run(roll, ROLLED_BACK, play(roll, EDIT, FAIL, RESTART));
+        Operator.run(
+                roll,
+                ROLLED_BACK,
+                play(roll, EDIT, "{command: {cmd: systemctl daemon-reload, read_only: true}}", FAIL, RESTART));
 
         assertThat(exec(roll, HOST, invocations)).isEqualTo(before);
+    }
+
+    @Test
+    void a_rollback_repeats_a_reload_by_someone_else(TestSite site) throws Exception {
+        TestRoll roll = withServices(site);
+        var run = roll.begin(play(roll, EDIT, WAIT, FAIL, RESTART));
+        awaitWait(roll, run);
+        assertThat(exec(roll, HOST, "systemctl reload planned; cat /run/planned.loaded; touch /etc/go"))
+                .isEqualTo("new");
+
+        assertEnds(run.get(), ROLLED_BACK);
+        assertThat(exec(roll, HOST, LOADED)).isEqualTo("old old old");
+    }
+
+    @Test
+    void a_removal_restarts_a_reader_that_someone_else_has_started(TestSite site) throws Exception {
+        TestRoll roll = withServices(site);
+        Path play = play(
+                roll,
+                "{file: {path: /etc/app.conf, state: absent}}",
+                "{systemd: {name: planned, state: started, reads: ['/etc/app*.conf']}}");
+
+        Operator.run(roll, 0, play);
+
+        assertThat(exec(roll, HOST, "cat /run/planned.loaded; systemctl restart planned"))
+                .isEmpty();
+        assertThat(Operator.run(roll, 0, play)).contains("No changes");
     }
 
     @Test

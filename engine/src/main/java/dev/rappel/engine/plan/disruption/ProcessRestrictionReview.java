@@ -11,6 +11,7 @@ import dev.rappel.engine.module.Parallel;
 import dev.rappel.engine.plan.resolve.CallResolver;
 import dev.rappel.engine.text.Failure;
 import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -27,12 +28,13 @@ public record ProcessRestrictionReview(CallResolver calls, Hosts hosts, Parallel
                 .filter(step -> step.isCommand(calls) || step.acts().stream().anyMatch(Act::disrupts))
                 .collect(Collectors.groupingBy(this::account, LinkedHashMap::new, Collectors.toList()));
         List<Account> accounts = List.copyOf(byAccount.keySet());
-        List<Set<ProcessRestriction>> restrictions = parallel.each(accounts, this::restrictions);
+        Iterator<Set<ProcessRestriction>> restrictions =
+                parallel.each(accounts, this::restrictions).iterator();
         List<PlannedStep> hidden = new ArrayList<>();
         List<PlannedStep> background = new ArrayList<>();
         List<PlannedStep> interrupting = new ArrayList<>();
-        byAccount.forEach((account, own) -> {
-            Set<ProcessRestriction> found = restrictions.get(accounts.indexOf(account));
+        byAccount.values().forEach(own -> {
+            Set<ProcessRestriction> found = restrictions.next();
             if (found.contains(ProcessRestriction.HIDDEN)) {
                 hidden.addAll(own);
             }

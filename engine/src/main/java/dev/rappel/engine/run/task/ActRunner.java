@@ -168,7 +168,7 @@ public record ActRunner(RunLog log, RunControl control, RunHosts hosts, Guards g
             // Other changes are rolled back and verified, so the operator need not check them.
             throw Failure.of(Failure.Kind.UNREACHABLE, what)
                     .why(
-                            "%s; %s is reachable again and the interrupted command was killed, so %s may be partially applied"
+                            "%s; %s is reachable again and the interrupted command has ended, so %s may be partially applied"
                                     .formatted(loss.what(), on, title))
                     .help(change.isIrreversible() ? "check for partial changes from " + title + " on " + on : "")
                     .evidence(loss.evidence())

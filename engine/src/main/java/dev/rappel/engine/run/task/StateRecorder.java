@@ -2,20 +2,21 @@ package dev.rappel.engine.run.task;
 
 import dev.rappel.engine.event.Event;
 import dev.rappel.engine.host.ProbeResult;
+import dev.rappel.engine.host.RunAs;
 import dev.rappel.engine.ledger.Entry;
 import dev.rappel.engine.ledger.HostRecord;
 import dev.rappel.engine.ledger.Place;
+import dev.rappel.engine.ledger.Subjects;
 import dev.rappel.engine.module.Act;
 import dev.rappel.engine.module.Probe;
 import dev.rappel.engine.module.Undo;
-import dev.rappel.engine.plan.observe.CommandRules;
 import dev.rappel.engine.plan.resolve.WriteScope;
 import dev.rappel.engine.run.access.RunHosts;
 import dev.rappel.engine.run.state.Attempt;
 import dev.rappel.engine.run.state.RunLog;
 import dev.rappel.engine.run.state.RunPlaybook;
 import dev.rappel.engine.text.Failure;
-import dev.rappel.engine.undo.States;
+import dev.rappel.engine.undo.States.Aspect;
 import dev.rappel.engine.undo.SubjectQuery;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -23,7 +24,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 
@@ -60,7 +60,9 @@ public final class StateRecorder {
                 && undisturbed.add(machine)) {
             beforeEdit(attempt);
         }
-        if (acts.stream().map(CommandRules::withInferredEffects).anyMatch(Entry::loadsService)) {
+        if (acts.stream()
+                .anyMatch(act -> Entry.loadsService(act)
+                        || (!Entry.stopsService(act) && !Subjects.units(act).isEmpty()))) {
             undisturbed.remove(machine);
         }
     }
@@ -71,16 +73,12 @@ public final class StateRecorder {
         if (log.scope() != WriteScope.HOSTS || log.ledger().isHandlingFailure(place.host())) {
             return;
         }
-        List<HostRecord.State> states = new ArrayList<>(plannedStarts(attempt));
-        if (states.isEmpty() && !isNeeded(place.play())) {
+        if (!isNeeded(place.play()) && plannedStarts(attempt).isEmpty()) {
             return;
         }
         try {
-            HostRecord.State running = RunHosts.retryOnce(() -> SubjectQuery.observe(
-                            hosts.open(attempt), List.of(), List.of(States.Aspect.INVOCATIONS), log.secrets()))
-                    .of(States.Aspect.INVOCATIONS);
-            if (running.isKnown()) {
-                states.add(running);
+            List<HostRecord.State> states = observe(attempt, Aspect.INVOCATIONS);
+            if (!states.isEmpty()) {
                 log.emit(new Event.StatesRecorded(
                         log.now(), new HostRecord(place.host(), attempt.on(), HostRecord.Moment.EDIT, states)));
             }
@@ -89,12 +87,16 @@ public final class StateRecorder {
         }
     }
 
-    private List<HostRecord.State> plannedStarts(Attempt<?, ?> attempt) {
-        Map<String, String> users = new TreeMap<>();
-        new PlannedStarts(playbook, attempt.place().host())
-                .from(attempt.place().play(), attempt.on())
-                .forEach((unit, user) -> users.put(unit, user.user().orElse("")));
-        return users.isEmpty() ? List.of() : List.of(new HostRecord.State(States.Aspect.PLANNED_STARTS.key(), users));
+    private Map<String, RunAs> plannedStarts(Attempt<?, ?> attempt) {
+        return new PlannedStarts(playbook, attempt.place().host())
+                .from(attempt.place().play(), attempt.on());
+    }
+
+    /** Tries again after a lost connection, because the host may be back for the change. */
+    private List<HostRecord.State> observe(Attempt<?, ?> attempt, Aspect... aspects)
+            throws Failure, InterruptedException {
+        return RunHosts.retryOnce(() ->
+                SubjectQuery.before(hosts.open(attempt), List.of(aspects), plannedStarts(attempt), log.secrets()));
     }
 
     /** Records the services and the checks of a machine, unless the play has changed it for this host already. */
@@ -108,9 +110,7 @@ public final class StateRecorder {
             return;
         }
         try {
-            List<HostRecord.State> states =
-                    new ArrayList<>(RunHosts.retryOnce(() -> SubjectQuery.before(hosts.open(attempt), log.secrets())));
-            states.addAll(plannedStarts(attempt));
+            List<HostRecord.State> states = observe(attempt, Aspect.MACHINE, Aspect.UNITS, Aspect.INVOCATIONS);
             undisturbed.add(machine);
             List<HostRecord.Check> checks = new ArrayList<>();
             for (HostRecord.Check check :

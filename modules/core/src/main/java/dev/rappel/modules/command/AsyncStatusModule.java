@@ -73,7 +73,8 @@ public final class AsyncStatusModule implements Module<AsyncStatusArguments, Val
                                 .put("failed", true)
                                 .put(
                                         "msg",
-                                        "the job has ended without a result: it was killed, or the host has rebooted"),
+                                        "the job has ended without a result: it was killed, or the host has rebooted;"
+                                                + " `resume` does not start it again, but a new run does"),
                         jid,
                         true);
             default -> describe(finished(job, reply.err()).put(DIRECTORY, job.group(1)), jid, true);

@@ -274,6 +274,15 @@ final class UnitQuery {
           [ "${pid:-0}" = 0 ] || ! age "$pid" || echo "age=$age"
           IFS=$nl links=
           for f in $there; do follow "$f"; done
+          # A removed file has no time of its own, but its backup has.
+          for f in ${READS:-}; do
+            set +f
+            for backup in /var/lib/rappel/backup${f%/*}/.${f##*/}.rappel-before-*[0-9a-f]; do
+              removed=${backup#/var/lib/rappel/backup} removed=${removed%.rappel-before-*}
+              [ ! -e "$backup" ] || [ -e "${removed%/.*}/${removed##*/.}" ] || links=$links$nl$backup
+            done
+            set -f
+          done
           [ -z "$links$folders" ] || TZ=UTC0 stat --printf 'own:%n=%z\\n' -- $links $folders
         fi
         if [ "${pid:-0}" != 0 ]; then

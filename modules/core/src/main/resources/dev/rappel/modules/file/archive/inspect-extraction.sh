@@ -23,6 +23,8 @@ is_reverted() {
     if [ $((n += 1)) -le "$replaced" ]; then printf './%s\0' "$name"; fi
   done | xargs -0 -r stat -c '%f %s %y' --)
   [ "$now" = "$original" ] || return
+  # An archive with fixed timestamps can replace a file by one of the same size and time.
+  [ -z "$(search "$notes" && [ -f "$backup.original" ] && cd -- "$directory" && changed_since "$backup.original")" ] || return
   shift "$replaced"
   for name do ! exists "./$name" || return; done
 }

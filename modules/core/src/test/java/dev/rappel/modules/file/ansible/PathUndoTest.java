@@ -44,6 +44,17 @@ class PathUndoTest extends UndoFixture {
     }
 
     @Test
+    void an_extraction_that_keeps_size_and_time_is_not_taken_for_reverted() throws Exception {
+        sh("mkdir src d; echo v2 > src/f; echo v1 > d/f; touch -d @0 src/f d/f; tar -cf a.tar -C src f");
+        Undo undo = change(unarchive, EXTRACT);
+
+        assertThat(inspect(undo)).containsExactly("applied @/d/");
+        assertThat(undo(undo)).isEmpty();
+        assertThat(sh("cat d/f")).isEqualTo("v1");
+        assertThat(inspect(undo)).containsExactly("reverted @/d/");
+    }
+
+    @Test
     void a_new_file_that_was_edited_is_kept() throws Exception {
         Undo undo = change(copy, "dest: @/f, content: new");
         sh("echo edited > f");
