@@ -19,7 +19,6 @@ import dev.rappel.modules.etcd.database.BackendSummary;
 import dev.rappel.modules.etcd.database.HostDatabase;
 import dev.rappel.modules.etcd.host.member.DiscoveredMember;
 import dev.rappel.modules.etcd.host.member.MemberTimeouts;
-import dev.rappel.modules.etcd.host.start.FileImpact;
 import dev.rappel.modules.etcd.host.start.MemberStart;
 import dev.rappel.modules.etcd.host.start.Occasion;
 import dev.rappel.modules.etcd.host.start.StartFindings;
@@ -91,7 +90,7 @@ record HostCheckpoint(List<MemberCheckpoint> members) {
     private static boolean hasLoaded(MemberRestart.Reverted reverted, MemberCheckpoint before, DiscoveredMember now) {
         MemberStart start = MemberStart.of(Occasion.ROLLBACK, now);
         return !reverted.controlled().contains(now.supervisor().target(now))
-                && (reverted.acts().stream().anyMatch(act -> new FileImpact(act, start).needsRestart())
+                && (reverted.acts().stream().anyMatch(start::loads)
                         || (now.runsOldBinary() && now.installed().equals(before.installed())));
     }
 

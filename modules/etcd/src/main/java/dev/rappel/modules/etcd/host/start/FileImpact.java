@@ -12,9 +12,9 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Finds the files of a start that an act on a path affects. An act on a directory affects all that is in it. */
-public record FileImpact(Act act, MemberStart start) {
+record FileImpact(Act act, MemberStart start) {
     /** Whether the act changes something that the member reads only when it starts, unlike its own certificates. */
-    public boolean needsRestart() {
+    boolean needsRestart() {
         ReferencedFiles referenced = new ReferencedFiles(start.config(), "/");
         return !changesOnlyPermissions(act)
                 && (onBinary()

@@ -1,5 +1,6 @@
 package dev.rappel.modules.etcd.host.start;
 
+import dev.rappel.engine.module.Act;
 import dev.rappel.engine.value.VersionNumber;
 import dev.rappel.modules.etcd.cluster.ProcessOptionsReader;
 import dev.rappel.modules.etcd.config.ConfigSetting;
@@ -106,6 +107,11 @@ public record MemberStart(
     /** Returns this start for a member whose kept binary, and the options that go with it, are put back first. */
     public MemberStart withKeptVersion() {
         return with(Trait.NEW_BINARY).withUncertain(Map.of(StartInput.BINARY, StartInput.Certainty.UNKNOWN));
+    }
+
+    /** See {@link FileImpact#needsRestart}. */
+    public boolean loads(Act act) {
+        return new FileImpact(act, this).needsRestart();
     }
 
     public MemberStart with(Trait trait) {
