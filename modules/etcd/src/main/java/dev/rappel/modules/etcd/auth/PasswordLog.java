@@ -13,6 +13,7 @@ import dev.rappel.modules.etcd.cluster.MemberAccessByHost;
 import dev.rappel.modules.etcd.cluster.MemberConnector;
 import dev.rappel.modules.etcd.cluster.Poller;
 import dev.rappel.modules.etcd.rpc.EtcdClient;
+import dev.rappel.modules.etcd.version.EtcdVersions;
 import dev.rappel.modules.etcd.version.MinorVersion;
 import java.time.Duration;
 import java.util.List;
@@ -25,7 +26,6 @@ import java.util.List;
  * entries that change nothing gets there without a restart or an edit, and can be interrupted at any point.
  */
 public record PasswordLog(HostAccess host, MemberAccessByHost connections) {
-    private static final MinorVersion V3_4 = new MinorVersion(3, 4);
 
     /** Far below the 5,000 unapplied entries at which etcd rejects requests. */
     private static final int IN_FLIGHT = 256;
@@ -35,7 +35,7 @@ public record PasswordLog(HostAccess host, MemberAccessByHost connections) {
     public static boolean isAppliedBy34(ClusterState cluster) {
         return cluster.answered().stream()
                 .anyMatch(member -> MinorVersion.parse(member.status().version())
-                        .filter(V3_4::equals)
+                        .filter(EtcdVersions.PLAINTEXT_PASSWORD_LOG::includes)
                         .isPresent());
     }
 

@@ -11,6 +11,7 @@ import dev.rappel.modules.etcd.rpc.EtcdClient;
 import dev.rappel.modules.etcd.rpc.ListedMember;
 import dev.rappel.modules.etcd.rpc.MemberAlarm;
 import dev.rappel.modules.etcd.rpc.MemberStatus;
+import dev.rappel.modules.etcd.version.EtcdVersions;
 import dev.rappel.modules.etcd.version.MinorVersion;
 import java.time.Duration;
 import java.util.List;
@@ -26,7 +27,6 @@ public final class ClusterQuery {
     private static final Duration LIFETIME = Duration.ofSeconds(3);
 
     private static final Duration READ_TIMEOUT = Duration.ofSeconds(3);
-    private static final MinorVersion LINEARIZABLE_LIST_SINCE = new MinorVersion(3, 5);
 
     private static final String NOT_RUNNING = "etcd is not running: ";
 
@@ -262,7 +262,7 @@ public final class ClusterQuery {
      */
     private static boolean listsWithQuorum(MemberStatus status) {
         return MinorVersion.parse(status.version())
-                .filter(v -> v.compareTo(LINEARIZABLE_LIST_SINCE) >= 0)
+                .filter(EtcdVersions.LINEARIZABLE_MEMBER_LIST::includes)
                 .isPresent();
     }
 

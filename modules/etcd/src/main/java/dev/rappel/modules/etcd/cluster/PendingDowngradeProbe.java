@@ -4,6 +4,7 @@ import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.modules.etcd.rpc.DowngradeStatus;
 import dev.rappel.modules.etcd.rpc.EtcdClient;
+import dev.rappel.modules.etcd.version.EtcdVersions;
 import dev.rappel.modules.etcd.version.MinorVersion;
 import java.time.Duration;
 import java.util.List;
@@ -20,8 +21,6 @@ public final class PendingDowngradeProbe {
     /** Instructions for cancelling a pending downgrade. They require etcdctl 3.6, because 3.5 lacks the command. */
     public static final String CANCEL_HELP =
             "cancel it with etcdctl 3.6 or later: etcdctl downgrade cancel; the command reports a timeout but succeeds";
-
-    private static final MinorVersion V3_5 = new MinorVersion(3, 5);
 
     /** The delay between attempts. Members do not respond during an election, which takes a second or two. */
     private static final Duration RETRY_DELAY = Duration.ofSeconds(1);
@@ -62,7 +61,7 @@ public final class PendingDowngradeProbe {
      * validation.
      */
     private static String previousMinor(String clusterVersion) {
-        MinorVersion now = MinorVersion.parse(clusterVersion).orElse(V3_5);
+        MinorVersion now = MinorVersion.parse(clusterVersion).orElse(EtcdVersions.HIDDEN_DOWNGRADE.lastMinor());
         return new MinorVersion(now.major(), now.minor() - 1).toString();
     }
 
@@ -77,7 +76,7 @@ public final class PendingDowngradeProbe {
 
     private static int compare(MemberReport.Answered member) {
         return MinorVersion.parse(member.status().version())
-                .map(m -> m.compareTo(V3_5))
+                .map(m -> m.compareTo(EtcdVersions.HIDDEN_DOWNGRADE.lastMinor()))
                 .orElse(-1);
     }
 }

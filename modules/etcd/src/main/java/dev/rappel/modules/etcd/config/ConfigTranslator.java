@@ -43,7 +43,7 @@ public final class ConfigTranslator {
 
     /** Whether translation tables exist for this version step. */
     public static boolean supports(MinorVersion from, MinorVersion to) {
-        return from.equals(to) ? KnownOptions.isKnown(from) : TranslationRules.has(from, to);
+        return from.equals(to) ? from.isSupported() : TranslationRules.has(from, to);
     }
 
     /**

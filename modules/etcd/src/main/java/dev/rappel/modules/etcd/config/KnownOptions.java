@@ -1,5 +1,6 @@
 package dev.rappel.modules.etcd.config;
 
+import dev.rappel.modules.etcd.version.EtcdVersions;
 import dev.rappel.modules.etcd.version.MinorVersion;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -7,7 +8,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.stream.Stream;
 
 /**
  * The options of the latest release of a minor version.
@@ -20,24 +20,14 @@ record KnownOptions(MinorVersion minor, Map<String, Option> flags, Set<String> k
 
     record Option(String defaultValue, String type) {}
 
-    static final MinorVersion OLDEST = new MinorVersion(3, 4);
-
     /** Caches the loaded tables; the value is empty for a version without one. */
     private static final Map<MinorVersion, Optional<KnownOptions>> CACHE = new ConcurrentHashMap<>();
-
-    static boolean isKnown(MinorVersion minor) {
-        return find(minor).isPresent();
-    }
 
     /** Returns the options of a version. Those of the nearest known one stand in for an unknown one, so that it can be read. */
     static KnownOptions of(MinorVersion minor) {
         return find(minor)
-                .or(() -> find(minor.compareTo(OLDEST) < 0 ? OLDEST : newest()))
+                .or(() -> find(minor.compareTo(EtcdVersions.OLDEST) < 0 ? EtcdVersions.OLDEST : EtcdVersions.NEWEST))
                 .orElseThrow();
-    }
-
-    static MinorVersion newest() {
-        return Stream.iterate(OLDEST, KnownOptions::isKnown, MinorVersion::next).reduce(OLDEST, (_, next) -> next);
     }
 
     private static Optional<KnownOptions> find(MinorVersion minor) {
@@ -71,7 +61,7 @@ record KnownOptions(MinorVersion minor, Map<String, Option> flags, Set<String> k
      * use the next version's flags.
      */
     static boolean isBool(String flag) {
-        return Stream.iterate(OLDEST, KnownOptions::isKnown, MinorVersion::next)
+        return EtcdVersions.supported()
                 .flatMap(minor -> Optional.ofNullable(of(minor).flags.get(flag)).stream())
                 .anyMatch(option -> option.type().equals("bool"));
     }

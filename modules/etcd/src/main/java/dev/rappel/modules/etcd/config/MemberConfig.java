@@ -1,5 +1,6 @@
 package dev.rappel.modules.etcd.config;
 
+import dev.rappel.modules.etcd.version.EtcdVersions;
 import dev.rappel.modules.etcd.version.MinorVersion;
 import java.util.ArrayList;
 import java.util.List;
@@ -93,7 +94,7 @@ public record MemberConfig(
     public List<ConfigSetting> unknownFlags() {
         return settings.stream()
                 .filter(setting -> setting.form() == ConfigSetting.Form.FLAG)
-                .filter(flag -> Stream.iterate(KnownOptions.OLDEST, KnownOptions::isKnown, MinorVersion::next)
+                .filter(flag -> EtcdVersions.supported()
                         .noneMatch(minor -> KnownOptions.of(minor).knowsFlag(flag.name())))
                 .toList();
     }

@@ -1,6 +1,7 @@
 package dev.rappel.modules.etcd.config;
 
 import dev.rappel.engine.text.QuantityText;
+import dev.rappel.modules.etcd.version.EtcdVersions;
 import dev.rappel.modules.etcd.version.MinorVersion;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
@@ -16,8 +17,6 @@ public final class OptionResourceCosts {
      */
     private static final long CATCH_UP_ENTRIES = 5000;
 
-    private static final MinorVersion TRIMS_MEMORY = new MinorVersion(3, 6);
-
     private OptionResourceCosts() {}
 
     /**
@@ -29,7 +28,7 @@ public final class OptionResourceCosts {
         return switch (name) {
             case "snapshot-count" ->
                 number(value)
-                        .map(count -> minor.compareTo(TRIMS_MEMORY) < 0
+                        .map(count -> !EtcdVersions.TRIMS_LOG_IN_MEMORY.includes(minor)
                                 ? "up to %d log entries are retained in memory".formatted(count + CATCH_UP_ENTRIES)
                                 : "a snapshot is written every %d log entries; memory use is unaffected"
                                         .formatted(count));

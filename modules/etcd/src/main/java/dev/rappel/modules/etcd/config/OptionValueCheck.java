@@ -1,5 +1,6 @@
 package dev.rappel.modules.etcd.config;
 
+import dev.rappel.modules.etcd.version.EtcdVersions;
 import dev.rappel.modules.etcd.version.MinorVersion;
 import java.util.List;
 import java.util.Map;
@@ -11,8 +12,6 @@ import java.util.stream.Stream;
  * come from server/embed/config.go ({@code Validate}), config_logging.go and server/auth/store.go.
  */
 public record OptionValueCheck(MemberConfig config, MinorVersion minor) {
-    /** The version that has both the experimental options and their successors. */
-    private static final MinorVersion TRANSITIONAL = new MinorVersion(3, 6);
 
     private static final String EXPERIMENTAL = "experimental-";
 
@@ -39,16 +38,16 @@ public record OptionValueCheck(MemberConfig config, MinorVersion minor) {
     }
 
     private Stream<Rejection> logging() {
-        boolean oldest = minor.equals(KnownOptions.OLDEST);
+        boolean capnslog = EtcdVersions.CAPNSLOG.includes(minor);
         List<String> outputs = given("log-outputs").map(OptionValueCheck::items).orElse(List.of());
         Stream<Rejection> logger = Stream.concat(
-                require("logger", oldest ? "zap|capnslog" : "zap", "the supported value is zap"),
+                require("logger", capnslog ? "zap|capnslog" : "zap", "the supported value is zap"),
                 require(
                         "log-level",
-                        (oldest ? "" : "(?i)") + "debug|info|warn|error|d?panic|fatal"
-                                + (minor.compareTo(TRANSITIONAL) <= 0 ? "" : "|warning"),
+                        (capnslog ? "" : "(?i)") + "debug|info|warn|error|d?panic|fatal"
+                                + (EtcdVersions.WARNING_LOG_LEVEL.includes(minor) ? "|warning" : ""),
                         "the supported values are debug, info, warn, error, panic and fatal"));
-        if (oldest && !config.value("logger").orElse("").equals("zap")) {
+        if (capnslog && !config.value("logger").orElse("").equals("zap")) {
             boolean stream = outputs.size() <= 1
                     && List.of("default", "stderr", "stdout").containsAll(outputs);
             return Stream.concat(
@@ -80,7 +79,7 @@ public record OptionValueCheck(MemberConfig config, MinorVersion minor) {
 
     /** Finds an experimental option that is set beside the option or feature gate that replaces it. */
     private Stream<Rejection> supersededOptions() {
-        if (!minor.equals(TRANSITIONAL)) {
+        if (!EtcdVersions.SUPERSEDED_OPTIONS.includes(minor)) {
             return Stream.empty();
         }
         return TranslationRules.of(minor, minor.next()).all().stream()

@@ -1,5 +1,6 @@
 package dev.rappel.modules.etcd.config;
 
+import dev.rappel.modules.etcd.version.EtcdVersions;
 import dev.rappel.modules.etcd.version.MinorVersion;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -8,18 +9,18 @@ import java.util.stream.Stream;
 public record UnsupportedVersion(MinorVersion minor) {
     /** Returns the first of these versions that is not supported. */
     public static Optional<UnsupportedVersion> among(Stream<MinorVersion> minors) {
-        return minors.filter(minor -> !KnownOptions.isKnown(minor)).findFirst().map(UnsupportedVersion::new);
+        return minors.filter(minor -> !minor.isSupported()).findFirst().map(UnsupportedVersion::new);
     }
 
     public String why() {
         return "etcd %s is not supported: this release of rappel knows %s to %s"
-                .formatted(minor, KnownOptions.OLDEST, KnownOptions.newest());
+                .formatted(minor, EtcdVersions.OLDEST, EtcdVersions.NEWEST);
     }
 
     public String help() {
-        return minor.compareTo(KnownOptions.OLDEST) < 0
+        return minor.compareTo(EtcdVersions.OLDEST) < 0
                 ? "take a backup with etcd-backup, upgrade to %s by hand with etcd's upgrade guide, one minor version at a time, and continue from there"
-                        .formatted(KnownOptions.OLDEST)
+                        .formatted(EtcdVersions.OLDEST)
                 : "upgrade rappel, or change the version by hand with etcd's guide for " + minor;
     }
 }

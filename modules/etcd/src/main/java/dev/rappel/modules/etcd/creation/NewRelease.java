@@ -10,6 +10,7 @@ import dev.rappel.modules.etcd.host.binary.ArchiveRequest;
 import dev.rappel.modules.etcd.host.binary.ArchiveVersionReader;
 import dev.rappel.modules.etcd.host.binary.LocalReleaseCache;
 import dev.rappel.modules.etcd.host.binary.ReleaseArchive;
+import dev.rappel.modules.etcd.version.EtcdVersions;
 import dev.rappel.modules.etcd.version.MinorVersion;
 import java.util.Map;
 import java.util.Optional;
@@ -32,7 +33,7 @@ record NewRelease(
         MinorVersion minor = MinorVersion.of(version.get());
         if (!ConfigTranslator.supports(minor, minor)) {
             throw Failure.of(Failure.Kind.REFUSED, "etcd " + minor + " is not supported")
-                    .help("use 3.4 to 3.7");
+                    .help("use " + EtcdVersions.OLDEST + " to " + EtcdVersions.NEWEST);
         }
         FileContent.Local file = archive.orElseThrow().content();
         return new NewRelease(

@@ -20,6 +20,7 @@ import dev.rappel.modules.etcd.cluster.ClusterState;
 import dev.rappel.modules.etcd.cluster.MemberAccessByHost;
 import dev.rappel.modules.etcd.cluster.MemberReport;
 import dev.rappel.modules.etcd.cluster.MembersOutsidePlay;
+import dev.rappel.modules.etcd.version.EtcdVersions;
 import dev.rappel.modules.etcd.version.MinorVersion;
 import java.util.List;
 import java.util.Optional;
@@ -51,8 +52,6 @@ public final class DowngradeModule implements Module<DowngradeArguments, Cluster
                     Outputs.bool("enabled", "Whether a downgrade is in progress."),
                     Outputs.text("target", "The target version; empty if no downgrade is in progress."));
 
-    private static final MinorVersion OLDEST_TARGET = new MinorVersion(3, 5);
-
     @Override
     public ModuleSpec<DowngradeArguments> spec() {
         return SPEC;
@@ -79,7 +78,7 @@ public final class DowngradeModule implements Module<DowngradeArguments, Cluster
     }
 
     private static Change<ClusterState> enabled(ClusterState state, MinorVersion target) {
-        if (target.compareTo(OLDEST_TARGET) < 0) {
+        if (!EtcdVersions.DOWNGRADE_API_TARGET.includes(target)) {
             return new Change.Blocked<>(
                     "a downgrade to " + target + " cannot be enabled, and would stop its members",
                     "remove this task: a downgrade to 3.4 does not need it");

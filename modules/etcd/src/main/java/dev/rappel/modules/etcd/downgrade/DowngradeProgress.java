@@ -4,6 +4,7 @@ import dev.rappel.modules.etcd.cluster.ClusterProblem;
 import dev.rappel.modules.etcd.cluster.ClusterState;
 import dev.rappel.modules.etcd.cluster.MemberReport;
 import dev.rappel.modules.etcd.rpc.MemberStatus;
+import dev.rappel.modules.etcd.version.EtcdVersions;
 import dev.rappel.modules.etcd.version.MinorVersion;
 import java.util.ArrayList;
 import java.util.List;
@@ -125,7 +126,7 @@ final class DowngradeProgress {
 
     /** Whether this version fully implements the downgrade API, as 3.6 and later do. */
     static boolean hasProtocol(MinorVersion minor) {
-        return minor.compareTo(new MinorVersion(3, 6)) >= 0;
+        return EtcdVersions.DOWNGRADE_API.includes(minor);
     }
 
     /** Whether all members run the target version but the downgrade is still enabled. */

@@ -8,6 +8,7 @@ import dev.rappel.modules.etcd.cluster.MemberAccessByHost;
 import dev.rappel.modules.etcd.cluster.MemberReport;
 import dev.rappel.modules.etcd.cluster.PendingDowngradeProbe;
 import dev.rappel.modules.etcd.rpc.MemberStatus;
+import dev.rappel.modules.etcd.version.EtcdVersions;
 
 /** Queries a cluster's state including its downgrade status, which 3.5 members do not report. */
 final class DowngradeStateQuery {
@@ -31,7 +32,8 @@ final class DowngradeStateQuery {
 
     /** Marks the downgrade as enabled in each member's status, as 3.6 would report it. */
     static ClusterState withDowngradeEnabled(ClusterState seen) {
-        MemberStatus.Downgrade on = new MemberStatus.Downgrade(true, "3.5");
+        MemberStatus.Downgrade on = new MemberStatus.Downgrade(
+                true, EtcdVersions.HIDDEN_DOWNGRADE.lastMinor().toString());
         return new ClusterState(
                 seen.reports().stream()
                         .map(s -> s instanceof MemberReport.Answered a

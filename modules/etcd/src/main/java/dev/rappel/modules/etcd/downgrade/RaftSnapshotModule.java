@@ -24,6 +24,7 @@ import dev.rappel.modules.etcd.host.binary.RollbackVersion;
 import dev.rappel.modules.etcd.host.member.DiscoveredMember;
 import dev.rappel.modules.etcd.host.member.MemberDiscovery;
 import dev.rappel.modules.etcd.host.member.UnreadableWalEntries;
+import dev.rappel.modules.etcd.version.EtcdVersions;
 import dev.rappel.modules.etcd.version.MinorVersion;
 import java.nio.file.Path;
 import java.util.List;
@@ -38,7 +39,7 @@ public record RaftSnapshotModule(MemberDiscovery discovery, LocalReleaseCache re
      * The etcd version whose log entries 3.7.0 to 3.7.3 cannot read. Enabling a downgrade to this version forces
      * every member to write a snapshot.
      */
-    private static final MinorVersion AFFECTED_MINOR = new MinorVersion(3, 5);
+    private static final MinorVersion AFFECTED_MINOR = EtcdVersions.WRITES_LEGACY_WAL_ENTRIES.lastMinor();
 
     /**
      * The state of the cluster.
@@ -88,7 +89,7 @@ public record RaftSnapshotModule(MemberDiscovery discovery, LocalReleaseCache re
         MemberAccessByHost connections = MemberAccessByHost.of(call, RaftSnapshotArguments::access);
         MinorVersion to = MinorVersion.of(call.args().version());
         return new ObservationMethod.Direct<>(host -> {
-            if (isFor34(call)) {
+            if (isForPasswords(call)) {
                 ClusterState cluster = ClusterQuery.at(host, connections);
                 return new State(cluster, new PasswordLog(host, connections).unsafeHosts(cluster));
             }
@@ -118,8 +119,9 @@ public record RaftSnapshotModule(MemberDiscovery discovery, LocalReleaseCache re
         return !runs && UnreadableWalEntries.wouldCrash(host, member, next);
     }
 
-    private static boolean isFor34(ModuleCall<RaftSnapshotArguments> call) {
-        return MinorVersion.of(call.args().version()).equals(new MinorVersion(3, 4));
+    private static boolean isForPasswords(ModuleCall<RaftSnapshotArguments> call) {
+        return EtcdVersions.PLAINTEXT_PASSWORD_LOG.includes(
+                MinorVersion.of(call.args().version()));
     }
 
     /** Returns the oldest patch release of a minor version, which is assumed when the actual release is unknown. */
@@ -131,7 +133,7 @@ public record RaftSnapshotModule(MemberDiscovery discovery, LocalReleaseCache re
     public Change<State> diff(State state, ModuleCall<RaftSnapshotArguments> call) {
         if (state.without.isEmpty()) {
             return new Change.None<>();
-        } else if (isFor34(call)) {
+        } else if (isForPasswords(call)) {
             return new Change.Some<>(List.of(PasswordLog.act()), new State(state.cluster, List.of()), Set.of());
         }
         String hosts = String.join(", ", state.without);
@@ -172,7 +174,7 @@ public record RaftSnapshotModule(MemberDiscovery discovery, LocalReleaseCache re
     @Override
     public Value.MapValue act(HostAccess host, ModuleCall<RaftSnapshotArguments> call, Act act)
             throws Failure, InterruptedException {
-        if (isFor34(call)) {
+        if (isForPasswords(call)) {
             new PasswordLog(host, MemberAccessByHost.of(call, RaftSnapshotArguments::access))
                     .truncate(call.args().appending().raftSnapshotTimeout());
             return ModuleCall.nothing();

@@ -12,6 +12,7 @@ import dev.rappel.modules.etcd.host.member.BinaryVersionCache;
 import dev.rappel.modules.etcd.host.member.DiscoveredMember;
 import dev.rappel.modules.etcd.host.member.MemberDiscovery;
 import dev.rappel.modules.etcd.host.start.MemberStart;
+import dev.rappel.modules.etcd.version.EtcdVersions;
 import dev.rappel.modules.etcd.version.MinorVersion;
 import java.util.List;
 import java.util.Optional;
@@ -116,7 +117,7 @@ record MemberCheckpoint(
 
     private static boolean readsNextMinor(DiscoveredMember member) {
         return member.supportedMinor()
-                .filter(new MinorVersion(3, 4)::equals)
+                .filter(EtcdVersions.DOWNGRADE_BY_OPTION::includes)
                 .flatMap(_ -> member.option("next-cluster-version-compatible"))
                 .filter(ProcessOptionsReader::isOn)
                 .isPresent();

@@ -5,6 +5,7 @@ import dev.rappel.engine.module.ModuleCall;
 import dev.rappel.engine.value.VersionNumber;
 import dev.rappel.modules.etcd.cluster.ClusterState;
 import dev.rappel.modules.etcd.rpc.MemberStatus;
+import dev.rappel.modules.etcd.version.EtcdVersions;
 import dev.rappel.modules.etcd.version.MinorVersion;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -31,7 +32,7 @@ final class VersionRules {
         MinorVersion minor = MinorVersion.of(previous);
         MinorVersion reads = before.reads().orElseThrow();
         boolean newerMayHaveRun = newerMayHaveRun(before, now, minor);
-        if (newerMayHaveRun && MinorVersion.isOneWay(previous)) {
+        if (newerMayHaveRun && EtcdVersions.ONE_WAY_UPGRADE.includes(previous)) {
             return deny(
                     GuardVerdict.Reason.DATA_UNREADABLE, "there is no safe rollback from 3.5 to " + previous, RETRY);
         }

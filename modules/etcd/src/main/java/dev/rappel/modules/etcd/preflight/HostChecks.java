@@ -4,6 +4,7 @@ import dev.rappel.modules.etcd.cluster.ClusterProblem;
 import dev.rappel.modules.etcd.config.ConfigTranslator;
 import dev.rappel.modules.etcd.host.member.DiscoveredMember;
 import dev.rappel.modules.etcd.host.member.VersionChangeCheck;
+import dev.rappel.modules.etcd.version.EtcdVersions;
 import dev.rappel.modules.etcd.version.MinorVersion;
 import java.util.ArrayList;
 import java.util.List;
@@ -11,7 +12,6 @@ import java.util.Set;
 
 /** Checks one host before a version change. Has no side effects. */
 final class HostChecks {
-    private static final MinorVersion OLDEST = new MinorVersion(3, 4);
 
     /**
      * The unit types for which systemd tracks the member's process; etcd's own units use notify.
@@ -89,7 +89,7 @@ final class HostChecks {
                         "its architecture is " + member.arch() + ", but the release is for " + machine,
                         "use the release for "
                                 + member.arch().replace("x86_64", "amd64").replace("aarch64", "arm64"))));
-        if (step.to().equals(OLDEST)
+        if (EtcdVersions.FEWER_ARCHITECTURES.includes(step.to())
                 && !ARCHITECTURES_OF_OLDEST.contains(member.arch())
                 && !setsUnsupportedArch(member)) {
             found.add(new ClusterProblem(

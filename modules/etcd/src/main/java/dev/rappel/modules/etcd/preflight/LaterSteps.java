@@ -18,6 +18,7 @@ import dev.rappel.modules.etcd.host.start.StartFindings;
 import dev.rappel.modules.etcd.host.start.Waivers;
 import dev.rappel.modules.etcd.rpc.AuthStatus;
 import dev.rappel.modules.etcd.rpc.EtcdClient;
+import dev.rappel.modules.etcd.version.EtcdVersions;
 import dev.rappel.modules.etcd.version.MinorVersion;
 import java.util.ArrayList;
 import java.util.List;
@@ -30,13 +31,12 @@ import java.util.stream.Collectors;
  * before the first step starts. The first step has its own preflight.
  */
 final class LaterSteps {
-    private static final MinorVersion OLDEST = new MinorVersion(3, 4);
 
     private LaterSteps() {}
 
     /** Whether a step after the first one goes from 3.5 to 3.4. */
     static boolean reach34(MinorVersion from, MinorVersion target) {
-        return target.equals(OLDEST) && from.compareTo(OLDEST.next()) > 0;
+        return EtcdVersions.DOWNGRADE_BY_OPTION.includes(target) && from.compareTo(target.next()) > 0;
     }
 
     /**

@@ -18,6 +18,7 @@ import dev.rappel.modules.etcd.rpc.AuthStatus;
 import dev.rappel.modules.etcd.rpc.DowngradeStatus;
 import dev.rappel.modules.etcd.rpc.ListedMember;
 import dev.rappel.modules.etcd.rpc.MemberStatus;
+import dev.rappel.modules.etcd.version.EtcdVersions;
 import dev.rappel.modules.etcd.version.MinorVersion;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -32,7 +33,6 @@ import java.util.stream.Stream;
 /** Finds all problems that block a version change. Has no side effects. */
 final class PreflightChecks {
     private static final double MAX_CLOCK_SKEW_SECONDS = 5;
-    private static final MinorVersion OLDEST = new MinorVersion(3, 4);
 
     static final ClusterProblem AUTHENTICATION_ACROSS_34 = new ClusterProblem(
             "the cluster",
@@ -63,7 +63,7 @@ final class PreflightChecks {
         MinorVersion to = MinorVersion.of(args.to());
         return context.hosts().stream()
                 .filter(h -> context.runs(h)
-                        .filter(MinorVersion::isOneWay)
+                        .filter(EtcdVersions.ONE_WAY_UPGRADE::includes)
                         .filter(now -> !MinorVersion.of(now).equals(to))
                         .isPresent())
                 .map(HostReport::host)
@@ -192,7 +192,8 @@ final class PreflightChecks {
                         Stream.of(context.target(args.to())),
                         context.hosts().stream().flatMap(host -> context.runs(host).stream()))
                 // The start checks see the patch release of a kept binary.
-                .filter(release -> !ArchiveVersionReader.isMinor(release) && !KeptAuthentication.allows(release))
+                .filter(release -> !ArchiveVersionReader.isMinor(release)
+                        && !EtcdVersions.MATCHING_PERMISSION_CHECKS.includes(release))
                 .forEach(release -> found.add(new ClusterProblem(
                         "the cluster",
                         "authentication cannot stay on with " + release + ", only with " + KeptAuthentication.RELEASES,
@@ -225,8 +226,8 @@ final class PreflightChecks {
             found.add(new ClusterProblem(
                     "the cluster",
                     "a downgrade is enabled, and its 3.5 members "
-                            + (step.to().equals(OLDEST)
-                                    ? "would stop as soon as one runs " + OLDEST
+                            + (EtcdVersions.DOWNGRADE_BY_OPTION.includes(step.to())
+                                    ? "would stop as soon as one runs " + step.to()
                                     : "cannot restart until it is cancelled"),
                     PendingDowngradeProbe.CANCEL_HELP));
         } else if (context.pending() == DowngradeStatus.UNKNOWN
@@ -242,7 +243,8 @@ final class PreflightChecks {
     /** Whether the step is between 3.4 and 3.5, in either direction. */
     private boolean crossesOldest() {
         return !step.from().equals(step.to())
-                && (step.from().equals(OLDEST) || step.to().equals(OLDEST));
+                && (EtcdVersions.DOWNGRADE_BY_OPTION.includes(step.from())
+                        || EtcdVersions.DOWNGRADE_BY_OPTION.includes(step.to()));
     }
 
     private ClusterProblem learner(ListedMember member) {

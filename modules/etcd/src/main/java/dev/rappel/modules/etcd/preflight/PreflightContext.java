@@ -27,6 +27,7 @@ import dev.rappel.modules.etcd.host.start.StartFindings;
 import dev.rappel.modules.etcd.rpc.AuthStatus;
 import dev.rappel.modules.etcd.rpc.DowngradeStatus;
 import dev.rappel.modules.etcd.rpc.EtcdClient;
+import dev.rappel.modules.etcd.version.EtcdVersions;
 import dev.rappel.modules.etcd.version.MinorVersion;
 import java.util.ArrayList;
 import java.util.List;
@@ -53,13 +54,6 @@ record PreflightContext(
         Optional<ClusterProblem> release) {
 
     private static final double NANOS = 1e9;
-    private static final MinorVersion OLDEST = new MinorVersion(3, 4);
-
-    /**
-     * The first 3.4 patch release that does not crash when a 3.5 member of its cluster receives an AuthStatus
-     * request.
-     */
-    private static final int READS_AUTH_STATUS = 31;
 
     PreflightContext {
         hosts = List.copyOf(hosts);
@@ -160,10 +154,10 @@ record PreflightContext(
             HostReport seen = hosts.get(i);
             Optional<VersionNumber> version = version(cluster, seen)
                     .or(() -> seen.member().flatMap(DiscoveredMember::installed))
-                    .filter(v -> MinorVersion.of(v).equals(OLDEST));
+                    .filter(EtcdVersions.NO_AUTH_STATUS::includes);
             if (version.isPresent()) {
                 oldest.add(all.get(i));
-                fragile |= version.get().patch() < READS_AUTH_STATUS;
+                fragile |= EtcdVersions.AUTH_STATUS_CRASH.includes(version.get());
             }
         }
         List<HostAccess> healthy = cluster.voters(all).stream().limit(1).toList();

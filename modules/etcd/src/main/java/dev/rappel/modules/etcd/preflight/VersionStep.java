@@ -3,6 +3,7 @@ package dev.rappel.modules.etcd.preflight;
 import dev.rappel.engine.value.VersionNumber;
 import dev.rappel.modules.etcd.cluster.ClusterProblem;
 import dev.rappel.modules.etcd.host.binary.ArchiveVersionReader;
+import dev.rappel.modules.etcd.version.EtcdVersions;
 import dev.rappel.modules.etcd.version.MinimumPatches;
 import dev.rappel.modules.etcd.version.MinorVersion;
 import java.util.ArrayList;
@@ -94,8 +95,8 @@ record VersionStep(MinorVersion from, MinorVersion to, boolean walkable, List<Cl
 
     /** Whether the step leads from 3.5 to 3.4 or back. */
     boolean involves34() {
-        MinorVersion oldest = new MinorVersion(3, 4);
-        return from.isNextTo(to) && (from.equals(oldest) || to.equals(oldest));
+        return from.isNextTo(to)
+                && (EtcdVersions.DOWNGRADE_BY_OPTION.includes(from) || EtcdVersions.DOWNGRADE_BY_OPTION.includes(to));
     }
 
     private static MinorVersion farthest(TreeSet<MinorVersion> others, MinorVersion to) {

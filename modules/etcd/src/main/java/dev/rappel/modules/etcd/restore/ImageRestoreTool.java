@@ -7,7 +7,7 @@ import dev.rappel.modules.SafetyQuery;
 import dev.rappel.modules.ScriptFactory;
 import dev.rappel.modules.etcd.host.member.DiscoveredMember;
 import dev.rappel.modules.etcd.host.member.MemberScripts;
-import dev.rappel.modules.etcd.snapshot.RestoreCommand;
+import dev.rappel.modules.etcd.version.EtcdVersions;
 import dev.rappel.modules.etcd.version.MinorVersion;
 import java.util.List;
 import java.util.Optional;
@@ -47,7 +47,7 @@ record ImageRestoreTool(String image, VersionNumber version, Optional<String> en
     }
 
     boolean canBumpRevision() {
-        return RestoreCommand.canBumpRevision(version);
+        return EtcdVersions.BUMP_REVISION.includes(version);
     }
 
     /** Returns the shell functions that {@link #command} needs. */

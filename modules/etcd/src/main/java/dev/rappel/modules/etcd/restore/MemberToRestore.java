@@ -15,6 +15,7 @@ import dev.rappel.modules.etcd.host.member.MemberDiscovery;
 import dev.rappel.modules.etcd.rpc.Endpoint;
 import dev.rappel.modules.etcd.rpc.ListedMember;
 import dev.rappel.modules.etcd.snapshot.SnapshotSummary;
+import dev.rappel.modules.etcd.version.EtcdVersions;
 import dev.rappel.modules.etcd.version.MinorVersion;
 import java.util.HashMap;
 import java.util.List;
@@ -35,7 +36,6 @@ record MemberToRestore(
         StoredData data,
         Optional<PeerUrlChoice.Result> peer) {
     private static final long KIB = 1024;
-    private static final MinorVersion FIRST_WITH_STORAGE_VERSION = new MinorVersion(3, 6);
 
     /**
      * The number of copies that need disk space: the uploaded snapshot and the data restored from it. The current
@@ -414,7 +414,7 @@ record MemberToRestore(
      * regardless.
      */
     private static boolean isTooNew(MinorVersion data, MinorVersion etcd) {
-        return etcd.compareTo(FIRST_WITH_STORAGE_VERSION) >= 0 && data.compareTo(etcd) > 0;
+        return EtcdVersions.STORAGE_VERSION.includes(etcd) && data.compareTo(etcd) > 0;
     }
 
     private Optional<ClusterProblem> problem(String seen, String help) {

@@ -2,6 +2,7 @@ package dev.rappel.modules.etcd.restore;
 
 import dev.rappel.modules.etcd.host.member.DiscoveredMember;
 import dev.rappel.modules.etcd.host.member.DiscoveredMember.Binary;
+import dev.rappel.modules.etcd.version.EtcdVersions;
 import dev.rappel.modules.etcd.version.MinorVersion;
 import java.util.Map;
 import java.util.Optional;
@@ -10,7 +11,6 @@ import java.util.stream.Stream;
 /** Finds a binary on a host that can restore a snapshot for its etcd. */
 final class RestoreTool {
     private static final String STAGING_DIRECTORY = "/var/lib/rappel/etcd/";
-    private static final MinorVersion LAST_RESTORING_ETCDCTL = new MinorVersion(3, 5);
 
     private RestoreTool() {}
 
@@ -18,7 +18,7 @@ final class RestoreTool {
     static Optional<String> find(DiscoveredMember member) {
         return member.installedMinor()
                 .flatMap(minor -> find(member, "etcdutl", minor)
-                        .or(() -> minor.compareTo(LAST_RESTORING_ETCDCTL) <= 0
+                        .or(() -> EtcdVersions.ETCDCTL_RESTORE.includes(minor)
                                 ? find(member, "etcdctl", minor)
                                 : Optional.empty()));
     }

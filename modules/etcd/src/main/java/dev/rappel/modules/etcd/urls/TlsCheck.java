@@ -10,7 +10,7 @@ import dev.rappel.modules.etcd.cluster.ClusterState;
 import dev.rappel.modules.etcd.cluster.ProcessOptionsReader;
 import dev.rappel.modules.etcd.host.peer.PeerUrlUpdate;
 import dev.rappel.modules.etcd.rpc.Endpoint;
-import dev.rappel.modules.etcd.version.EtcdFix;
+import dev.rappel.modules.etcd.version.EtcdVersions;
 import dev.rappel.modules.tls.CertificateChainCheck;
 import java.util.ArrayList;
 import java.util.List;
@@ -38,7 +38,7 @@ record TlsCheck(ClusterState cluster, SequencedMap<MemberUrls, TlsSteps> steps, 
                         "replace that option with certificates by hand"));
             }
         }
-        Optional<VersionNumber> racy = member.member().installed().filter(EtcdFix.SHARED_PORT::isMissingIn);
+        Optional<VersionNumber> racy = member.member().installed().filter(EtcdVersions.SHARED_PORT_RACE::includes);
         if (racy.isPresent() && !TlsSteps.offersTls(member)) {
             return Optional.of(member.problem(
                     "etcd %s may lock plain clients out when it offers TLS on their port"

@@ -8,11 +8,6 @@ import java.util.Optional;
  * members.
  */
 public record MinorVersion(long major, long minor) implements Comparable<MinorVersion> {
-    private static final MinorVersion OLDEST = new MinorVersion(3, 4);
-    private static final MinorVersion NEWEST = new MinorVersion(3, 7);
-
-    /** The first 3.4 patch release that supports a downgrade from 3.5 (etcd.io/docs: downgrade to 3.4). */
-    private static final int FIRST_DOWNGRADE_PATCH = 32;
 
     /** Returns the minor version of a full version. */
     public static MinorVersion of(VersionNumber version) {
@@ -22,14 +17,6 @@ public record MinorVersion(long major, long minor) implements Comparable<MinorVe
     /** Parses {@code 3.6} or {@code 3.6.14}; empty for anything else. */
     public static Optional<MinorVersion> parse(String text) {
         return VersionNumber.parse(text).filter(v -> v.parts().size() >= 2).map(MinorVersion::of);
-    }
-
-    /**
-     * Whether this is a 3.4 release that must never run on data that a newer etcd has opened. It leaves stale 3.5
-     * metadata behind, which the next 3.5 would trust (etcd-io/etcd#13514).
-     */
-    public static boolean isOneWay(VersionNumber release) {
-        return of(release).equals(OLDEST) && release.patch() < FIRST_DOWNGRADE_PATCH;
     }
 
     /** Whether the two minor versions are adjacent. */
@@ -58,13 +45,15 @@ public record MinorVersion(long major, long minor) implements Comparable<MinorVe
                 : Optional.empty();
     }
 
-    private boolean isSupported() {
-        return compareTo(OLDEST) >= 0 && compareTo(NEWEST) <= 0;
+    public boolean isSupported() {
+        return compareTo(EtcdVersions.OLDEST) >= 0 && compareTo(EtcdVersions.NEWEST) <= 0;
     }
 
     /** Returns the bundled playbook that rolls a downgraded cluster back to this version. */
     public String rollbackPlaybook() {
-        return equals(NEWEST) ? "etcd-downgrade-cancel.yml" : "etcd-back-to-" + this + ".yml";
+        return EtcdVersions.ROLLBACK_BY_CANCEL_PLAYBOOK.includes(this)
+                ? "etcd-downgrade-cancel.yml"
+                : "etcd-back-to-" + this + ".yml";
     }
 
     @Override

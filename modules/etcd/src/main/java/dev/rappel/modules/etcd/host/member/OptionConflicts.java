@@ -6,6 +6,7 @@ import dev.rappel.modules.etcd.config.FileValueCheck;
 import dev.rappel.modules.etcd.config.MemberConfig;
 import dev.rappel.modules.etcd.config.OptionValueCheck;
 import dev.rappel.modules.etcd.config.SettingLocation;
+import dev.rappel.modules.etcd.version.EtcdVersions;
 import dev.rappel.modules.etcd.version.MinorVersion;
 import java.util.List;
 import java.util.Optional;
@@ -43,7 +44,6 @@ public record OptionConflicts(MemberConfig config) {
     private static final Pattern RETENTION = Pattern.compile("\\d+|([0-9.]+(ns|us|µs|ms|s|m|h))+");
 
     private static final long MAX_ELECTION_TIMEOUT_MS = 50_000;
-    private static final MinorVersion NEEDS_MAPPING = new MinorVersion(3, 6);
     private static final String HELP = "fix the option, then run again";
 
     /**
@@ -102,7 +102,7 @@ public record OptionConflicts(MemberConfig config) {
      */
     private static Optional<HostProblem> emptyMapping(MinorVersion minor, MemberConfig config) {
         return config.setting("peer-transport-security")
-                .filter(_ -> minor.compareTo(NEEDS_MAPPING) >= 0)
+                .filter(_ -> EtcdVersions.REJECTS_EMPTY_PEER_SECURITY.includes(minor))
                 .map(s -> new HostProblem(
                         s.location().at() + " is empty, which etcd rejects at startup",
                         "remove the empty section, or add its keys"));

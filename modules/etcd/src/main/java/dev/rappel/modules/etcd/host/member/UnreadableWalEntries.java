@@ -6,6 +6,7 @@ import dev.rappel.engine.value.VersionNumber;
 import dev.rappel.modules.SafetyQuery;
 import dev.rappel.modules.etcd.config.MemberConfig;
 import dev.rappel.modules.etcd.host.member.DiscoveredMember.DataDirectory;
+import dev.rappel.modules.etcd.version.EtcdVersions;
 import dev.rappel.modules.etcd.version.MinorVersion;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -22,8 +23,6 @@ import java.util.regex.Pattern;
  */
 public final class UnreadableWalEntries {
     private static final Duration TIMEOUT = Duration.ofMinutes(2);
-    private static final MinorVersion AFFECTED_MINOR = new MinorVersion(3, 7);
-    private static final int FIRST_FIXED_PATCH = 4;
 
     /**
      * The {@link #isInLog} pattern for requests that set member attributes or the cluster version.
@@ -84,7 +83,7 @@ public final class UnreadableWalEntries {
 
     /** Whether this version crashes on WAL entries written by 3.5. */
     public static boolean isAffected(VersionNumber version) {
-        return MinorVersion.of(version).equals(AFFECTED_MINOR) && version.patch() < FIRST_FIXED_PATCH;
+        return EtcdVersions.LEGACY_WAL_ENTRY_CRASH.includes(version);
     }
 
     /**

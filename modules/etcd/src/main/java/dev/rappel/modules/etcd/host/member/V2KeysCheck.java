@@ -4,6 +4,7 @@ import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.modules.SafetyQuery;
 import dev.rappel.modules.etcd.host.member.DiscoveredMember.DataDirectory;
+import dev.rappel.modules.etcd.version.EtcdVersions;
 import dev.rappel.modules.etcd.version.MinorVersion;
 import java.time.Duration;
 import java.util.Optional;
@@ -16,7 +17,6 @@ import java.util.OptionalLong;
  */
 public final class V2KeysCheck {
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
-    private static final MinorVersion LAST_V2_MINOR = new MinorVersion(3, 5);
 
     /**
      * Raft snapshots store v2 keys as JSON: members under /0, keys under /1, users and roles under
@@ -32,8 +32,8 @@ public final class V2KeysCheck {
     public static final String IN_LOG = "PUT\\032./[12]/|(QGET|POST|DELETE)\\032";
 
     public static final HostProblem PROBLEM = new HostProblem(
-            "the member's data contains v2 keys or its WAL contains v2 requests, so etcd " + LAST_V2_MINOR.next()
-                    + " would not start",
+            "the member's data contains v2 keys or its WAL contains v2 requests, so etcd "
+                    + EtcdVersions.V2_STORE.lastMinor().next() + " would not start",
             "delete the keys with etcdctl 3.5 or older (ETCDCTL_API=2 etcdctl ls, rm --recursive,"
                     + " user remove, role remove), which requires enable-v2 on the members; then"
                     + " restart all members without enable-v2 and with snapshot-count=10, write 20 keys, and run this playbook again");
@@ -50,7 +50,7 @@ public final class V2KeysCheck {
      * the keys are only in the WAL, and empty if there are none.
      */
     public static OptionalLong size(HostAccess host, DiscoveredMember member) throws Failure, InterruptedException {
-        Optional<MinorVersion> running = member.runningMinor().filter(minor -> minor.compareTo(LAST_V2_MINOR) <= 0);
+        Optional<MinorVersion> running = member.runningMinor().filter(EtcdVersions.V2_STORE::includes);
         if (running.isEmpty()) {
             return OptionalLong.empty();
         }

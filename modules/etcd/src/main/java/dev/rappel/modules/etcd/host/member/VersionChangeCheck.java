@@ -5,6 +5,7 @@ import dev.rappel.modules.etcd.config.ConfigTranslation;
 import dev.rappel.modules.etcd.config.ConfigTranslator;
 import dev.rappel.modules.etcd.config.MemberConfig;
 import dev.rappel.modules.etcd.config.UnsupportedVersion;
+import dev.rappel.modules.etcd.version.EtcdVersions;
 import dev.rappel.modules.etcd.version.MinorVersion;
 import java.util.ArrayList;
 import java.util.List;
@@ -48,7 +49,8 @@ public final class VersionChangeCheck {
         if (!ConfigTranslator.supports(from, to)) {
             found.add(new HostProblem(
                     "cannot change directly from etcd " + from + " to " + to,
-                    "change one minor version at a time, between 3.4 and 3.7"));
+                    "change one minor version at a time, between %s and %s"
+                            .formatted(EtcdVersions.OLDEST, EtcdVersions.NEWEST)));
             return found;
         }
         if (!member.binaries().containsKey("etcd")) {

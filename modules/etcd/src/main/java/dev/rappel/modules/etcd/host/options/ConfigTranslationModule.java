@@ -28,6 +28,7 @@ import dev.rappel.modules.etcd.host.member.MemberDiscovery;
 import dev.rappel.modules.etcd.host.member.MemberScripts;
 import dev.rappel.modules.etcd.host.member.PreviousMinorConfig;
 import dev.rappel.modules.etcd.host.start.PlannedConfigFiles;
+import dev.rappel.modules.etcd.version.EtcdVersions;
 import dev.rappel.modules.etcd.version.MinorVersion;
 import dev.rappel.modules.systemd.PlannedUnitState;
 import java.nio.charset.StandardCharsets;
@@ -101,7 +102,8 @@ public final class ConfigTranslationModule implements Module<ConfigTranslationAr
         if (!ConfigTranslator.supports(from.get(), to)) {
             return new Change.Blocked<>(
                     "cannot translate the configuration from etcd " + from.get() + " to " + to,
-                    "change one minor version at a time, between 3.4 and 3.7");
+                    "change one minor version at a time, between %s and %s"
+                            .formatted(EtcdVersions.OLDEST, EtcdVersions.NEWEST));
         }
         Optional<PreviousMinorConfig> before = PreviousMinorConfig.of(member, from.get(), to);
         if (before.isPresent()) {

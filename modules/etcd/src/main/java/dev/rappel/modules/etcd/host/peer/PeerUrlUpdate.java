@@ -18,7 +18,7 @@ import dev.rappel.modules.etcd.host.member.MemberDiscovery;
 import dev.rappel.modules.etcd.rpc.Endpoint;
 import dev.rappel.modules.etcd.rpc.EtcdClient;
 import dev.rappel.modules.etcd.rpc.ListedMember;
-import dev.rappel.modules.etcd.version.EtcdFix;
+import dev.rappel.modules.etcd.version.EtcdVersions;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -61,7 +61,7 @@ public record PeerUrlUpdate(
     public static Optional<HostProblem> promotion(ClusterState cluster, ListedMember entry) {
         return cluster.answered().stream()
                 .flatMap(answered -> VersionNumber.parse(answered.status().version()).stream())
-                .filter(version -> entry.learner() && EtcdFix.LEARNER_UPDATE.isMissingIn(version))
+                .filter(version -> entry.learner() && EtcdVersions.LEARNER_UPDATE_PROMOTES.includes(version))
                 .findFirst()
                 .map(version -> new HostProblem(
                         "it is a learner, which etcd %s would promote when its peer URL changes"

@@ -8,6 +8,7 @@ import dev.rappel.modules.etcd.config.ConfigTranslator;
 import dev.rappel.modules.etcd.config.MemberConfig;
 import dev.rappel.modules.etcd.config.UnitSettings;
 import dev.rappel.modules.etcd.host.member.DiscoveredMember;
+import dev.rappel.modules.etcd.version.EtcdVersions;
 import dev.rappel.modules.etcd.version.MinorVersion;
 import java.util.Comparator;
 import java.util.List;
@@ -35,9 +36,6 @@ public record MemberStart(
         Map<StartInput, StartInput.Certainty> uncertain,
         Optional<Directories> lastSeen,
         List<String> peerUrls) {
-
-    /** The options that matter without a version are spelled alike in all. */
-    private static final MinorVersion ANY_MINOR = new MinorVersion(3, 6);
 
     /** What the caller knows about a start. */
     public enum Trait {
@@ -74,7 +72,7 @@ public record MemberStart(
 
     static MemberStart of(Occasion occasion, DiscoveredMember member, Optional<VersionNumber> version) {
         MinorVersion minor =
-                version.map(MinorVersion::of).or(member::runningMinor).orElse(ANY_MINOR);
+                version.map(MinorVersion::of).or(member::runningMinor).orElse(EtcdVersions.FALLBACK);
         return of(occasion, member, member.config(minor), version);
     }
 

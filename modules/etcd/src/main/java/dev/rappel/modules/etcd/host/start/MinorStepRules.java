@@ -9,6 +9,7 @@ import dev.rappel.modules.etcd.cluster.ClusterQuery;
 import dev.rappel.modules.etcd.host.member.HostProblem;
 import dev.rappel.modules.etcd.host.member.UnreadableWalEntries;
 import dev.rappel.modules.etcd.host.member.V2KeysCheck;
+import dev.rappel.modules.etcd.version.EtcdVersions;
 import dev.rappel.modules.etcd.version.MinimumPatches;
 import dev.rappel.modules.etcd.version.MinorVersion;
 import java.util.ArrayList;
@@ -18,8 +19,6 @@ import java.util.stream.Stream;
 
 /** The conditions of single steps between minor versions. */
 final class MinorStepRules {
-    private static final MinorVersion V3_4 = new MinorVersion(3, 4);
-    private static final MinorVersion V3_5 = V3_4.next();
 
     private static final String SNAPSHOT_HELP =
             "first run the task `etcd.raft_snapshot: {version: \"3.4\"}` on the cluster";
@@ -50,8 +49,8 @@ final class MinorStepRules {
     /** See {@link V2KeysCheck}. */
     static List<Fault> v2Data(MemberStart start, StartProbe probe) throws Failure, InterruptedException {
         Optional<MinorVersion> from =
-                start.minor().filter(to -> to.compareTo(V3_5) > 0).isPresent()
-                        ? leftMinor(start, probe).filter(minor -> minor.compareTo(V3_5) <= 0)
+                start.minor().filter(to -> !EtcdVersions.V2_STORE.includes(to)).isPresent()
+                        ? leftMinor(start, probe).filter(EtcdVersions.V2_STORE::includes)
                         : Optional.empty();
         if (from.isEmpty()) {
             return List.of();
@@ -64,7 +63,7 @@ final class MinorStepRules {
                                 data.get().directories().data(),
                                 data.get().snapshot()))
                 // The WAL of 3.4 may have been purged by the time that the step from 3.5 begins.
-                || (from.get().equals(V3_5) && replays(probe, V2KeysCheck.IN_LOG));
+                || (from.get().equals(EtcdVersions.V2_STORE.lastMinor()) && replays(probe, V2KeysCheck.IN_LOG));
         boolean skipped = start.option("v2-deprecation").equals(Optional.of("write-only-skip-check"));
         return found
                 ? List.of(
@@ -90,17 +89,21 @@ final class MinorStepRules {
 
     /** 3.4 does not know the field in which 3.5 logs a password, nor the keys of 3.5 that restrict certificates. */
     static List<Fault> accessControl(MemberStart start, StartProbe probe) throws Failure, InterruptedException {
-        if (start.minor().filter(V3_4::equals).isPresent()
+        if (start.minor().filter(EtcdVersions.PLAINTEXT_PASSWORD_LOG::includes).isPresent()
                 && probe.nextData().filter(data -> !data.hasWal()).isPresent()) {
             return replayedPasswords(probe);
         }
-        if (start.minor().filter(to -> to.compareTo(V3_5) <= 0).isEmpty()
+        if (start.minor()
+                        .filter(EtcdVersions.ACCESS_CONTROL_TRANSITION::includes)
+                        .isEmpty()
                 || leftMinor(start, probe)
-                        .filter(from -> from.compareTo(V3_5) <= 0)
+                        .filter(EtcdVersions.ACCESS_CONTROL_TRANSITION::includes)
                         .isEmpty()) {
             return List.of();
         }
-        boolean down = start.minor().get().equals(V3_4) && start.occasion() != Occasion.ROLLBACK;
+        boolean down =
+                EtcdVersions.PLAINTEXT_PASSWORD_LOG.includes(start.minor().get())
+                        && start.occasion() != Occasion.ROLLBACK;
         List<Fault> faults = new ArrayList<>();
         // The database is read, because 3.4 before 3.4.31 crashes when a 3.5 peer is asked for this.
         if (probe.nextDatabase().filter(database -> database.summary().auth()).isPresent()) {
@@ -139,7 +142,7 @@ final class MinorStepRules {
         }
         boolean compared = Stream.concat(start.version().stream(), start.member().runningVersion().stream())
                 .filter(release -> release.parts().size() > 2)
-                .allMatch(KeptAuthentication::allows);
+                .allMatch(EtcdVersions.MATCHING_PERMISSION_CHECKS::includes);
         return compared
                 ? Fault.advice(new HostProblem(
                         what, "set no password meanwhile; the bundled playbooks check that with etcd.password_watch"))

@@ -2,6 +2,7 @@ package dev.rappel.modules.etcd.host.start;
 
 import dev.rappel.engine.text.Failure;
 import dev.rappel.modules.etcd.host.member.HostProblem;
+import dev.rappel.modules.etcd.version.EtcdVersions;
 import dev.rappel.modules.etcd.version.MinorVersion;
 import java.io.ByteArrayInputStream;
 import java.security.cert.CRLException;
@@ -19,8 +20,6 @@ import java.util.Optional;
  * it refuse every connection that presents a certificate (client/pkg/transport/listener_tls.go, checkCRL).
  */
 final class RevocationListRule implements StartRule {
-    /** From this version on etcd uses x509.ParseRevocationList, which takes only v2 CRLs in DER. */
-    private static final MinorVersion DER_ONLY = new MinorVersion(3, 6);
 
     private static final long MAX_BYTES = 64 << 20;
     private static final byte DER_SEQUENCE = 0x30;
@@ -67,7 +66,7 @@ final class RevocationListRule implements StartRule {
         } catch (CRLException | CertificateException e) {
             return Optional.of(new HostProblem(file + " is not a CRL" + effect, "replace it with a valid one"));
         }
-        if (minor.compareTo(DER_ONLY) < 0) {
+        if (!EtcdVersions.DER_ONLY_CRL.includes(minor)) {
             return Optional.empty();
         }
         if (list.getVersion() < 2) {

@@ -8,6 +8,7 @@ import dev.rappel.modules.etcd.cluster.ProcessOptionsReader;
 import dev.rappel.modules.etcd.host.member.HostProblem;
 import dev.rappel.modules.etcd.host.member.UnreadableWalEntries;
 import dev.rappel.modules.etcd.rpc.DowngradeStatus;
+import dev.rappel.modules.etcd.version.EtcdVersions;
 import dev.rappel.modules.etcd.version.MinorVersion;
 import java.util.List;
 import java.util.Optional;
@@ -15,8 +16,6 @@ import java.util.stream.Stream;
 
 /** Checks that the binary can start on the version of the member's data. */
 final class VersionRule implements StartRule {
-    private static final MinorVersion V3_4 = new MinorVersion(3, 4);
-    private static final MinorVersion V3_5 = V3_4.next();
     private static final String COMPATIBILITY = "next-cluster-version-compatible";
 
     @Override
@@ -34,12 +33,14 @@ final class VersionRule implements StartRule {
         Optional<Fault> fault;
         if (!next.equals(data.get()) && !next.isNextTo(data.get())) {
             fault = Optional.of(skippedMinor(start, probe, data.get(), next));
-        } else if (next.equals(V3_4)) {
+        } else if (EtcdVersions.DOWNGRADE_BY_OPTION.includes(next)) {
             fault = compatibility(start, probe, data.get());
         } else if (next.compareTo(data.get()) < 0) {
             fault = downgradeNotEnabled(probe, data.get(), next);
         } else {
-            fault = sameMinor && next.equals(V3_5) ? hiddenDowngrade(start, probe) : Optional.empty();
+            fault = sameMinor && EtcdVersions.HIDDEN_DOWNGRADE.includes(next)
+                    ? hiddenDowngrade(start, probe)
+                    : Optional.empty();
         }
         if (fault.isPresent() && !sameMinor && startsOnAnySnapshot(probe, data.get(), next)) {
             return List.of(Fault.advice(fault.get().problem()));
@@ -67,7 +68,7 @@ final class VersionRule implements StartRule {
     private static boolean startsOnAnySnapshot(StartProbe probe, MinorVersion data, MinorVersion next)
             throws Failure, InterruptedException {
         Optional<NextData> stored = probe.nextData();
-        return (next.compareTo(data) > 0 || next.compareTo(V3_5) <= 0)
+        return (next.compareTo(data) > 0 || !EtcdVersions.STORAGE_VERSION.includes(next))
                 && stored.isPresent()
                 && probe.nextDatabase().filter(stored.get()::isFreshlyRestored).isPresent();
     }
@@ -110,19 +111,20 @@ final class VersionRule implements StartRule {
                 .value(COMPATIBILITY)
                 .filter(ProcessOptionsReader::isOn)
                 .isPresent();
-        if (start.isUnchanged() || (configured && !MinorVersion.isOneWay(version))) {
+        if (start.isUnchanged() || (configured && !EtcdVersions.ONE_WAY_UPGRADE.includes(version))) {
             return Optional.empty();
         }
         boolean known = start.config().parseError().isEmpty();
-        if (data.equals(V3_5) || start.member().runningMinor().equals(Optional.of(V3_5))) {
+        MinorVersion successor = EtcdVersions.DOWNGRADE_BY_OPTION.lastMinor().next();
+        if (data.equals(successor) || start.member().runningMinor().equals(Optional.of(successor))) {
             // While the cluster is still at 3.4, it would start, but leave metadata that a later 3.5 trusts.
             return Optional.of(Fault.harmIf(
-                            known && data.equals(V3_5),
+                            known && data.equals(successor),
                             new HostProblem(
                                     "etcd " + version.written() + " cannot start on 3.5 data without " + COMPATIBILITY
                                             + (configured ? ", which needs 3.4.32" : ""),
                                     "to downgrade, run etcd-downgrade-3.5-to-3.4.yml; to stay at 3.5, reinstall 3.5: "
-                                            + V3_5.rollbackPlaybook()))
+                                            + successor.rollbackPlaybook()))
                     .restingOn(StartInput.OPTIONS));
         }
         return known && !configured && MinorStepRules.replays(probe, UnreadableWalEntries.VERSION_3_5)
