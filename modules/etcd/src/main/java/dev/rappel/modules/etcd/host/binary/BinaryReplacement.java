@@ -131,7 +131,7 @@ record BinaryReplacement(LocalReleaseCache releases) implements VersionReplaceme
                         Act.Kind.CHANGE,
                         old.path(),
                         difference + (name.equals("etcd") ? namingWarning(state, before) : ""),
-                        MemberScripts.run("activate.sh", TIMEOUT, old.path(), source, kept(old)))
+                        MemberScripts.run("activate.sh", TIMEOUT, old.path(), source, kept(old), old.sha256()))
                 .withDetails(versions);
     }
 

@@ -1,5 +1,5 @@
 # Puts a staged program in the place of an installed one. $1 its path, $2 the staged one, $3 where
-# the old one stays
+# the old one stays, $4 its digest
 # include: ./binaries.sh
 # include: attributes.sh
 new=$1.rappel-new
@@ -18,4 +18,4 @@ if [ ! -L "$1" ] || [ ! "$1" -ef "$3" ]; then
   rm -f -- "$3"
   ln -L -- "$1" "$3" 2>/dev/null || copy_file "$1" "$3" || exit
 fi
-note_digest "$3" && replace_files "$new" "$1"
+note_digest "$3" "${4-}" && replace_files "$new" "$1"

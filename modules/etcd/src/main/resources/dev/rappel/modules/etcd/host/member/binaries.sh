@@ -5,9 +5,10 @@ binary_digest() {
   sum=$(nice -n 10 openssl dgst -sha256 -r 2>/dev/null < "$1" || nice -n 10 sha256sum < "$1") && sum=${sum%% *}
 }
 
-# Records the digest of the kept binary $1.
+# Records the digest of the kept binary $1, which is $2 if discovery has computed it.
 note_digest() {
-  binary_digest "$1" && echo "$sum" > "${1%/*}/.${1##*/}.rappel-sha256" && flush "$1" "${1%/*}/.${1##*/}.rappel-sha256"
+  sum=${2-}
+  [ -n "$sum" ] || binary_digest "$1" && echo "$sum" > "${1%/*}/.${1##*/}.rappel-sha256" && flush "$1" "${1%/*}/.${1##*/}.rappel-sha256"
 }
 
 forget_digest() { rm -f -- "${1%/*}/.${1##*/}.rappel-sha256"; }

@@ -43,10 +43,21 @@ key() {
   h=
   [ -z "$k" ] || known
 }
+# Sets h if the binary $1, whose key is k, is a copy of a staged one that is known. Comparing costs less than hashing.
+known_as_staged() {
+  [ -n "$k" ] && [ -x "$1" ] || return 0
+  own_key=$k
+  for staged in /var/lib/rappel/etcd/*/"${1##*/}"; do
+    [ -f "$staged" ] && key "$staged" && [ -n "$h" ] && cmp -s -- "$1" "$staged" 2>/dev/null && break
+    h=
+  done
+  k=$own_key
+}
 # Sets s to the SHA-256 of a program and v to its version. A file that was looked at earlier in this
 # run, and has not changed since, is not read again. $1 the file, $2 how to ask for the version
 look() {
   key "$1"
+  [ -n "$h" ] || known_as_staged "$1"
   if [ -n "$h" ]; then
     s=${h%% *}
     v=${h#* }
