@@ -132,12 +132,16 @@ final class TunnelChannel implements ByteChannel {
         if (!into.hasRemaining()) {
             return 0;
         }
-        byte[] chunk = new byte[Math.min(into.remaining(), 16 * 1024)];
+        if (!into.hasArray()) {
+            ByteBuffer heap = ByteBuffer.allocate(into.remaining());
+            int count = read(heap);
+            into.put(heap.flip());
+            return count;
+        }
         try {
-            int count = channel.getInputStream().read(chunk);
-            if (count > 0) {
-                into.put(chunk, 0, count);
-            }
+            int count =
+                    channel.getInputStream().read(into.array(), into.arrayOffset() + into.position(), into.remaining());
+            into.position(into.position() + Math.max(0, count));
             return count;
         } catch (InterruptedIOException e) {
             throw interrupted();

@@ -1,6 +1,5 @@
 package net.schmizz.sshj.transport;
 
-import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.SocketTimeoutException;
@@ -14,6 +13,11 @@ import java.net.SocketTimeoutException;
  */
 public final class Reader extends Thread {
     private static final int BUFFER_SIZE = 16 << 10;
+
+    /** A connection that has received this much, as for a snapshot, gets a buffer that saves system calls. */
+    private static final long BULK_THRESHOLD = 8 << 20;
+
+    private static final int BULK_BUFFER_SIZE = 128 << 10;
 
     private final TransportImpl transport;
 
@@ -29,9 +33,7 @@ public final class Reader extends Thread {
     @Override
     public void run() {
         try {
-            // The decoder wants a packet's first bytes before it can say how many there are.
-            InputStream in = new BufferedInputStream(transport.getConnInfo().in, BUFFER_SIZE);
-            read(in, transport.getDecoder());
+            read(transport.getConnInfo().in, transport.getDecoder());
         } catch (IOException | RuntimeException e) {
             if (!isInterrupted()) { // else somebody has ended the connection
                 transport.die(e);
@@ -40,19 +42,31 @@ public final class Reader extends Thread {
     }
 
     private void read(InputStream in, Decoder decoder) throws IOException {
+        byte[] buffer = new byte[BUFFER_SIZE];
         byte[] piece = new byte[BUFFER_SIZE];
+        long total = 0;
         int needed = 1;
         while (!isInterrupted()) {
             int count;
             try {
-                count = in.read(piece, 0, Math.min(needed, BUFFER_SIZE));
+                count = in.read(buffer);
             } catch (SocketTimeoutException quiet) {
                 continue;
             }
             if (count < 0) {
                 throw new TransportException("the other side has closed the connection");
             }
-            needed = decoder.received(piece, count);
+            // The decoder takes no more than it has asked for, and only from the start of an array.
+            for (int offset = 0; offset < count && !isInterrupted(); ) {
+                int length = Math.min(Math.min(needed, piece.length), count - offset);
+                System.arraycopy(buffer, offset, piece, 0, length);
+                needed = decoder.received(piece, length);
+                offset += length;
+            }
+            total += count;
+            if (total > BULK_THRESHOLD && buffer.length < BULK_BUFFER_SIZE) {
+                buffer = new byte[BULK_BUFFER_SIZE];
+            }
         }
     }
 }

@@ -22,6 +22,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.ByteChannel;
 import java.time.Duration;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -43,7 +44,11 @@ public final class NettyBridge implements AutoCloseable {
         ByteChannel open() throws Failure, InterruptedException;
     }
 
-    private static final int BUFFER_BYTES = 64 << 10;
+    private static final int BUFFER_BYTES = 16 << 10;
+
+    /** For a connection that has filled the small buffer. Each read costs two switches between threads. */
+    private static final int BULK_BUFFER_BYTES = 256 << 10;
+
     private static final byte[] END = new byte[0];
 
     private final EventLoopGroup group =
@@ -183,11 +188,14 @@ public final class NettyBridge implements AutoCloseable {
                 ByteBuffer buffer = ByteBuffer.allocate(BUFFER_BYTES);
                 while (channel.read(buffer) >= 0) {
                     buffer.flip();
-                    ChannelFuture passed = context.writeAndFlush(Unpooled.copiedBuffer(buffer));
+                    ChannelFuture passed = context.writeAndFlush(
+                            Unpooled.wrappedBuffer(Arrays.copyOf(buffer.array(), buffer.limit())));
                     if (!context.channel().isWritable()) {
                         passed.sync(); // backpressure for large transfers such as snapshots
                     }
-                    buffer.clear();
+                    buffer = buffer.limit() == buffer.capacity() && buffer.capacity() < BULK_BUFFER_BYTES
+                            ? ByteBuffer.allocate(BULK_BUFFER_BYTES)
+                            : buffer.clear();
                 }
             } catch (Failure | IOException | RuntimeException e) {
                 // The connection is closed; Netty notifies pending callers.

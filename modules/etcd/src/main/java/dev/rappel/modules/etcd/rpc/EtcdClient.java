@@ -22,15 +22,12 @@ import io.etcd.jetcd.api.MoveLeaderRequest;
 import io.etcd.jetcd.api.PutRequest;
 import io.etcd.jetcd.api.RangeRequest;
 import io.etcd.jetcd.api.ResponseHeader;
-import io.etcd.jetcd.api.SnapshotRequest;
-import io.etcd.jetcd.api.SnapshotResponse;
 import io.etcd.jetcd.api.StatusRequest;
 import io.grpc.Status;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.time.Duration;
-import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.ExecutionException;
@@ -450,27 +447,15 @@ public final class EtcdClient implements AutoCloseable {
      * @return the number of bytes written
      */
     public long snapshot(OutputStream to, Duration deadline) throws Failure, InterruptedException, IOException {
-        Iterator<SnapshotResponse> parts = callMaintenance(
-                "start a snapshot", deadline, stub -> stub.snapshot(SnapshotRequest.getDefaultInstance()));
         try {
-            return connection.call("finish sending the snapshot", () -> copy(parts, to));
+            return callMaintenance(
+                    "finish sending the snapshot",
+                    deadline,
+                    stub -> SnapshotStream.copy(
+                            stub.getChannel().newCall(MaintenanceGrpc.getSnapshotMethod(), stub.getCallOptions()), to));
         } catch (UncheckedIOException e) {
             throw e.getCause();
         }
-    }
-
-    private static long copy(Iterator<SnapshotResponse> parts, OutputStream to) {
-        long size = 0;
-        while (parts.hasNext()) {
-            ByteString blob = parts.next().getBlob();
-            try {
-                blob.writeTo(to);
-            } catch (IOException e) {
-                throw new UncheckedIOException(e);
-            }
-            size += blob.size();
-        }
-        return size;
     }
 
     @Override

@@ -4,13 +4,11 @@ import dev.rappel.engine.module.Sha256;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.modules.etcd.database.BackendSummary;
 import dev.rappel.modules.etcd.database.BoltTree;
-import java.io.EOFException;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.io.RandomAccessFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.MessageDigest;
-import java.util.HexFormat;
 
 /**
  * A snapshot file: an etcd database followed by its 32-byte SHA-256. A copy of a member's {@code
@@ -20,7 +18,7 @@ import java.util.HexFormat;
  * @param sha256 the hash of the database part
  */
 public record SnapshotFile(Path file, long size, String sha256) {
-    private static final int HASH = 32;
+    private static final int HASH = SnapshotDigest.HASH_BYTES;
     private static final int SECTOR = 512;
 
     /**
@@ -29,32 +27,27 @@ public record SnapshotFile(Path file, long size, String sha256) {
      * @throws Failure of kind FAILED if the file is corrupt
      */
     public static SnapshotFile verified(Path file) throws Failure {
+        SnapshotDigest digest = new SnapshotDigest(OutputStream.nullOutputStream());
         try {
-            long size = Files.size(file);
+            Files.copy(file, digest);
+        } catch (IOException e) {
+            throw broken(file, "it cannot be read: " + e.getMessage());
+        }
+        return verified(file, digest);
+    }
+
+    /** Like {@link #verified(Path)}, for a file whose content has already passed through the digest. */
+    static SnapshotFile verified(Path file, SnapshotDigest digest) throws Failure {
+        try (var in = new RandomAccessFile(file.toFile(), "r")) {
+            long size = in.length();
             if (size % SECTOR != HASH || size < SECTOR) {
                 throw broken(file, "its size of " + size + " bytes is not valid for a database followed by a hash");
             }
-            MessageDigest digest = Sha256.newDigest();
-            byte[] trailer = new byte[HASH];
-            try (var in = new RandomAccessFile(file.toFile(), "r")) {
-                byte[] part = new byte[1 << 16];
-                long left = size - HASH;
-                while (left > 0) {
-                    int read = in.read(part, 0, (int) Math.min(part.length, left));
-                    if (read < 0) {
-                        throw new EOFException();
-                    }
-                    digest.update(part, 0, read);
-                    left -= read;
-                }
-                in.readFully(trailer);
-                byte[] hash = digest.digest();
-                if (!MessageDigest.isEqual(hash, trailer)) {
-                    throw broken(file, "its content does not match its trailing hash");
-                }
-                var _ = BoltTree.open(source(in), size - HASH);
-            }
-            return new SnapshotFile(file, size, HexFormat.of().formatHex(trailer));
+            String hash = digest.confirmedHash()
+                    .filter(_ -> digest.size() == size)
+                    .orElseThrow(() -> broken(file, "its content does not match its trailing hash"));
+            var _ = BoltTree.open(source(in), size - HASH);
+            return new SnapshotFile(file, size, hash);
         } catch (IOException e) {
             throw broken(file, "it cannot be read: " + e.getMessage());
         }

@@ -187,6 +187,7 @@ final class SnapshotJob {
                                     : String.valueOf(e.getMessage()))
                     .help("check that the directory is writable and has free space: df -h " + directory);
         }
+        VerifiedSnapshots.of(host).add(download.content());
         StoredSnapshot taken = download.stored();
         if (args.testRestore()) {
             test(testRestore, member, download.content());
@@ -256,8 +257,7 @@ final class SnapshotJob {
             String clusterVersion = version.get();
             Instant now = Instant.now().truncatedTo(ChronoUnit.SECONDS);
             try (SnapshotClaim claim = SnapshotClaim.acquire(directory, cluster, now, revision, tag)) {
-                receive(rpc, claim.partialFile());
-                SnapshotFile content = SnapshotFile.verified(claim.partialFile());
+                SnapshotFile content = receive(rpc, claim.partialFile());
                 StoredSnapshot stored = new StoredSnapshot(
                         claim.file(),
                         name,
@@ -274,12 +274,13 @@ final class SnapshotJob {
         }
     }
 
-    private void receive(EtcdClient rpc, Path part) throws Failure, InterruptedException, IOException {
+    private SnapshotFile receive(EtcdClient rpc, Path part) throws Failure, InterruptedException, IOException {
         try (FileChannel channel = FileChannel.open(
                 part,
                 Set.of(StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE),
                 PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")))) {
-            OutputStream out = new BufferedOutputStream(new SyncingOutput(channel), 1 << 18);
+            SnapshotDigest digest = new SnapshotDigest(new SyncingOutput(channel));
+            OutputStream out = new BufferedOutputStream(digest, 1 << 18);
             try {
                 rpc.snapshot(out, args.timeout());
             } catch (Failure failure) {
@@ -287,6 +288,7 @@ final class SnapshotJob {
             }
             out.flush();
             channel.force(true);
+            return SnapshotFile.verified(part, digest);
         }
     }
 

@@ -114,7 +114,7 @@ public final class SnapshotModule implements LocalFileWriter<SnapshotArguments, 
         Path file = Path.of(text(result, "path"));
         String problem;
         try {
-            if (SnapshotFile.verified(file).sha256().equals(text(result, "sha256"))) {
+            if (VerifiedSnapshots.of(host).verify(file).sha256().equals(text(result, "sha256"))) {
                 return new Taken(result);
             }
             problem = "the file was modified after it was saved";
