@@ -21,7 +21,7 @@ lab=$cache/lab/yard
 here=$(mktemp -d)
 runs=${RUNS:-4}
 export RAPPEL_STATE=${RAPPEL_STATE:-$here/state}
-trap '"$rappel" lab down --name yard >/dev/null 2>&1 || :; rm -rf "$here"' EXIT
+trap 'jobs -p | xargs -r kill -INT; "$rappel" lab down --name yard >/dev/null 2>&1 || :; rm -rf "$here"' EXIT
 unpacked() { find "$cache/releases/unpacked" -path "*v$1*" -name etcd -type f -printf '%h\n' | head -n 1; }
 started() { sed -n 's/^processes //p' /proc/stat; }
 

@@ -45,6 +45,8 @@ ctl "$first" downgrade validate 3.6
 ctl "$first" downgrade enable 3.6
 for host in $hosts; do await "$host" version '"storage":"3.6'; done
 
+# A member has no leader for a moment if converting a large database has caused an election.
+await "$first" readyz '^ok'
 leader_id=$(status_field "$first" Leader)
 for host in $hosts; do
     id=$(status_field "$host" MemberID)
