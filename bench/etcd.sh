@@ -41,23 +41,19 @@ with_rappel() {
     command=("$1" run --yes "$here/plan.json")
 }
 
-# Returns the members to 3.7.1 with their data, which takes minutes to write, and removes all else that a run has left.
-reset() {
-    for host in etcd1 etcd2 etcd3; do
-        tar -c -C "$(unpacked 3.7.1)" etcd etcdctl etcdutl | docker exec -i "rappel-yard-$host" sh -ec '
-            rm -rf /var/lib/rappel /usr/local/bin/etcd* /usr/local/bin/.etcd* /tmp/etcd*
-            tar -x -C /usr/local/bin && systemctl restart etcd'
-    done
-    for host in etcd1 etcd2 etcd3; do
-        docker exec "rappel-yard-$host" timeout 120 sh -c 'until curl -s localhost:2379/version | grep -q storage...3.7; do sleep 0.3; done'
-    done
+# Each run needs its own: etcd stalls writes while it reads its whole WAL for the downgrade, so earlier load would count.
+new_cluster() {
+    "$rappel" lab down --name yard >/dev/null 2>&1 || :
+    "$rappel" lab up --name yard --to 3.6.14 >"$here/up.log" 2>&1 || { cat "$here/up.log" >&2; exit 1; }
+    seq "${VALUES:-0}" | docker exec -i rappel-yard-etcd1 \
+        xargs -r -P 2 -I N sh -c 'head -c 1000000 /dev/urandom | etcdctl --command-timeout 1m put big/N' >/dev/null
     rm -rf "$here/plan.json" "$here/backups" "$here/snapshot.db"
 }
 
 once() { # NAME NUMBER PREPARATION…
     local out=$here/runs/$1/$2 before
     mkdir -p "$out"
-    reset
+    new_cluster
     "${@:3}"
     sync # what the lab and the plan have written must not come in between
     # A shell's background job ignores SIGINT, which ends the load.
@@ -70,10 +66,6 @@ once() { # NAME NUMBER PREPARATION…
     wait $! || [ $? = 130 ] || { cat "$out/load.json" >&2; exit 1; }
 }
 
-"$rappel" lab down --name yard >/dev/null 2>&1 || :
-"$rappel" lab up --name yard --to 3.6.14 >"$here/up.log" 2>&1 || { cat "$here/up.log" >&2; exit 1; }
-seq "${VALUES:-0}" | docker exec -i rappel-yard-etcd1 \
-    xargs -r -P 2 -I N sh -c 'head -c 1000000 /dev/urandom | etcdctl --command-timeout 1m put big/N' >/dev/null
 for run in $(seq "$runs"); do
     once script "$run" by_hand
     [ -z "${BASELINE:-}" ] || once baseline "$run" with_rappel "$BASELINE"
