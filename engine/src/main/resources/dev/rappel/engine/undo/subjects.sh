@@ -58,6 +58,30 @@ unit() {
   }
 }
 
+# Sets state_changes to a word for each subject "state change of UNIT" among $@, or to nothing if one systemctl cannot
+# answer for all of them.
+read_state_changes() {
+  state_changes=''
+  for subject do
+    shift
+    case $subject in
+    'state change of '*[*?[]*) return ;;
+    'state change of '*) set -- "$@" "${subject##* }" ;;
+    esac
+  done
+  count=$#
+  [ "$count" != 0 ] || return
+  # shellcheck disable=SC2046 # a word for each unit
+  set -- $(systemctl show -p StateChangeTimestampMonotonic -- "$@" 2>/dev/null)
+  [ $# != "$count" ] || state_changes="$* "
+}
+
+state_change() {
+  change=${state_changes%% *} state_changes=${state_changes#* }
+  [ -n "$change" ] || change=$(systemctl show -p StateChangeTimestampMonotonic -- "$1")
+  put time "${change#*=}"
+}
+
 named_paths() {
   { systemctl show -p Id,MainPID,ExecStart,EnvironmentFiles -- '*.service' && echo; } | {
     service='' pid=0 words=''
@@ -117,6 +141,7 @@ group() {
 }
 
 set -f
+read_state_changes "$@"
 index=0
 for subject do
   name=${subject#* }
@@ -134,8 +159,8 @@ for subject do
   # systemctl would need a request for each unit. systemd has kept these links for journald since version 236.
   invocations) find /run/systemd/units -name 'invocation:*.service' -printf "$index %f %.8l\n" | sed 's/ invocation:/ /' ;;
   'named paths') named_paths ;;
-    'state change of '*) put time "$(systemctl show -p StateChangeTimestampMonotonic -- "${subject##* }" | cut -d = -f 2)" ;;
-    'unit '*) unit "$name" ;;
+  'state change of '*) state_change "${subject##* }" ;;
+  'unit '*) unit "$name" ;;
   'package '*) package "$name" ;;
   'user '*) user "$name" ;;
   'group '*) group "$name" ;;

@@ -73,11 +73,12 @@ public final class StateRecorder {
         if (log.scope() != WriteScope.HOSTS || log.ledger().isHandlingFailure(place.host())) {
             return;
         }
-        if (!isNeeded(place.play()) && plannedStarts(attempt).isEmpty()) {
+        Map<String, RunAs> starts = plannedStarts(attempt);
+        if (!isNeeded(place.play()) && starts.isEmpty()) {
             return;
         }
         try {
-            List<HostRecord.State> states = observe(attempt, Aspect.INVOCATIONS);
+            List<HostRecord.State> states = observe(attempt, starts, Aspect.INVOCATIONS);
             if (!states.isEmpty()) {
                 log.emit(new Event.StatesRecorded(
                         log.now(), new HostRecord(place.host(), attempt.on(), HostRecord.Moment.EDIT, states)));
@@ -93,10 +94,10 @@ public final class StateRecorder {
     }
 
     /** Tries again after a lost connection, because the host may be back for the change. */
-    private List<HostRecord.State> observe(Attempt<?, ?> attempt, Aspect... aspects)
+    private List<HostRecord.State> observe(Attempt<?, ?> attempt, Map<String, RunAs> starts, Aspect... aspects)
             throws Failure, InterruptedException {
-        return RunHosts.retryOnce(() ->
-                SubjectQuery.before(hosts.open(attempt), List.of(aspects), plannedStarts(attempt), log.secrets()));
+        return RunHosts.retryOnce(
+                () -> SubjectQuery.before(hosts.open(attempt), List.of(aspects), starts, log.secrets()));
     }
 
     /** Records the services and the checks of a machine, unless the play has changed it for this host already. */
@@ -110,7 +111,8 @@ public final class StateRecorder {
             return;
         }
         try {
-            List<HostRecord.State> states = observe(attempt, Aspect.MACHINE, Aspect.UNITS, Aspect.INVOCATIONS);
+            List<HostRecord.State> states =
+                    observe(attempt, plannedStarts(attempt), Aspect.MACHINE, Aspect.UNITS, Aspect.INVOCATIONS);
             undisturbed.add(machine);
             List<HostRecord.Check> checks = new ArrayList<>();
             for (HostRecord.Check check :
