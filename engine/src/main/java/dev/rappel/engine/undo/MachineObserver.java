@@ -18,13 +18,12 @@ import java.util.stream.Stream;
 /** Fills in the present {@link MachineStates}. */
 record MachineObserver(SubjectQuery.Access access, KnownSecrets secrets, ReversalMode mode) {
     void observe(MachineStates states) throws Failure, InterruptedException {
-        observeSubjects(states);
         // A service may be down while a rollback is planned, and a rollback reads nothing but forecasts.
         List<Entry> inspected = states.changes().stream()
                 .filter(change -> mode.isUndo() || change.inspections().stream().anyMatch(UndoForecast::areMadeBy))
                 .toList();
         SubjectQuery.inspect(inspected, access).forEach(states::inspected);
-        observeFurtherUnits(states);
+        observeSubjects(states);
     }
 
     /** Returns new states if any service has started since these were observed. */
@@ -38,30 +37,26 @@ record MachineObserver(SubjectQuery.Access access, KnownSecrets secrets, Reversa
         }
         MachineStates later = states.unobserved();
         observeSubjects(later);
-        observeFurtherUnits(later);
         return Optional.of(later);
     }
 
     private void observeSubjects(MachineStates states) throws Failure, InterruptedException {
+        Collection<SubjectHistory> subjects = SubjectHistory.index(states).values();
+        OutsideStarts outside = new OutsideStarts(states, mode, subjects);
         List<Aspect> aspects = Stream.concat(
                         Stream.of(Aspect.MACHINE, Aspect.UNITS)
                                 .filter(aspect -> states.at(HostRecord.Moment.BEFORE)
                                         .of(aspect)
                                         .isKnown()),
-                        Stream.of(Aspect.INVOCATIONS)
-                                .filter(_ -> new OutsideStarts(
-                                                states,
-                                                mode,
-                                                SubjectHistory.index(states).values())
-                                        .isRecorded()))
+                        Stream.of(Aspect.INVOCATIONS).filter(_ -> outside.isRecorded()))
                 .toList();
         states.now().merge(SubjectQuery.observe(states.changes(), aspects, access, secrets));
+        observeFurtherUnits(states, subjects, outside);
     }
 
     /** Only the earlier answers tell which units the packages have, and which units have failed or were restarted. */
-    private void observeFurtherUnits(MachineStates states) throws Failure, InterruptedException {
-        Collection<SubjectHistory> subjects = SubjectHistory.index(states).values();
-        OutsideStarts outside = new OutsideStarts(states, mode, subjects);
+    private void observeFurtherUnits(MachineStates states, Collection<SubjectHistory> subjects, OutsideStarts outside)
+            throws Failure, InterruptedException {
         Set<String> controlled = states.changes().stream()
                 .flatMap(change -> Subjects.units(change).stream())
                 .collect(Collectors.toSet());

@@ -22,7 +22,6 @@ import java.util.stream.Stream;
 final class OutsideStarts {
     private final MachineStates states;
     private final Set<Subject> edited;
-    private final Optional<Invocations> beforeEdits;
     private final States recordedBeforeEdits = new States();
     private final SortedMap<String, String> plannedUsers = new TreeMap<>();
 
@@ -30,7 +29,6 @@ final class OutsideStarts {
         this.states = states;
         this.edited = reverted.stream().map(SubjectHistory::subject).collect(Collectors.toSet());
         Optional<Entry> first = edits(mode, reverted).stream().findFirst();
-        this.beforeEdits = first.flatMap(edit -> Invocations.before(edit, states.records()));
         for (HostRecord taken : states.records()) {
             if (first.filter(edit -> taken.nextEntry() <= edit.id()).isPresent()) {
                 taken.states().forEach(recordedBeforeEdits::put);
@@ -53,16 +51,19 @@ final class OutsideStarts {
                 .toList();
     }
 
+    private Invocations beforeEdits() {
+        return Invocations.of(recordedBeforeEdits);
+    }
+
     /** Whether the journal has what this class compares the host with. Those of older versions may not. */
     boolean isRecorded() {
-        return beforeEdits.isPresent();
+        return beforeEdits().state().isKnown();
     }
 
     /** Returns the services that ran before the edits, and have another process now. */
     List<String> restarted() {
-        return beforeEdits.stream()
-                .flatMap(before -> Invocations.of(states.now()).startedSince(before).stream()
-                        .filter(before::runs))
+        return Invocations.of(states.now()).startedSince(beforeEdits()).stream()
+                .filter(beforeEdits()::runs)
                 .toList();
     }
 
@@ -93,13 +94,13 @@ final class OutsideStarts {
     boolean hasStarted(UnitHistory unit) {
         String invocation = unit.get(states.now(), "InvocationID");
         boolean stopped = invocation.isEmpty() || unit.state(states.now()).equals("inactive");
+        Invocations before = beforeEdits();
         return unit.name().endsWith(".service")
-                && beforeEdits
-                        .filter(before -> stopped
-                                ? before.runs(unit.name())
-                                        && Invocations.of(states.now()).hasBootedSince(before)
-                                : !before.has(unit.name(), invocation))
-                        .isPresent();
+                && isRecorded()
+                && (stopped
+                        ? before.runs(unit.name())
+                                && Invocations.of(states.now()).hasBootedSince(before)
+                        : !before.has(unit.name(), invocation));
     }
 
     /** Names the time at which a unit has last changed its state, for {@code subjects.sh} and the journal. */
@@ -112,9 +113,7 @@ final class OutsideStarts {
         String now = unit.get(states.now(), "StateChangeTimestampMonotonic");
         return unit.get(states.now(), "CanReload").equals("yes")
                 && unit.state(states.now()).equals("active")
-                && beforeEdits
-                        .filter(before -> before.has(unit.name(), unit.get(states.now(), "InvocationID")))
-                        .isPresent()
+                && beforeEdits().has(unit.name(), unit.get(states.now(), "InvocationID"))
                 && unit.names().stream()
                         .map(name -> recordedBeforeEdits.of(stateChangeOf(name)).get("time"))
                         .anyMatch(before -> !before.isEmpty() && !before.equals(now));
@@ -122,7 +121,7 @@ final class OutsideStarts {
 
     /** Returns its ActiveState before the first edit, as far as a reversal needs it. */
     String stateBefore(UnitHistory unit) {
-        return beforeEdits.filter(before -> before.runs(unit.name())).isPresent() ? "active" : "inactive";
+        return beforeEdits().runs(unit.name()) ? "active" : "inactive";
     }
 
     /** Returns the user of the task that was to start a unit. The edits may have needed no privileges. */

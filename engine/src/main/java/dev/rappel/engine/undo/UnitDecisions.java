@@ -223,9 +223,11 @@ final class UnitDecisions {
 
     /** Whether it has run without a restart since before the changes; empty if that is unknown. */
     private Optional<Boolean> isSameInvocation(UnitHistory unit) {
-        String before = states.at(Moment.BEFORE).of(Aspect.INVOCATIONS).get(unit.name());
+        Invocations before = Invocations.of(states.at(Moment.BEFORE));
         String now = unit.get(states.now(), "InvocationID");
-        return before.isEmpty() || now.isEmpty() ? Optional.empty() : Optional.of(now.startsWith(before));
+        return !before.runs(unit.name()) || now.isEmpty()
+                ? Optional.empty()
+                : Optional.of(before.has(unit.name(), now));
     }
 
     /** Returns its ActiveState before the run; for want of a record, what the changes show of it, or else nothing. */
