@@ -316,6 +316,26 @@ final class MemberModulesIT {
                 .contains("ActiveState=active", "NRestarts=0", "TimeoutStartUSec=3s", "NeedDaemonReload=no");
     }
 
+    @Test
+    void a_restart_may_outlast_its_blocking_wait_and_one_that_systemd_refuses_fails() throws Exception {
+        var _ = outputOf("""
+            printf '%s\\n' '[Service]' 'ExecStart=/bin/sleep 1000' 'ExecStop=/bin/sleep 6' \
+              'ExecStartPre=/bin/sh -c "echo start >> /run/lingering"' > /etc/systemd/system/lingering.service
+            systemctl daemon-reload
+            systemctl start lingering
+            """);
+        Step restart = MemberScripts.start(TIMEOUT, "lingering.service", "20", "restart");
+        String state = "cat /run/lingering; systemctl is-active lingering";
+
+        var _ = MemberScripts.one(host, "lingering", restart);
+        assertThat(outputOf(state)).isEqualTo("start\nstart\nactive\n");
+
+        var _ = outputOf("printf '[Unit]\nRefuseManualStop=yes\n' >> /etc/systemd/system/lingering.service");
+        assertThat(catchThrowableOfType(Failure.class, () -> MemberScripts.one(host, "lingering", restart)))
+                .isNotNull();
+        assertThat(outputOf(state)).isEqualTo("start\nstart\nactive\n");
+    }
+
     /** Allows four seconds for a start that takes six. */
     private Failure tooSlow(String how) {
         Step start = MemberScripts.start(TIMEOUT, "slow.service", "4", how);

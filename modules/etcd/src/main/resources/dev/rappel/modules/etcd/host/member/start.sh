@@ -6,10 +6,10 @@
 # those who must know before anything stops, and $5 seconds to stop
 u=$1 how=$3 keep= stops=${5:-$2}
 [ "$how" != back ] || how=start keep=yes
-# Not the time of day, which may jump.
+# Sets t to the uptime: not the time of day, which may jump.
 now() {
   read -r up _ < /proc/uptime
-  echo "${up%.*}"
+  t=${up%.*}
 }
 drop=/run/systemd/system/$u.d
 ran=requires/$u
@@ -33,7 +33,7 @@ calm() {
 trap calm EXIT
 # Sets active, sub, restarts, job (0 for none), and main: when the newest process was started.
 look() {
-  active='' sub='' restarts=0 job=0 main=0 reload=no fragment='' dropins=''
+  active='' sub='' restarts=0 job=0 main=0 reload=no fragment='' dropins='' start_timeout=''
   while IFS='=' read -r k v; do
     case $k in
     ActiveState) active=$v ;;
@@ -43,11 +43,12 @@ look() {
     ExecMainStartTimestampMonotonic) main=$v ;;
     NeedDaemonReload) reload=$v ;;
     FragmentPath) fragment=$v ;;
+    TimeoutStartUSec) start_timeout=$v ;;
     DropInPaths) dropins=$v ;;
     esac
   done <<X
 $(systemctl show "$u" -p ActiveState,SubState,NRestarts,Job,ExecMainStartTimestampMonotonic,NeedDaemonReload \
-  -p FragmentPath,DropInPaths)
+  -p FragmentPath,DropInPaths,TimeoutStartUSec)
 X
 }
 # Those that systemd has started again, or is about to, are only waited for.
@@ -75,7 +76,7 @@ look
 unread "$u" "$fragment" "$dropins"
 [ "$reload$unread" = no ] || systemctl daemon-reload || exit
 if [ "$how" != start ]; then
-  [ "$how" = stop ] || { forget_dependents "$ran"; rm -f "/run/rappel/$ran.done"; }
+  [ "$how" = stop ] || { forget_dependents "$ran"; [ ! -e "/run/rappel/$ran.done" ] || rm -f "/run/rappel/$ran.done"; }
   add_dependents "$ran" "$(requiring "$u")" || exit
 fi
 # A unit that waits for its next try is not started by a start.
@@ -85,13 +86,29 @@ do=$how
 case $keep/$active in yes/active | yes/activating) do=restart ;; esac
 # One that failed too often is refused.
 [ "$do" = stop ] || systemctl reset-failed "$u" 2>/dev/null
-old=$main began=$(now) why=
+now
+old=$main began=$t why= requested= grace=0
 end=$((began + stops))
-systemctl --no-block "$do" "$u" || exit
+# The usual restart is over within a few seconds, and needs no polling if no deadline can expire until then. The job
+# goes on when systemctl is killed. Only the unit's state tells how it has ended.
+blocking=5
+case $do/$sub/$job/$start_timeout in restart/running/0/*min* | restart/running/0/infinity | restart/running/0/0)
+  if [ "$stops" -gt $blocking ] && [ "$2" -gt $blocking ]; then
+    requested=yes
+    timeout $blocking systemctl restart "$u" 2>/dev/null || {
+      # The stop may have taken most of that time, which must not count against the start.
+      grace=$blocking
+      look
+      [ "$sub/$job/$main" != "running/0/$old" ] && [ -n "$sub" ] || requested=
+    }
+  fi
+  ;;
+esac
+[ -n "$requested" ] || systemctl --no-block "$do" "$u" || exit
 while :; do
   sleep 0.02
   look
-  t=$(now)
+  now
   ends=
   case $do/$active in
   stop/inactive | stop/failed) exit 0 ;;
@@ -100,7 +117,7 @@ while :; do
     [ "$main" != "$old" ] || [ "$job" = 0 ] || ends=yes ;;
   esac
   if [ -n "$ends" ]; then
-    began=$t
+    began=$t grace=0
     [ "$t" -ge "$end" ] || continue
     systemctl --no-block stop "$u"
     echo "$u did not stop within ${stops}s"
@@ -113,12 +130,12 @@ while :; do
     inactive/*) [ "$job" != 0 ] || { why="it exited without an error"; break; } ;;
     esac
   fi
-  if [ "$t" -ge $((began + $2)) ]; then
+  if [ "$t" -ge $((began + grace + $2)) ]; then
     why="it did not become ready within $2s; a member needs a quorum to become ready"
     break
   fi
   [ -n "$patient" ] || [ "$t" -lt $((began + 2)) ] || patience "$(($2 + 10))s"
-  sleep 0.03
+  if [ -n "$patient" ]; then sleep 0.1; else sleep 0.03; fi
 done
 if [ -z "$why" ]; then
   again "$2"
@@ -127,7 +144,8 @@ fi
 # All since the start: systemd may have tried once more by now, and that try may not have said why yet. The journal
 # may still be writing what a program said before it ended. One second more, for these are whole ones.
 timeout 10 journalctl --sync 2>/dev/null
-log=$(journalctl -q -o cat --no-pager --since "@$(($(date +%s) - $(now) + began - 1))" -u "$u" 2>/dev/null | tail -n 400)
+now
+log=$(journalctl -q -o cat --no-pager --since "@$(($(date +%s) - t + began - 1))" -u "$u" 2>/dev/null | tail -n 400)
 if [ -z "$keep" ]; then systemctl --no-block stop "$u"
 elif [ "$active" = activating ]; then
   # Without it systemd would end this start now. Nobody waits for it here any more, so it goes by itself once the
