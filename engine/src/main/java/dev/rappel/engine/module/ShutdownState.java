@@ -12,7 +12,7 @@ public enum ShutdownState {
     STOPPING("the host is shutting down"),
     UNKNOWN("systemd or logind does not report whether a shutdown is pending");
 
-    /** Defines the shell function {@code shutdown_state}, which prints the name of a constant. */
+    /** Defines the shell function {@code shutdown_state}, which prints the name of a constant, and {@code read_shutdown_state}. */
     public static final String FUNCTION = ShellResource.compact(ShutdownState.class, "shutdown.sh");
 
     private final String description;

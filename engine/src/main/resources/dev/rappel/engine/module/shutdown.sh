@@ -1,24 +1,29 @@
-# Prints whether the host is going down, as a name of ShutdownState. Needs no privileges. A shutdown moves from scheduled
-# to delayed to stopping, and the checks are in that order so that none is missed in between.
-shutdown_state() (
-  state=NONE
-  [ -d /run/systemd/system ] || { echo $state; exit; }
-  [ ! -e /run/systemd/shutdown/scheduled ] || state=SCHEDULED
+# Sets shutdown to whether the host is going down, as a name of ShutdownState, and system_state to the answer of
+# is-system-running. Needs no privileges. A shutdown moves from scheduled to delayed to stopping, and the checks are in
+# that order so that none is missed in between.
+read_shutdown_state() {
+  shutdown=NONE system_state=''
+  [ -d /run/systemd/system ] || return 0
+  [ ! -e /run/systemd/shutdown/scheduled ] || shutdown=SCHEDULED
   # While an inhibitor delays a shutdown, only logind knows of it. The query would start a logind that is not running.
-  if [ -S /run/dbus/system_bus_socket ] && systemctl -q is-active systemd-logind.service; then
+  # Since version 236, systemd keeps a link for each unit that runs.
+  if [ -S /run/dbus/system_bus_socket ] &&
+    { [ -L /run/systemd/units/invocation:systemd-logind.service ] || systemctl -q is-active systemd-logind.service; }; then
     case $(busctl --timeout=5 get-property org.freedesktop.login1 /org/freedesktop/login1 \
       org.freedesktop.login1.Manager PreparingForShutdown) in
-    'b true') state=DELAYED ;;
+    'b true') shutdown=DELAYED ;;
     'b false') ;;
-    *) [ $state != NONE ] || state=UNKNOWN ;;
+    *) [ $shutdown != NONE ] || shutdown=UNKNOWN ;;
     esac
   fi
-  case $(systemctl is-system-running) in
-  stopping) state=STOPPING ;;
+  system_state=$(systemctl is-system-running) || :
+  case $system_state in
+  stopping) shutdown=STOPPING ;;
   running | degraded | maintenance) ;;
   # Older versions of systemd report a boot that has not finished even during a shutdown.
-  initializing | starting) case $(systemctl list-jobs --no-legend --full) in *' shutdown.target '*) state=STOPPING ;; esac ;;
-  *) [ $state != NONE ] || state=UNKNOWN ;;
+  initializing | starting) case $(systemctl list-jobs --no-legend --full) in *' shutdown.target '*) shutdown=STOPPING ;; esac ;;
+  *) [ $shutdown != NONE ] || shutdown=UNKNOWN ;;
   esac
-  echo $state
-) 2>/dev/null
+} 2>/dev/null
+
+shutdown_state() { read_shutdown_state && echo "$shutdown"; }

@@ -15,30 +15,35 @@ read_uptime() {
   now=${now%%.*}
 }
 
-# Reads the claim $1 into cluster, token, description, role, age and intent.
+# Reads the claim $1 into cluster, token, description, role, age, intent and state.
 read_claim() {
   [ -f "$1" ] && [ ! -h "$1" ] || return 1
-  { read -r cluster && read -r token && read -r description; } <"$1" || return 1
-  role=$(tail -n 1 "$1")
+  role='' intent='' state=''
+  {
+    read -r cluster && read -r token && read -r description || return 1
+    while IFS= read -r line || [ -n "$line" ]; do
+      case $role in disconnected) state=DISCONNECTED ;; *) state=CONNECTED ;; esac
+      case $line in 'intent '*) intent=${line#* } ;; esac
+      role=$line
+    done
+  } <"$1" || return 1
   age=${role%% *}
   role=${role#* }
   case $age in '' | 0?* | *[!0-9]*) return 1 ;; esac
   read_uptime
   age=$((now - age))
-  intent=$(sed -n '4,$s/^intent //p' "$1" | tail -n 1)
 }
 
-# Prints the machine's identity, and a line for each claim. A fenced script holds a shared lock on its claim, and takes
-# it before it checks the claim's age; the lock is tested after the age, so no script starts unnoticed.
+# Prints the machine's identity, and a line for each claim but the file $1. A fenced script holds a shared lock on its
+# claim, and takes it before it checks the claim's age; the lock is tested after the age, so no script starts unnoticed.
 list_claims() {
   machine=
   [ ! -r /etc/machine-id ] || read -r machine </etc/machine-id
   read -r name </proc/sys/kernel/hostname
   printf 'rappel-machine %s.%s\n' "$machine" "$name"
   for claim in "$claims".*; do
+    [ "$claim" != "${1-}" ] || continue
     read_claim "$claim" || continue
-    state=CONNECTED
-    [ "$(tail -n 2 "$claim" | head -n 1)" != disconnected ] || state=DISCONNECTED
     flock -n -E 75 7 7<"$claim" || [ $? != 75 ] || state=RUNNING
     printf '%s\n' "rappel-claim $cluster $token $role $age $state $claim $(stat -c %U "$claim") ${intent:--} $description"
   done 2>/dev/null
@@ -54,19 +59,21 @@ claims_end_with_session() {
 } 2>/dev/null
 
 # Prints what systemd may still be doing on behalf of a script that has ended. Needs shutdown.sh.
+# shellcheck disable=SC2154 # set by read_shutdown_state
 list_jobs() {
   [ -d /run/systemd/system ] || return 0
   jobs=$(systemctl list-jobs --no-legend --full 2>/dev/null) || echo 'rappel-job UNKNOWN -'
-  printf '%s\n' "$jobs" | while read -r _ unit type _; do
+  [ -z "$jobs" ] || printf '%s\n' "$jobs" | while read -r _ unit type _; do
     case $type in
     start) echo "rappel-job START $unit" ;;
     stop | restart | try-restart) echo "rappel-job STOP $unit" ;;
     esac
   done
-  case $(shutdown_state) in
+  read_shutdown_state
+  case $shutdown in
   DELAYED | STOPPING) echo 'rappel-job REBOOT shutdown.target' ;;
   SCHEDULED) echo 'rappel-job REBOOT -' ;;
   UNKNOWN) echo 'rappel-job UNKNOWN -' ;;
-  *) case $(systemctl is-system-running 2>/dev/null) in initializing | starting) echo 'rappel-job REBOOT -' ;; esac ;;
+  *) case $system_state in initializing | starting) echo 'rappel-job REBOOT -' ;; esac ;;
   esac
 }

@@ -9,7 +9,11 @@ rappel_uptime() {
 }
 
 rappel_is_held() {
-  renewal=$(tail -n 1 "$rappel_claim") && ! grep -qx lapsed "$rappel_claim" && rappel_uptime &&
+  renewal=''
+  while read -r line; do
+    [ "$line" != lapsed ] || return 1
+    renewal=$line
+  done <"$rappel_claim" && rappel_uptime &&
     [ $((now - ${renewal%% *})) -le "$rappel_validity" ]
 }
 

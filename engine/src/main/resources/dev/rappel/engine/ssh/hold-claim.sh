@@ -1,4 +1,4 @@
-# Writes a claim, lists all claims, and then follows the commands on stdin. The claim stays when stdin closes.
+# Writes a claim, lists the others, and then follows the commands on stdin. The claim stays when stdin closes.
 # $1 is a nonce, $2 to $4 are the claim's first lines, and $5 is the longest gap between renewals, in seconds.
 # shellcheck disable=SC2154 # set by claims.sh
 own=$claims.$1
@@ -9,7 +9,7 @@ read_uptime
 renewed=$now
 printf '%s\n' "$2" "$3" "$4" "$now PEER" >&8 || exit 1
 echo
-list_claims
+list_claims "$own"
 ! claims_end_with_session || echo rappel-ends-with-session
 echo "$1 written $own"
 held=yes

@@ -24,7 +24,8 @@ public final class ShellEnvironmentReset {
      * The first commands sent to a new shell.
      *
      * <p>Scripts run in the C locale. The login environment's {@code LC_ALL}, {@code LANGUAGE}, {@code PATH},
-     * working directory and umask are saved in shell variables for user commands.
+     * working directory and umask are saved in shell variables for user commands. Since Linux 4.7, reading the
+     * umask needs no subshell.
      *
      * <p>Bash before 5.1 writes each here-document to a file in {@code TMPDIR} or {@code /tmp} (see its {@code
      * lib/sh/tmpfile.c}) and skips the command if that directory is full. {@code TMPDIR} is therefore set to the
@@ -34,9 +35,11 @@ public final class ShellEnvironmentReset {
      */
     static final String RESET = """
         rappel_lc_all=${RAPPEL_LC_ALL-${LC_ALL-}} rappel_language=${LANGUAGE-}
-        rappel_path=$PATH rappel_directory=$PWD rappel_umask=$(umask)
+        rappel_path=$PATH rappel_directory=$PWD
+        { read -r rappel_key && read -r rappel_key rappel_umask; } 2>/dev/null </proc/self/status && [ "$rappel_key" = Umask: ] ||
+          rappel_umask=$(umask)
         LC_ALL=C PATH=/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin
-        export LC_ALL PATH; unset LANGUAGE RAPPEL_LC_ALL; umask 022; cd /
+        export LC_ALL PATH; unset LANGUAGE RAPPEL_LC_ALL rappel_key; umask 022; cd /
         if [ "${BASH_VERSION-}" ]; then
           for f in $(compgen -A function); do
             [ "$(type -at "$f")" = function ] || unset -f "$f"

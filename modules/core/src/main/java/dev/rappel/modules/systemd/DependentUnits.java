@@ -14,50 +14,12 @@ public final class DependentUnits {
     public static final String LISTS = ShellResource.compact(DependentUnits.class, "dependent-lists.sh");
 
     /**
-     * Defines two shell functions. {@code dependents UNIT} prints the active units that are transitively stopped or
+     * Defines shell functions. {@code dependents UNIT} prints the active units that are transitively stopped or
      * restarted with UNIT. Each line holds a unit and the directive that creates the dependency, such as {@code
-     * web.service Requires=}. {@code requiring UNIT} prints only the names.
+     * web.service Requires=}. {@code requiring UNIT} prints only the names, and {@code find_dependents UNIT} sets
+     * variables instead.
      */
-    // The dependencies that propagate a stop are listed in systemd's unit-dependency-atom.c; before
-    // v249
-    // in transaction.c, without PropagatesStopTo.
-    public static final String SCRIPT = """
-        dependents() {
-          seen=" $1 " next=$1 ways= ifs=$IFS
-          while [ -n "$next" ]; do
-            IFS=' '
-            # shellcheck disable=SC2086 # several units
-            said=$(systemctl show -p Id,ActiveState,RequiredBy,RequiredByOverridable,RequisiteOf,BoundBy,ConsistsOf,PropagatesStopTo -- $next)
-            next=
-            IFS='
-        '
-            for l in $said; do
-              v=${l#*=} way=
-              case $l in
-              Id=*) id=$v ;;
-              ActiveState=active | ActiveState=reloading | ActiveState=refreshing)
-                way=${ways#*" $id:"}
-                [ "$id" = "$1" ] || echo "$id ${way%% *}"
-                way= ;;
-              RequiredBy*=?*) way=Requires= ;;
-              RequisiteOf=?*) way=Requisite= ;;
-              BoundBy=?*) way=BindsTo= ;;
-              ConsistsOf=?*) way=PartOf= ;;
-              PropagatesStopTo=?*) way=StopPropagatedFrom= ;;
-              esac
-              [ -n "$way" ] || continue
-              IFS=' '
-              for d in $v; do
-                case $seen in *" $d "*) ;; *) seen="$seen$d " next="$next $d" ways="$ways $d:$way " ;; esac
-              done
-              IFS='
-        '
-            done
-          done
-          IFS=$ifs
-        }
-        requiring() { dependents "$1" | cut -d ' ' -f 1; }
-        """;
+    public static final String SCRIPT = ShellResource.compact(DependentUnits.class, "dependents.sh");
 
     /**
      * Returns a suffix for the plan's "restart" or "stop" line that lists the dependent units, or an empty string if

@@ -5,7 +5,10 @@
 # "other". Processes in ordinary pods are workloads of the cluster, and are omitted.
 processes() {
   # The kernel keeps 15 characters of a name.
-  grep -lsxF -- "$(printf %.15s "$1")" /proc/[0-9]*/comm | while read -r comm; do
+  comm=$1
+  while [ ${#comm} -gt 15 ]; do comm=${comm%?}; done
+  comms=$(grep -lsxF -- "$comm" /proc/[0-9]*/comm)
+  [ -z "$comms" ] || printf '%s\n' "$comms" | while read -r comm; do
     pid=${comm%/comm}
     pid=${pid##*/}
     find_supervisor "$pid"

@@ -1,5 +1,5 @@
 # shellcheck shell=sh disable=SC2034 # the callers use these variables
-# Relates processes to the units that take them down. Needs no privileges; `requiring` and `is_nested` are defined
+# Relates processes to the units that take them down. Needs no privileges; `find_dependents` and `is_nested` are defined
 # before it.
 
 # Processes of nested systems are visible only to a script that has this pseudo-unit among its arguments.
@@ -41,12 +41,16 @@ find_supervisor() {
 }
 
 # Prints "affected UNIT" for each of the units $@, with aliases resolved, and for each unit that goes down with them.
-print_affected() (
-  set -f
-  for unit; do
-    ids=$(systemctl show -p Id -- "$unit" 2>/dev/null | sed -n 's/^Id=//p')
-    for id in ${ids:-$unit}; do
-      for affected in "$id" $(requiring "$id"); do echo "affected $affected"; done
+# shellcheck disable=SC2154 # set by find_dependents
+print_affected() {
+  for affected_target; do
+    find_dependents "$affected_target" 2>/dev/null
+    [ -n "$resolved_names" ] || printf 'affected %s\n' "$affected_target"
+    affected_seen=' '
+    for affected_unit in $resolved_names $dependent_names; do
+      case $affected_seen in *" $affected_unit "*) continue ;; esac
+      affected_seen="$affected_seen$affected_unit "
+      printf 'affected %s\n' "$affected_unit"
     done
   done
-)
+}

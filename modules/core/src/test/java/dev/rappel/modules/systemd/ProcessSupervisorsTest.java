@@ -81,8 +81,13 @@ final class ProcessSupervisorsTest {
     @Test
     void a_unit_is_affected_under_its_real_name_with_its_dependents() throws Exception {
         assertThat(run("""
-            systemctl() { [ "$5" = alias ] && echo Id=db.service; }
-            requiring() { [ "$1" = db.service ] && echo web.service; }
+            systemctl() {
+              case $5 in
+              alias) printf '%s\\n' Id=db.service RequiredBy=web.service ActiveState=active ;;
+              web.service) printf '%s\\n' Id=web.service BoundBy=idle.service ActiveState=active ;;
+              idle.service) printf '%s\\n' Id=idle.service RequiredBy=web.service ActiveState=inactive ;;
+              esac
+            }
             print_affected alias unknown.service
             """)).containsExactly("affected db.service", "affected web.service", "affected unknown.service");
     }

@@ -11,7 +11,8 @@
 #   affected UNIT             a unit that goes down with the interrupted ones
 # The host's own server comes before that of a nested system.
 need grep sed tr
-server=$(processes kube-apiserver | sed -n "/ $nested_systems\$/!{p;q;}; \$p")
+server=$(processes kube-apiserver)
+[ -z "$server" ] || server=$(printf '%s\n' "$server" | sed -n "/ $nested_systems\$/!{p;q;}; \$p")
 pid=${server% *}
 if [ -n "$server" ]; then
   flags=$(flags_of "$pid")
