@@ -17,7 +17,7 @@ public final class HostFileDigest {
     /**
      * {@code digest FILE SIZE} sets {@code h} to the file's hash, or fails with the error in {@code
      * h}. {@code placed FILE STAMP SUM} caches the hash of a newly installed file, provided that
-     * only its name and permissions have changed since {@code stamp} printed {@code STAMP}.
+     * only its name and permissions have changed since {@code stamp FILE} set {@code is} to {@code STAMP}.
      */
     // uutils' stat prints nanoseconds only in the human-readable formats (%y, %z), which GNU's
     // supports
@@ -26,12 +26,13 @@ public final class HostFileDigest {
     // slowly for small files.
     public static final String SCRIPT = "sums=" + CACHE_DIRECTORY + """
 
-        stamp() { TZ=UTC0 stat -L -c '%d/%i/%s/%y/%z' -- "$1"; }
+        stamp() { is=$(TZ=UTC0 stat -L -c '%d/%i/%s/%y/%z' -- "$1"); }
         note() {
           {
             # Others may have notes of their own beside these, which are for all to read.
             [ -d "${sums%/*}" ] || (umask 022 && mkdir -p "${sums%/*}")
-            (umask 077 && mkdir -p -- "$sums${1%/*}" && printf '%s %s\\n' "$3" "$2" >"$sums$1=")
+            (umask 077 && { [ -d "$sums${1%/*}" ] || mkdir -p -- "$sums${1%/*}"; } &&
+              printf '%s %s\\n' "$3" "$2" >"$sums$1=")
           } 2>/dev/null || :
         }
         fresh() {
@@ -48,12 +49,12 @@ public final class HostFileDigest {
         }
         digest() {
           [ "$2" -gt 4194304 ] || { fresh "$@"; return; }
-          is=$(stamp "$1")
+          stamp "$1"
           { read -r h was <"$sums$1="; } 2>/dev/null && [ "$was" = "$is" ] && return
           fresh "$@" && note "$1" "$is" "$h"
         }
         placed() {
-          is=$(stamp "$1") && [ "${is%/*}" = "${2%/*}" ] && note "$1" "$is" "$3"
+          stamp "$1" && [ "${is%/*}" = "${2%/*}" ] && note "$1" "$is" "$3"
         }
         """;
 }

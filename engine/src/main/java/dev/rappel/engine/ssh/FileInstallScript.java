@@ -49,7 +49,7 @@ final class FileInstallScript {
           else
             # What serves clients there comes first.
             quietly='nice -n 10'
-            ! ionice -c 3 true 2>/dev/null || quietly="$quietly ionice -c 3"
+            ! command -v ionice >/dev/null || quietly="$quietly ionice -t -c 3"
             said=$($quietly dd bs=8M iflag=fullblock,count_bytes count="$size" oflag=dsync of="$part" status=none 2>&1) ||
               fail "$said"
           fi
@@ -71,11 +71,13 @@ final class FileInstallScript {
           said=$(mkdir -m 700 -- "$own" 2>&1) || fail "$said"
           trap 'rm -rf -- "$own"' EXIT
           part=$own/new
-          said=$( (: >"$part") 2>&1) || fail "$said"
-          rights "$part"
+          true 2>/dev/null >"$part" || said=$(true 2>&1 >"$part") || fail "$said"
+          [ ! -f "$target" ] || rights "$part"
           trap 'exit 1' HUP INT TERM PIPE
           "$1"
-          [ "$(stat -c %s "$part")" = "$size" ] || fail "the upload is incomplete"
+          stamp "$part"
+          whole=$is
+          case ${whole#*/*/} in "$size"/*) ;; *) fail "the upload is incomplete" ;; esac
           if [ "$owner" ]; then said=$(chown "$owner" "$part" 2>&1) || fail "$said"; fi
           said=$(chmod "$mode" "$part" 2>&1) || fail "$said"
           [ ! -x "$target" ] || keep_capabilities "$target" "$part"
@@ -84,7 +86,6 @@ final class FileInstallScript {
             selinux=new
             if [ -e "$target" ]; then chcon --reference="$target" "$part" 2>/dev/null && selinux=kept; fi
           fi
-          whole=$(stamp "$part")
           said=$(replace_files "$part" "$target" 2>&1 && { rmdir -- "$own"; flush "$own"; }) || fail "$said"
           trap - EXIT
           [ "$selinux" != new ] || restorecon "$target" 2>/dev/null

@@ -19,8 +19,9 @@ take_acl() {
   chmod "$3" -- "$2"
 }
 
-take_capabilities() (
-  PATH=$PATH:/usr/sbin:/sbin
+take_capabilities() { PATH=$PATH:/usr/sbin:/sbin copy_capabilities "$@"; }
+
+copy_capabilities() {
   if command -v getcap > /dev/null; then
     capabilities=$(getcap "$1" 2>/dev/null)
     [ -z "$capabilities" ] || setcap "${capabilities#"$1" }" "$2"
@@ -28,7 +29,7 @@ take_capabilities() (
     # Without libcap's tools, capabilities can only be copied along with the other extended attributes.
     cp --attributes-only --preserve=xattr -- "$1" "$2" 2>/dev/null || :
   fi
-)
+}
 
 # As with chown, a new owner gets no capabilities.
 keep_capabilities() { [ "$(stat -c %u:%g -- "$1")" != "$(stat -c %u:%g -- "$2")" ] || take_capabilities "$1" "$2" 2>/dev/null; }
@@ -39,12 +40,13 @@ take_label() {
 }
 
 # Copies owner, mode, ACL, capabilities and SELinux label.
-take_attributes() (
-  model=$(readlink -f -- "$1") || exit
+take_attributes() {
+  [ ! -L "$1" ] || set -- "$(readlink -f -- "$1")" "$2"
+  owner_and_mode=$(stat -c '%u:%g %a' -- "$1") || return
   # First, because it clears capabilities and the setuid bit.
-  chown "$(stat -c %u:%g -- "$model")" -- "$2" && take_acl "$model" "$2" "$(stat -c %a -- "$model")" &&
-    take_capabilities "$model" "$2" && take_label "$model" "$2"
-)
+  chown "${owner_and_mode% *}" -- "$2" && take_acl "$1" "$2" "${owner_and_mode#* }" &&
+    take_capabilities "$1" "$2" && take_label "$1" "$2"
+}
 
 # The same for a file whose owner and mode a task has set. What the user may not set is skipped.
 take_extended_attributes() {

@@ -8,13 +8,20 @@ fsync() {
   case $fsync_kind in *GNU*) sync -- "$@" ;; *) sync -d -- "$@" ;; esac
 }
 
-flush_content() { [ -L "$1" ] || [ ! -f "$1" ] || [ ! -r "$1" ] || fsync "$1"; }
+# Flushes those of the paths that are readable files.
+flush_content() {
+  for flushed do
+    shift
+    [ -L "$flushed" ] || [ ! -f "$flushed" ] || [ ! -r "$flushed" ] || set -- "$@" "$flushed"
+  done
+  [ $# = 0 ] || fsync "$@"
+}
 
 # Flushes each path and the directories that lead to it. That covers new content, a new name and a removal.
 flush() {
+  flush_content "$@" || return
   for flushed do
     shift
-    flush_content "$flushed" || return
     case $flushed in /*) ;; *) flushed=$PWD/$flushed ;; esac
     [ ! -L "$flushed" ] || flushed=${flushed%/*}
     while [ -n "$flushed" ]; do
@@ -26,16 +33,18 @@ flush() {
   fsync "$@" / 2>/dev/null || :
 }
 
-for_pairs() (
-  action=$1
+for_pairs() {
+  pair_action=$1
   shift
   while [ $# -ge 2 ]; do
-    "$action" "$1" "$2" || exit
+    "$pair_action" "$1" "$2" || return
     shift 2
   done
-)
+}
+
+flush_new() { flush_content "$1"; }
 
 rename_over() { mv -f -T -- "$1" "$2"; }
 
 # Takes pairs of a new file and the path that it replaces. All are flushed first, so the renames follow each other closely.
-replace_files() { for_pairs flush_content "$@" && for_pairs rename_over "$@" && flush "$@"; }
+replace_files() { for_pairs flush_new "$@" && for_pairs rename_over "$@" && flush "$@"; }

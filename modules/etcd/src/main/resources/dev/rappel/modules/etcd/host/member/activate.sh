@@ -12,10 +12,10 @@ else
 fi
 # The name may be a link to a folder of one version, which somebody may turn to another one later: so both stay, the
 # link under a name of its own. Where it leads to that other name already, the old program stays as it is.
-rm -f -- "$3.link"
+remove_if_present "$3.link"
 if [ -L "$1" ]; then ln -P -- "$1" "$3.link" 2>/dev/null || cp -pP -- "$1" "$3.link" || exit; fi
 if [ ! -L "$1" ] || [ ! "$1" -ef "$3" ]; then
-  rm -f -- "$3"
+  remove_if_present "$3"
   ln -L -- "$1" "$3" 2>/dev/null || copy_file "$1" "$3" || exit
 fi
 note_digest "$3" "${4-}" && replace_files "$new" "$1"

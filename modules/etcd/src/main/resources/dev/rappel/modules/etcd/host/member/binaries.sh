@@ -1,6 +1,8 @@
 # shellcheck shell=sh disable=SC3013
 # Functions that install binaries and keep the replaced ones. The digest of a kept NAME is in .NAME.rappel-sha256.
 # include: durable-copies.sh
+remove_if_present() { if [ -e "$1" ] || [ -L "$1" ]; then rm -f -- "$1"; fi; }
+
 binary_digest() {
   sum=$(nice -n 10 openssl dgst -sha256 -r 2>/dev/null < "$1" || nice -n 10 sha256sum < "$1") && sum=${sum%% *}
 }
@@ -34,7 +36,7 @@ copy_binary() {
 # Creates $3 from the binary $2, which is to replace $1. A kept binary is linked, so that a rollback needs no space,
 # unless an earlier release has linked it to a staged one.
 prepare_binary() {
-  rm -f -- "$3"
+  remove_if_present "$3"
   case $2 in "$1".*) ;; *) copy_binary "$2" "$3"; return ;; esac
   for staged in /var/lib/rappel/etcd/*/etcd*; do
     if [ "$2" -ef "$staged" ] && copy_binary "$2" "$3"; then return; fi

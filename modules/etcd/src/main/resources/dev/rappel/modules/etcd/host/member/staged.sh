@@ -10,7 +10,8 @@ for n in etcd etcdctl etcdutl; do
     echo "$f does not run on this machine ($(uname -m)): $(printf '%s' "$v" | head -n 1)"
     exit 1
   }
-  v=$(printf '%s\n' "$v" | sed -n 's/^etcd[a-z]* [Vv]ersion: *//p')
+  case $v in *etcd*' '[Vv]'ersion: '*) v=${v#*etcd*' '[Vv]'ersion: '} ;; *) v= ;; esac
+  v=${v%%[[:space:]]*}
   if [ $n = etcd ] && [ "$v" != "$2" ]; then
     echo "$f is etcd $v, not $2"
     exit 1
