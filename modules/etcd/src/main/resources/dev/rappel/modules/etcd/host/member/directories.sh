@@ -5,7 +5,7 @@
 # Sets unit_user (empty for root), unit_group, unit_groups, dynamic, prepared (whether the unit may fix permissions
 # itself), and state_directory to the StateDirectory= that contains $2.
 read_account() {
-  unit_user='' unit_group='' unit_groups='' dynamic='' prepared='' state_directory=''
+  unit_user='' unit_group='' unit_groups='' dynamic='' prepared='' state_directory='' unit_uid=''
   [ -n "$1" ] || return 0
   account=$(systemctl show -p User -p Group -p SupplementaryGroups -p DynamicUser -p ExecStartPre -p AmbientCapabilities -p StateDirectory -- "$1") || exit
   while IFS='=' read -r key value; do
@@ -29,23 +29,48 @@ X
   [ -z "$dynamic" ] || unit_user=
 }
 
-# Runs a command as the user that read_account has found. Exits with 127 if that is not possible.
-as_unit_user() (
-  uid=$(id -u -- "$unit_user" || echo "$unit_user")
-  gid=$(getent group "${unit_group:-$(id -g -- "$unit_user")}" | cut -d : -f 3)
-  groups=$({
-    id -G -- "$unit_user"
-    for name in $unit_groups; do getent group "$name" | cut -d : -f 3; done
-  } | xargs | tr ' ' ,)
-  set -- setpriv --reuid="$uid" --regid="${gid:-$uid}" --groups="${groups:-${gid:-$uid}}" "$@"
-  "$1" "$2" "$3" "$4" true || exit 127
-  "$@"
-) 2>/dev/null
+# Sets group_id to the ID of group $1, or to nothing if there is no such group.
+read_group_id() {
+  group_id=$(getent group "$1") || [ $? = 2 ] || return
+  group_id=${group_id#*:*:}
+  group_id=${group_id%%:*}
+}
+
+# Sets unit_uid, unit_gid and unit_gids to the IDs of the account that read_account has found.
+read_ids() {
+  # A numeric user needs no entry in the user database.
+  ids=$(id -- "$unit_user") || { [ $? = 1 ] && ids="uid=$unit_user gid=$unit_user"; } || return
+  unit_gid=${ids#* gid=}
+  unit_gid=${unit_gid%%[!0-9]*} unit_gids=''
+  case $ids in *' groups='*) id_groups=${ids#* groups=}, ;; *) id_groups='' ;; esac
+  while [ -n "$id_groups" ]; do
+    group_id=${id_groups%%[!0-9]*} id_groups=${id_groups#*,}
+    unit_gids=$unit_gids${group_id:+,$group_id}
+  done
+  for group_name in $unit_groups; do
+    read_group_id "$group_name" || return
+    unit_gids=$unit_gids${group_id:+,$group_id}
+  done
+  if [ -n "$unit_group" ]; then
+    read_group_id "$unit_group" || return
+    unit_gid=${group_id:-$unit_gid}
+  fi
+  unit_uid=${ids#uid=}
+  unit_uid=${unit_uid%%[\( ]*} unit_gids=${unit_gids#,}
+}
+
+# Runs test $1 on $2 as that account. Returns 127 if that is not possible.
+test_as_unit_user() {
+  [ -n "$unit_uid" ] || read_ids || return 127
+  # setpriv itself fails with 1.
+  setpriv --reuid="$unit_uid" --regid="$unit_gid" --groups="${unit_gids:-$unit_gid}" sh -c 'test "$@" || exit 10' sh "$1" "$2"
+  case $? in 0) ;; 10) return 1 ;; *) return 127 ;; esac
+} 2>/dev/null
 
 # Succeeds if the unit's user fails test $1 on $2. Exits if that is unknown.
 is_denied() {
   [ -n "$unit_user" ] || return 1
-  as_unit_user test "$1" "$2"
+  test_as_unit_user "$1" "$2"
   case $? in 0) return 1 ;; 1) return 0 ;; esac
   echo "cannot run a command as $unit_user" >&2
   exit 1
@@ -79,7 +104,7 @@ make_directory() (
     if command -v restorecon > /dev/null 2>&1; then restorecon -R -- "$missing"; fi
   fi
   # Also finishes a creation that was interrupted before this step.
-  if [ -n "$unit_user" ] && is_unused "$path" && ! as_unit_user test -w "$path"; then
+  if [ -n "$unit_user" ] && is_unused "$path" && ! test_as_unit_user -w "$path"; then
     chown -- "$unit_user:$unit_group" "$path" && chmod u+rwx -- "$path"
   fi
 )

@@ -2,6 +2,19 @@
 # "$@" programs
 need readlink grep
 [ ! -d /var/lib/dpkg/info ] || need dpkg-query
+if command -v dpkg-query >/dev/null; then
+  # One search settles the usual case, in which no package has a file with any of these names.
+  names=
+  for p in "$@"; do
+    real=$p
+    [ ! -L "$p" ] || real=$(readlink -f -- "$p")
+    names="$names
+/${p##*/}
+/${real##*/}"
+  done
+  grep -qF -e "${names#?}" /var/lib/dpkg/info/*.list 2>/dev/null
+  [ $? != 1 ] || exit 0
+fi
 for p in "$@"; do
   real=$(readlink -f -- "$p")
   if command -v dpkg-query >/dev/null; then

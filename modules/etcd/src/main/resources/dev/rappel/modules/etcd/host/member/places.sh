@@ -5,18 +5,33 @@
 pid=$1 unit=
 case $pid in *[!0-9]*) pid=self unit=$1 ;; esac
 need ls sed grep
-# ls exits with 1 if a file is closed meanwhile.
-files=$(ls -l "/proc/$pid/fd") || { [ $? = 1 ] && [ -n "$files" ]; } || { [ -z "$2" ] && [ $# -gt 2 ]; } || exit
-open=$(printf '%s\n' "$files" | sed -n '\,.* -> \(/.*\)/[^/]*\.wal$,{s,,\1,p;q;}') || exit
-if [ -z "$open" ]; then
-  printf '%s\n' "$files" | sed -n 's,.* -> \(/.*\)/[^/]*\.wal (deleted)$,deleted \1,p' || exit
-elif [ -n "$2" ]; then
-  [ "/proc/$pid/root$open" -ef "/proc/$pid/root$2" ] || printf 'log %s\n' "$open"
-fi
+check_log() {
+  # ls exits with 1 if a file is closed meanwhile.
+  files=$(ls -l "/proc/$pid/fd") || { [ $? = 1 ] && [ -n "$files" ]; } || exit
+  open= deleted= IFS='
+'
+  set -f
+  for file in $files; do
+    case $file in
+    *' -> /'*/*.wal) open=${file##* -> } && break ;;
+    *' -> /'*/*'.wal (deleted)') deleted=${deleted:-${file##* -> }} ;;
+    esac
+  done
+  set +f
+  unset IFS
+  if [ -z "$open" ]; then
+    [ -z "$deleted" ] || printf 'deleted %s\n' "${deleted%/*}"
+  elif [ -n "$1" ]; then
+    [ "/proc/$pid/root${open%/*}" -ef "/proc/$pid/root$1" ] || printf 'log %s\n' "${open%/*}"
+  fi
+}
+if [ -n "$2" ] || [ $# = 2 ]; then check_log "$2"; fi
 shift 2
 [ $# -gt 0 ] && [ "/proc/$pid/ns/net" -ef /proc/self/ns/net ] || exit 0
+local_addresses=' '
 absent() {
-  case $(ip route get "$1" 2>/dev/null) in local*) return 1 ;; esac
+  case $local_addresses in *" $1 "*) return 1 ;; esac
+  case $(ip route get "$1" 2>/dev/null) in local*) local_addresses="$local_addresses$1 " && return 1 ;; esac
   # With routes of its own an interface is in no table that was looked at.
   has=$(ip -o addr show to "$1" 2>/dev/null) || {
     ip_text=$1

@@ -1,7 +1,7 @@
 # shellcheck shell=sh disable=SC2154 # read_account sets prepared
 # Prints the files that a stopped member could not open at its next start. $1 its unit, unless it runs in a container;
 # then the files
-need id cut xargs tr
+need id
 read_account "$1" /
 # The unit may create the files, or change their owner, before it starts etcd.
 [ -z "$prepared" ] || exit 0

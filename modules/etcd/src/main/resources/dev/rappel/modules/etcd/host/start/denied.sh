@@ -1,7 +1,7 @@
 # shellcheck shell=sh disable=SC2154 # read_account sets prepared
 # Prints those of the existing files that a member could not use.
 # $1 its unit, $2 the user in the unit's files, which systemd may not have loaded yet, $3 written or run, then the files
-need id cut xargs tr
+need id
 read_account "$1" "$4"
 [ -z "$prepared" ] || exit 0
 # shellcheck disable=SC2034 # is_denied reads it
