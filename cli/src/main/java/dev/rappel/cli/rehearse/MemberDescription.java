@@ -18,7 +18,8 @@ import dev.rappel.modules.etcd.capture.HostEntry;
 import dev.rappel.modules.etcd.capture.InspectedMember;
 import dev.rappel.modules.etcd.capture.KeyMaterial;
 import dev.rappel.modules.etcd.capture.RevocationList;
-import dev.rappel.modules.etcd.host.member.DiscoveredMember;
+import dev.rappel.modules.etcd.host.member.Binary;
+import dev.rappel.modules.etcd.host.member.Member;
 import dev.rappel.modules.etcd.rpc.ListedMember;
 import dev.rappel.modules.etcd.rpc.MemberStatus;
 import java.math.BigInteger;
@@ -46,16 +47,23 @@ record MemberDescription(InspectedMember member, List<InspectedMember> cluster, 
     /** @param contents the content of each of the member's files */
     CapturedMember describe(List<String> groups, Map<String, Object> variables, Function<HostEntry, Blob> contents)
             throws CertificateParsingException {
-        DiscoveredMember found = member.discovered();
+        Member found = member.discovered();
         ListedMember listed = member.listed();
-        DiscoveredMember.Binary binary = Objects.requireNonNull(found.binaries().get("etcd"));
+        Binary binary = Objects.requireNonNull(found.binaries().get("etcd"));
         return new CapturedMember(
                 listed.name(),
                 MemberStatus.hex(listed.id()),
                 listed.learner(),
                 listed.peerUrls(),
                 listed.clientUrls(),
-                new CapturedHost(member.host(), found.node(), found.arch(), addresses(), names(), groups, variables),
+                new CapturedHost(
+                        member.host(),
+                        found.host().node(),
+                        found.host().arch(),
+                        addresses(),
+                        names(),
+                        groups,
+                        variables),
                 new CapturedService(
                         Optional.of(found.unit()),
                         account(member.runtime().account()),

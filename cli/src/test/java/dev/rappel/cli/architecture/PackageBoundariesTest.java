@@ -49,8 +49,8 @@ final class PackageBoundariesTest {
     static final ArchRule etcd_host = boundary(
             "modules.etcd.host",
             "ArchiveArchitectureReader ArchiveOptions ArchiveRequest ArchiveVersionReader BinaryTrial"
-                    + " BinaryVersionCache ConfigFileInstaller"
-                    + " ContainerDataCheck CrashLoopWatch DirectoryProblem DiscoveredMember FileRevert HostProblem ImageName"
+                    + " Artifact Binary BinaryVersionCache ConfigFileInstaller DataDirectory EtcdProcess Installation MemberFile MemberHost TranslatedFile"
+                    + " ContainerDataCheck CrashLoopWatch DirectoryProblem Member FileRevert HostProblem ImageName"
                     + " KeepsStartConditions LiveManifest LoadedUnit LocalReleaseCache MemberContainer MemberDiscovery MemberModules"
                     + " MemberRebootArguments MemberRestartArguments MemberRestartModule MemberScripts MemberStart MemberTimeouts"
                     + " Occasion OptionConflicts OutageRestart PackagedBinary PeerConnections PeerHandshake PeerMemberList"

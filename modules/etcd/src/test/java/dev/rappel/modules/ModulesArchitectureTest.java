@@ -73,7 +73,10 @@ final class ModulesArchitectureTest {
 
     @ArchTest
     static final ArchRule cluster_queries_do_not_depend_on_modules =
-            dependsOnlyOn("etcd.cluster", "etcd.rpc", "etcd.version", "systemd", "tls");
+            dependsOnlyOn("etcd.cluster", "etcd.config", "etcd.probe", "etcd.rpc", "etcd.version", "systemd", "tls");
+
+    @ArchTest
+    static final ArchRule probes_do_not_depend_on_their_users = dependsOnlyOn("etcd.probe", "etcd.rpc", "systemd");
 
     @ArchTest
     static final ArchRule only_rpc_and_net_use_netty = noClasses()

@@ -3,17 +3,13 @@ package dev.rappel.modules.etcd;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import dev.rappel.engine.module.ShutdownState;
 import dev.rappel.modules.SafetyQuery;
 import dev.rappel.modules.ScriptFactory;
-import dev.rappel.modules.etcd.cluster.EtcdProcessScript;
 import dev.rappel.modules.etcd.database.HostDatabase;
-import dev.rappel.modules.etcd.host.member.MemberDiscovery;
 import dev.rappel.modules.etcd.host.member.MemberScripts;
 import dev.rappel.modules.etcd.host.member.V2KeysCheck;
-import dev.rappel.modules.systemd.DependentUnits;
+import dev.rappel.modules.etcd.probe.ProbeScripts;
 import dev.rappel.modules.systemd.ProcessFinder;
-import dev.rappel.modules.systemd.UnreadUnitFiles;
 import dev.rappel.testkit.QueryFaults;
 import java.nio.file.Path;
 import java.util.stream.Stream;
@@ -282,35 +278,19 @@ final class SafetyQueriesTest {
                 row(
                         "members",
                         MEMBER,
-                        after(
-                                ShutdownState.FUNCTION + ProcessFinder.WITH_MANIFESTS,
-                                "guard/members.sh",
-                                "etcd",
-                                "",
-                                "etcd"),
-                        "member unit etcd.service active 7\naffected.*",
+                        probe(ProbeScripts.SERVERS, "etcd", "", "etcd"),
+                        "server 7 etcd.service\nunit etcd etcd.service loaded active 0\naffected.*",
                         false),
                 row(
                         "running options",
                         MEMBER,
-                        after(
-                                EtcdProcessScript.SCRIPT + EtcdProcessScript.CONTAINERS,
-                                "cluster/running-options.sh",
-                                "etcd"),
-                        "7 500.*--data-dir=/data",
+                        probe(ProbeScripts.PROCESS, "etcd"),
+                        ".*pid 7\nstart_ticks 500.*cmdline --data-dir=/data.*",
                         false),
                 row(
                         "discovery",
                         MEMBER + "tool date 'echo 1.0'; tool df 'echo; echo a 1 1 5'",
-                        after(
-                                DependentUnits.SCRIPT
-                                        + MemberScripts.POD_FUNCTIONS
-                                        + UnreadUnitFiles.SCRIPT
-                                        + EtcdProcessScript.CONTAINERS
-                                        + MemberDiscovery.text("container.sh"),
-                                "host/member/discover.sh",
-                                "etcd.service",
-                                ""),
+                        probe(ProbeScripts.MEMBER, "etcd.service", ""),
                         ".*cmdline --data-dir=/data.*data - 0 9 - /data.*",
                         false));
     }
@@ -343,5 +323,9 @@ final class SafetyQueriesTest {
     private static QueryFaults.Query after(String functions, String resource, String... parameters) {
         return SafetyQuery.of(resource, functions + ScriptFactory.text(SafetyQueriesTest.class, resource), parameters)
                 ::output;
+    }
+
+    private static QueryFaults.Query probe(String text, String... parameters) {
+        return new SafetyQuery("the member", ScriptFactory.reading(text, parameters))::output;
     }
 }

@@ -1,7 +1,8 @@
 package dev.rappel.modules.etcd.capture;
 
 import dev.rappel.modules.etcd.config.MemberConfig;
-import dev.rappel.modules.etcd.host.member.DiscoveredMember;
+import dev.rappel.modules.etcd.host.member.Binary;
+import dev.rappel.modules.etcd.host.member.Member;
 import dev.rappel.modules.etcd.rpc.ListedMember;
 import java.util.Collection;
 import java.util.List;
@@ -21,7 +22,7 @@ import java.util.stream.Stream;
 public record InspectedMember(
         String host,
         ListedMember listed,
-        DiscoveredMember discovered,
+        Member discovered,
         MemberConfig config,
         MemberRuntime runtime,
         HostPaths paths,
@@ -63,7 +64,7 @@ public record InspectedMember(
     public Optional<String> sha256(HostEntry file) {
         return discovered.binaries().values().stream()
                 .filter(binary -> paths.find(binary.path()).equals(Optional.of(file)))
-                .map(DiscoveredMember.Binary::sha256)
+                .map(Binary::sha256)
                 .filter(sum -> !sum.isEmpty())
                 .findFirst();
     }

@@ -7,11 +7,14 @@ import dev.rappel.modules.ScriptFactory;
 import dev.rappel.modules.etcd.cluster.MemberAccessByHost;
 import dev.rappel.modules.etcd.config.MemberConfig;
 import dev.rappel.modules.etcd.config.ReferencedFiles;
-import dev.rappel.modules.etcd.host.member.DiscoveredMember;
+import dev.rappel.modules.etcd.host.member.EtcdProcess;
+import dev.rappel.modules.etcd.host.member.Member;
+import dev.rappel.modules.etcd.host.member.MemberFile;
 import dev.rappel.modules.etcd.host.member.MemberScripts;
 import dev.rappel.modules.etcd.host.start.MemberStart;
 import dev.rappel.modules.etcd.host.start.Occasion;
 import dev.rappel.modules.etcd.host.start.StartChecks;
+import dev.rappel.modules.etcd.probe.Deployment;
 import dev.rappel.modules.etcd.rpc.ListedMember;
 import dev.rappel.modules.etcd.version.MinorVersion;
 import java.util.ArrayList;
@@ -24,7 +27,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Inspects the member on one host. */
-record MemberInspection(HostAccess host, MemberAccessByHost connections, DiscoveredMember member) {
+record MemberInspection(HostAccess host, MemberAccessByHost connections, Member member) {
     private static final String RUNTIME = ScriptFactory.text(MemberInspection.class, "runtime.sh");
     private static final String PATHS = ScriptFactory.text(MemberInspection.class, "paths.sh");
 
@@ -32,14 +35,13 @@ record MemberInspection(HostAccess host, MemberAccessByHost connections, Discove
 
     /** @param cluster all members, whose addresses this one must be able to resolve */
     InspectedMember inspect(ListedMember listed, List<ListedMember> cluster) throws Failure, InterruptedException {
-        if (member.container().isPresent()) {
-            throw refusal("it runs in a container, and only systemd units can be copied");
+        switch (member.deployment()) {
+            case Deployment.Container _ ->
+                throw refusal("it runs in a container, and only systemd units can be copied");
+            case Deployment.Pod _ -> throw refusal("it is a static pod, and only systemd units can be copied");
+            case Deployment.Unit _, Deployment.Absent _ -> {}
         }
-        if (member.isPod()) {
-            throw refusal("it is a static pod, and only systemd units can be copied");
-        }
-        DiscoveredMember.RunningMember process =
-                member.process().orElseThrow(() -> refusal(member.unit() + " has no etcd process"));
+        EtcdProcess process = member.process().orElseThrow(() -> refusal(member.unit() + " has no etcd process"));
         MinorVersion minor = MinorVersion.of(member.installed()
                 .orElseThrow(() -> refusal("the etcd binary of " + member.unit() + " was not found")));
         MemberConfig config = member.config(minor);
@@ -148,20 +150,20 @@ record MemberInspection(HostAccess host, MemberAccessByHost connections, Discove
         return InspectedMember.hostsIn(urls).stream().filter(name -> name.matches("(?![0-9.]+$)\\w[\\w.-]*"));
     }
 
-    private List<WantedFile> configuration(DiscoveredMember.RunningMember process) {
-        return member.texts().stream()
-                .filter(text -> text.role() != DiscoveredMember.Role.TRUSTED && !isLinkToCa(text))
+    private List<WantedFile> configuration(EtcdProcess process) {
+        return member.files().stream()
+                .filter(text -> text.role() != MemberFile.Role.TRUSTED && !isLinkToCa(text))
                 .map(text -> new WantedFile(
                         process.absolute(text.path()),
                         WantedFile.Use.CONFIGURATION,
-                        text.role() != DiscoveredMember.Role.SCRIPT && text.role() != DiscoveredMember.Role.LINK))
+                        text.role() != MemberFile.Role.SCRIPT && text.role() != MemberFile.Role.LINK))
                 .toList();
     }
 
-    private boolean isLinkToCa(DiscoveredMember.FoundText link) {
-        return link.role() == DiscoveredMember.Role.LINK
-                && member.texts().stream()
-                        .anyMatch(text -> text.role() == DiscoveredMember.Role.TRUSTED
+    private boolean isLinkToCa(MemberFile link) {
+        return link.role() == MemberFile.Role.LINK
+                && member.files().stream()
+                        .anyMatch(text -> text.role() == MemberFile.Role.TRUSTED
                                 && text.path().equals(link.text()));
     }
 
@@ -179,7 +181,7 @@ record MemberInspection(HostAccess host, MemberAccessByHost connections, Discove
 
     /** Returns the records of earlier configuration translations and the original files, which a rollback restores. */
     private List<WantedFile> translations() {
-        return member.past().stream()
+        return member.translatedFiles().stream()
                 .flatMap(file -> Stream.of(
                         MemberScripts.STAGING_DIRECTORY + "/config/" + member.unit() + "." + file.minor(),
                         file.path().replaceFirst("[^/]*$", ".$0") + ".rappel-" + file.minor()))

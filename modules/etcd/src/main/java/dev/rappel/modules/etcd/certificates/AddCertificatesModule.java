@@ -22,9 +22,10 @@ import dev.rappel.modules.ScriptFactory;
 import dev.rappel.modules.etcd.cluster.MemberAccess;
 import dev.rappel.modules.etcd.config.ConfigSources;
 import dev.rappel.modules.etcd.config.UnitSettings;
-import dev.rappel.modules.etcd.host.member.DiscoveredMember;
+import dev.rappel.modules.etcd.host.member.EtcdProcess;
 import dev.rappel.modules.etcd.host.member.FileRevert;
 import dev.rappel.modules.etcd.host.member.HostProblem;
+import dev.rappel.modules.etcd.host.member.Member;
 import dev.rappel.modules.etcd.host.member.MemberDiscovery;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -86,13 +87,14 @@ public record AddCertificatesModule(MemberDiscovery discovery)
     }
 
     private State observe(HostAccess host, Arguments args) throws Failure, InterruptedException {
-        DiscoveredMember member = discovery.on(host, args.unit());
+        Member member = discovery.on(host, args.unit());
         Map<String, String> paths = new LinkedHashMap<>();
         // Under such a name, the content stays on the host.
         args.files().keySet().forEach(path -> paths.put(path + " key-file", path));
         Map<String, HostFile> present = HostFile.readAll(host, paths);
-        String owner =
-                member.process().map(DiscoveredMember.RunningMember::owner).orElse(member.property("User"));
+        String owner = member.process()
+                .map(EtcdProcess::owner)
+                .orElse(member.serviceSettings().user());
         List<Upload> missing = new ArrayList<>();
         for (Map.Entry<String, String> file : args.files().entrySet()) {
             Path local = LocalPaths.of(file.getValue());
@@ -116,7 +118,7 @@ public record AddCertificatesModule(MemberDiscovery discovery)
         return new State(missing, Optional.empty());
     }
 
-    private static boolean hasDynamicUser(DiscoveredMember member) {
+    private static boolean hasDynamicUser(Member member) {
         ConfigSources sources = member.sources();
         return new UnitSettings(sources.unitFiles(), sources.specifiers())
                 .value("DynamicUser")

@@ -7,7 +7,7 @@ import dev.rappel.engine.text.Failure;
 import dev.rappel.modules.CommaSeparated;
 import dev.rappel.modules.etcd.cluster.AddressSettings;
 import dev.rappel.modules.etcd.config.ConfigSetting;
-import dev.rappel.modules.etcd.host.member.DiscoveredMember;
+import dev.rappel.modules.etcd.host.member.Member;
 import dev.rappel.modules.etcd.host.member.MemberDiscovery;
 import dev.rappel.modules.etcd.host.member.SystemdUnit;
 import dev.rappel.modules.etcd.rpc.Endpoint;
@@ -57,7 +57,7 @@ final class CertificateSubjects {
 
     private static Subject subject(HostAccess host, IssueArguments args, MemberDiscovery discovery)
             throws Failure, InterruptedException {
-        DiscoveredMember member = discovery.on(host, args.unit());
+        Member member = discovery.on(host, args.unit());
         SystemdUnit.requireUnlessAbsent(member, "issuing certificates");
         List<String> peer = new ArrayList<>(routableHosts(member, "initial-advertise-peer-urls"));
         peer.addAll(routableHosts(member, "listen-peer-urls"));
@@ -73,7 +73,7 @@ final class CertificateSubjects {
         return new Subject(host, MemberTlsFiles.on(host, discovery, args.unit()), all, peer);
     }
 
-    private static Set<String> routableHosts(DiscoveredMember member, String option) throws Failure {
+    private static Set<String> routableHosts(Member member, String option) throws Failure {
         return Endpoint.Url.routableHosts(Endpoint.Url.allIn(
                 member.option(option).filter(ConfigSetting::isLiteral).orElse("")));
     }
@@ -134,7 +134,7 @@ final class CertificateSubjects {
                         .flatMap(other -> other.peerAddresses().stream())
                         .distinct()
                         .toList()));
-        Stream.of(subject.host().name(), subject.tls().member().node(), "localhost", "127.0.0.1")
+        Stream.of(subject.host().name(), subject.tls().member().host().node(), "localhost", "127.0.0.1")
                 .filter(name -> name.matches(IssueArguments.DNS_NAME))
                 .forEach(names::add);
         names.add("::1");
@@ -181,7 +181,7 @@ final class CertificateSubjects {
 
     /** Returns the paths of a host's certificates and keys by option. A joining host gets those of a member. */
     private Map<String, String> paths(Subject subject) {
-        Subject model = subject.tls().member().isUnit()
+        Subject model = subject.tls().member().isDeployed()
                 ? subject
                 : subjects.stream()
                         .filter(other -> !other.tls().files().isEmpty())

@@ -10,8 +10,8 @@ import dev.rappel.engine.module.Undo;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.value.Value;
 import dev.rappel.modules.ResultlessModule;
-import dev.rappel.modules.etcd.host.member.DiscoveredMember;
 import dev.rappel.modules.etcd.host.member.HostProblem;
+import dev.rappel.modules.etcd.host.member.Member;
 import dev.rappel.modules.etcd.host.member.MemberDiscovery;
 import dev.rappel.modules.etcd.host.restart.OutageRestart;
 import java.util.ArrayList;
@@ -31,7 +31,7 @@ public record ExpiredCaRestartModule(MemberDiscovery discovery)
      * @param expired whether the member has loaded an expired CA
      * @param unreplaced the CA files that hold no valid CA
      */
-    record State(DiscoveredMember member, boolean expired, List<String> unreplaced) {}
+    record State(Member member, boolean expired, List<String> unreplaced) {}
 
     public static final ModuleSpec<ExpiredCaRestartArguments> SPEC =
             ModuleSpec.of("etcd.expired_ca_restart", ExpiredCaRestartArguments.class, """

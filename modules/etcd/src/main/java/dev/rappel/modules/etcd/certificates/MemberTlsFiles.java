@@ -5,10 +5,11 @@ import dev.rappel.engine.platform.PemReader;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.modules.SafetyQuery;
 import dev.rappel.modules.ScriptFactory;
-import dev.rappel.modules.etcd.host.member.DiscoveredMember;
-import dev.rappel.modules.etcd.host.member.DiscoveredMember.RunningMember;
+import dev.rappel.modules.etcd.host.member.EtcdProcess;
+import dev.rappel.modules.etcd.host.member.Member;
 import dev.rappel.modules.etcd.host.member.MemberContainer;
 import dev.rappel.modules.etcd.host.member.MemberDiscovery;
+import dev.rappel.modules.etcd.host.member.MemberFile;
 import java.security.cert.X509Certificate;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -31,7 +32,7 @@ import java.util.stream.Stream;
  */
 record MemberTlsFiles(
         String host,
-        DiscoveredMember member,
+        Member member,
         SequencedMap<String, HostFile> files,
         Map<String, List<X509Certificate>> replacedCas,
         KubernetesClients kubernetes) {
@@ -51,7 +52,7 @@ record MemberTlsFiles(
 
     static MemberTlsFiles on(HostAccess host, MemberDiscovery discovery, String unit)
             throws Failure, InterruptedException {
-        DiscoveredMember member = discovery.on(host, unit);
+        Member member = discovery.on(host, unit);
         MemberContainer.requireNone(member, "renewing certificates");
         Map<String, String> paths = new LinkedHashMap<>();
         KEY_PAIR_PREFIXES.forEach(
@@ -185,11 +186,11 @@ record MemberTlsFiles(
     /**
      * Resolves an option's path. A relative path requires the running process's working directory.
      */
-    private static Optional<String> path(DiscoveredMember member, String name) {
+    private static Optional<String> path(Member member, String name) {
         return member.option(name)
                 .flatMap(path -> path.startsWith("/")
                         ? Optional.of(path)
-                        : member.process().map((RunningMember p) -> p.workingDirectory() + "/" + path));
+                        : member.process().map((EtcdProcess p) -> p.workingDirectory() + "/" + path));
     }
 
     Optional<String> option(String name) {
@@ -203,8 +204,8 @@ record MemberTlsFiles(
     /** Whether a CA file was modified after etcd started, so that the change needs a restart. */
     boolean waitsForRestart() {
         return member.process()
-                .filter(process -> member.texts().stream()
-                        .filter(t -> t.role() == DiscoveredMember.Role.TRUSTED)
+                .filter(process -> member.files().stream()
+                        .filter(t -> t.role() == MemberFile.Role.TRUSTED)
                         .anyMatch(t -> t.changed() > process.started()))
                 .isPresent();
     }

@@ -6,6 +6,9 @@ import java.util.Optional;
 
 /** Parses flags as etcd does: {@code -f v}, {@code --f v}, {@code --f=v} and bare booleans. */
 final class FlagParser {
+    /** A flag, with the indexes of its first and last argument. A bare boolean has no value. */
+    private record Flag(String name, Optional<String> value, int first, int last) {}
+
     private FlagParser() {}
 
     /** Whether the argument is a flag that takes the next argument as its value. */
@@ -13,44 +16,66 @@ final class FlagParser {
         return word.startsWith("-") && !word.contains("=") && !KnownOptions.isBool(word.replaceFirst("^--?", ""));
     }
 
+    /** Parses the command line of a running process. */
+    static List<ConfigSetting> read(List<String> arguments, String path) {
+        return parse(arguments.stream().skip(1).toList()).stream()
+                .map(flag -> new ConfigSetting(
+                        flag.name,
+                        flag.value.orElse("true"),
+                        ConfigSetting.Form.FLAG,
+                        new SettingLocation.Running(path)))
+                .toList();
+    }
+
     /** Parses the flags among arguments read from a file, recording their positions. */
     static List<ConfigSetting> read(String path, String text, List<UnitWord> words, boolean literal) {
         List<ConfigSetting> found = new ArrayList<>();
-        for (int i = 0; i < words.size(); i++) {
-            UnitWord word = words.get(i);
-            String value = word.value();
-            if (!value.startsWith("-") || value.equals("-") || value.equals("--")) {
-                break;
-            }
-            String flag = value.replaceFirst("^--?", "");
-            int equals = flag.indexOf('=');
-            String name = equals < 0 ? flag : flag.substring(0, equals);
-            int end = word.end();
-            String given;
+        for (Flag flag : parse(words.stream().map(UnitWord::value).toList())) {
+            UnitWord last = words.get(flag.last);
+            String value = flag.value.orElse("true");
             String raw;
-            if (equals >= 0) {
-                given = flag.substring(equals + 1);
-                raw = rawAfterEquals(text, word, given);
-            } else if (KnownOptions.isBool(name) || i + 1 == words.size()) {
-                given = "true";
-                raw = "";
+            if (flag.first == flag.last) {
+                raw = flag.value.isPresent() ? rawAfterEquals(text, last, value) : "";
             } else {
-                UnitWord next = words.get(++i);
                 // The braced form also expands inside an argument.
                 Optional<String> variable = literal
                         ? Optional.empty()
-                        : SpecifierExpansion.variable(next).map(v -> "${" + v + "}");
-                given = variable.orElse(next.value());
-                raw = variable.orElseGet(() -> text.substring(next.start(), next.end()));
-                end = next.end();
+                        : SpecifierExpansion.variable(last).map(v -> "${" + v + "}");
+                value = variable.orElse(value);
+                raw = variable.orElseGet(() -> text.substring(last.start(), last.end()));
             }
             found.add(new ConfigSetting(
-                    name,
-                    given,
+                    flag.name,
+                    value,
                     ConfigSetting.Form.FLAG,
-                    new SettingLocation.Flag(path, text, word.start(), end, raw, literal)));
+                    new SettingLocation.Flag(path, text, words.get(flag.first).start(), last.end(), raw, literal)));
         }
         return found;
+    }
+
+    /** Returns the flags before the first argument that is none. */
+    private static List<Flag> parse(List<String> arguments) {
+        List<Flag> flags = new ArrayList<>();
+        for (int i = 0; i < arguments.size() && isFlag(arguments.get(i)); i = flags.getLast().last + 1) {
+            String[] parts = arguments.get(i).replaceFirst("^--?", "").split("=", 2);
+            if (parts.length == 2) {
+                flags.add(new Flag(parts[0], Optional.of(parts[1]), i, i));
+            } else if (i + 1 < arguments.size() && takes(parts[0], arguments.get(i + 1))) {
+                flags.add(new Flag(parts[0], Optional.of(arguments.get(i + 1)), i, i + 1));
+            } else {
+                flags.add(new Flag(parts[0], Optional.empty(), i, i));
+            }
+        }
+        return flags;
+    }
+
+    private static boolean isFlag(String argument) {
+        return argument.startsWith("-") && !argument.equals("-") && !argument.equals("--");
+    }
+
+    /** A flag of an unknown version is taken for a boolean if another flag follows. */
+    private static boolean takes(String flag, String next) {
+        return KnownOptions.isFlag(flag) ? !KnownOptions.isBool(flag) : !isFlag(next);
     }
 
     private static String rawAfterEquals(String text, UnitWord word, String value) {
@@ -59,25 +84,5 @@ final class FlagParser {
             return whole.substring(whole.indexOf('=') + 1);
         }
         return UnitWordSplitter.quoted(value);
-    }
-
-    /** Parses the command line of a running process. */
-    static List<ConfigSetting> read(List<String> arguments, String path) {
-        List<ConfigSetting> found = new ArrayList<>();
-        for (int i = 1; i < arguments.size(); i++) {
-            String value = arguments.get(i);
-            if (!value.startsWith("-")) {
-                break;
-            }
-            String flag = value.replaceFirst("^--?", "");
-            int equals = flag.indexOf('=');
-            String name = equals < 0 ? flag : flag.substring(0, equals);
-            Optional<String> next = equals < 0 && !KnownOptions.isBool(name) && i + 1 < arguments.size()
-                    ? Optional.of(arguments.get(++i))
-                    : Optional.empty();
-            String given = equals >= 0 ? flag.substring(equals + 1) : next.orElse("true");
-            found.add(new ConfigSetting(name, given, ConfigSetting.Form.FLAG, new SettingLocation.Running(path)));
-        }
-        return found;
     }
 }

@@ -66,6 +66,11 @@ record KnownOptions(MinorVersion minor, Map<String, Option> flags, Set<String> k
                 .anyMatch(option -> option.type().equals("bool"));
     }
 
+    /** Whether any minor version has this flag. */
+    static boolean isFlag(String flag) {
+        return EtcdVersions.supported().anyMatch(minor -> of(minor).knowsFlag(flag));
+    }
+
     /** Creates an option with this version's key and type. */
     ReplacementOption option(String name, Optional<String> value) {
         String type = Optional.ofNullable(flags.get(name)).map(Option::type).orElse("");

@@ -1,6 +1,5 @@
 package dev.rappel.modules.etcd.config;
 
-import dev.rappel.modules.etcd.version.EtcdVersions;
 import dev.rappel.modules.etcd.version.MinorVersion;
 import java.util.ArrayList;
 import java.util.List;
@@ -94,8 +93,7 @@ public record MemberConfig(
     public List<ConfigSetting> unknownFlags() {
         return settings.stream()
                 .filter(setting -> setting.form() == ConfigSetting.Form.FLAG)
-                .filter(flag -> EtcdVersions.supported()
-                        .noneMatch(minor -> KnownOptions.of(minor).knowsFlag(flag.name())))
+                .filter(flag -> !KnownOptions.isFlag(flag.name()))
                 .toList();
     }
 
@@ -240,7 +238,7 @@ public record MemberConfig(
             Optional<String> file = flags.stream()
                     .filter(s -> s.name().equals("config-file"))
                     .map(ConfigSetting::value)
-                    .findFirst()
+                    .reduce((_, last) -> last)
                     .or(() -> variables.last("ETCD_CONFIG_FILE").map(UnitEnvironment.Assigned::value))
                     .filter(path -> !path.isEmpty())
                     .map(path -> source.links().getOrDefault(path, path));

@@ -3,11 +3,15 @@ package dev.rappel.modules.etcd.config;
 import dev.rappel.engine.text.DiagnosticCollector;
 import dev.rappel.engine.text.SourceSpan;
 import dev.rappel.engine.text.SourceText;
+import dev.rappel.engine.value.YamlErrorCode;
 import dev.rappel.engine.value.YamlNode;
 import dev.rappel.engine.value.YamlReader;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /** An etcd YAML configuration file, parsed into keys and their positions. */
@@ -62,6 +66,39 @@ record ParsedConfigFile(String path, String text, List<Entry> entries, Optional<
                 : new ParsedConfigFile(path, text, List.of(), unsupported.map(ParsedConfigFile::onLines));
     }
 
+    /** Returns only the values by key, which any layout allows. */
+    static <X extends Exception> Map<String, String> values(String path, String text, Function<String, X> invalid)
+            throws X {
+        DiagnosticCollector problems = new DiagnosticCollector();
+        // etcd accepts a byte order mark and other invisible characters, and takes the last of repeated keys.
+        SourceText source = new SourceText(path, text.replaceAll("\\p{Cf}", ""));
+        Optional<YamlNode> node = YamlReader.read(source, YamlReader.Dialect.VARIABLES, problems);
+        problems.removeIf(problem -> problem.code() == YamlErrorCode.DUPLICATE_KEY);
+        if (problems.hasErrors()) {
+            throw invalid.apply(firstError(problems));
+        }
+        Map<String, String> values = new LinkedHashMap<>();
+        if (node.orElse(null) instanceof YamlNode.Mapping mapping) {
+            collectValues(mapping, "", values);
+        }
+        return values;
+    }
+
+    private static void collectValues(YamlNode.Mapping mapping, String prefix, Map<String, String> values) {
+        for (YamlNode.Entry each : mapping.entries()) {
+            String key = prefix + each.key().text();
+            if (each.value() instanceof YamlNode.Mapping nested && isSection(key)) {
+                collectValues(nested, key + ".", values);
+            } else {
+                values.put(key, value(each.value()));
+            }
+        }
+    }
+
+    private static boolean isSection(String key) {
+        return key.endsWith("transport-security");
+    }
+
     /** Describes the first parse error, with its line number. */
     static String firstError(DiagnosticCollector problems) {
         return problems.sorted().stream()
@@ -87,7 +124,7 @@ record ParsedConfigFile(String path, String text, List<Entry> entries, Optional<
             YamlNode.Entry each = mapping.entries().get(i);
             String key = prefix + each.key().text();
             Optional<SourceSpan> unsupported = Optional.empty();
-            if (each.value() instanceof YamlNode.Mapping nested && key.endsWith("transport-security")) {
+            if (each.value() instanceof YamlNode.Mapping nested && isSection(key)) {
                 unsupported = read(nested, key + ".", found);
             } else if (isInBraces(mapping)) {
                 int end = i + 1 < mapping.entries().size()

@@ -21,9 +21,7 @@ public record ReferencedFiles(MemberConfig config, String directory) {
 
     /** Returns the configured data directory, or etcd's default if none is set. */
     public Optional<String> dataDir() {
-        return absolute(config.value("data-dir")
-                .filter(value -> !value.isEmpty())
-                .orElseGet(() -> config.value("name").orElse("default") + ".etcd"));
+        return absolute(EtcdOptions.dataDir(config::value));
     }
 
     /** CA certificates and revocation lists, which are the same on all members. */

@@ -23,7 +23,7 @@ import dev.rappel.modules.etcd.cluster.JournalExplainer;
 import dev.rappel.modules.etcd.cluster.MemberAccess;
 import dev.rappel.modules.etcd.config.BootstrapFile;
 import dev.rappel.modules.etcd.host.member.ConfigFileInstaller;
-import dev.rappel.modules.etcd.host.member.DiscoveredMember;
+import dev.rappel.modules.etcd.host.member.Member;
 import dev.rappel.modules.etcd.host.member.MemberDiscovery;
 import dev.rappel.modules.etcd.host.member.Supervisor;
 import java.time.Duration;
@@ -72,7 +72,7 @@ public record BootstrapModule(MemberDiscovery discovery)
     @Override
     public ObservationMethod<State> observe(ModuleCall<Arguments> call) {
         return new ObservationMethod.Direct<>(host -> {
-            DiscoveredMember member = discovery.on(host, call.args().unit());
+            Member member = discovery.on(host, call.args().unit());
             return new State(
                     ConfigFileInstaller.found(member, BootstrapFile.PATH)
                             .flatMap(found -> BootstrapFile.parse(found.text())),
@@ -80,7 +80,7 @@ public record BootstrapModule(MemberDiscovery discovery)
         });
     }
 
-    static String walDirectory(DiscoveredMember member) {
+    static String walDirectory(Member member) {
         return member.option("wal-dir").orElse(member.option("data-dir").orElse("") + "/member/wal");
     }
 

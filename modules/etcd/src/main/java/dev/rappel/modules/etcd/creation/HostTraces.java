@@ -5,10 +5,11 @@ import dev.rappel.engine.text.Failure;
 import dev.rappel.modules.KeywordLines;
 import dev.rappel.modules.SafetyQuery;
 import dev.rappel.modules.ScriptFactory;
-import dev.rappel.modules.etcd.cluster.OtherEtcdInstances;
 import dev.rappel.modules.etcd.config.BootstrapFile;
-import dev.rappel.modules.etcd.host.member.DiscoveredMember;
+import dev.rappel.modules.etcd.host.member.DataDirectory;
+import dev.rappel.modules.etcd.host.member.Member;
 import dev.rappel.modules.etcd.host.member.MemberDiscovery;
+import dev.rappel.modules.etcd.probe.OtherEtcdInstances;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.List;
@@ -28,7 +29,7 @@ import java.util.stream.Stream;
  * @param isRappels whether {@code etcd.install} has written the configuration
  */
 record HostTraces(
-        DiscoveredMember member,
+        Member member,
         List<String> data,
         boolean hasLog,
         Map<String, String> files,
@@ -41,8 +42,8 @@ record HostTraces(
 
     static HostTraces on(HostAccess host, MemberDiscovery discovery, String unit, NewMemberSettings settings)
             throws Failure, InterruptedException {
-        DiscoveredMember member = discovery.on(host, unit);
-        if (!member.isRoot()) {
+        Member member = discovery.on(host, unit);
+        if (!member.host().isRoot()) {
             throw Failure.of(Failure.Kind.REFUSED, "only root may create a member")
                     .help("add `become: true` to the task");
         }
@@ -67,7 +68,7 @@ record HostTraces(
                                 lines.all("data").stream(),
                                 member.data().stream()
                                         .filter(directory -> directory.dbBytes() > 0)
-                                        .map(DiscoveredMember.DataDirectory::path))
+                                        .map(DataDirectory::path))
                         .distinct()
                         .toList(),
                 lines.first("log").isPresent(),
@@ -93,16 +94,16 @@ record HostTraces(
 
     /** Returns what {@link CreationRules} decide on. */
     CreationRules.Host summary(String name) {
-        OtherEtcdInstances others = member.otherInstances();
+        OtherEtcdInstances others = member.host().otherInstances();
         Optional<String> foreign = Optional.empty();
         if (!others.units().isEmpty()
                 || !others.users().isEmpty()
                 || others.container()
                 || others.managed().isPresent()) {
             foreign = Optional.of("another etcd runs there");
-        } else if (member.isPod() || member.container().isPresent()) {
+        } else if (member.isContained()) {
             foreign = Optional.of("it has a member in a container");
-        } else if (!isRappels && member.isUnit()) {
+        } else if (!isRappels && member.isDeployed()) {
             foreign = Optional.of("it has the unit " + member.unit());
         } else if (!isRappels && !data.isEmpty()) {
             foreign = Optional.of("it has etcd data in " + data.getFirst());

@@ -134,10 +134,10 @@ record NewClusterCheck(
 
     private Optional<HostProblem> ofResources(Candidate candidate) {
         HostTraces traces = candidate.traces();
-        if (!traces.member().arch().equals(architecture)) {
+        if (!traces.member().host().arch().equals(architecture)) {
             return Optional.of(new HostProblem(
                     "the archive is for %s, and the host is %s"
-                            .formatted(architecture, traces.member().arch()),
+                            .formatted(architecture, traces.member().host().arch()),
                     "set etcd_archive to the release for that architecture"));
         }
         long binaryBytes =

@@ -21,7 +21,7 @@ import dev.rappel.modules.etcd.host.binary.ArchiveRequest;
 import dev.rappel.modules.etcd.host.binary.ArchiveVersionReader;
 import dev.rappel.modules.etcd.host.binary.LocalReleaseCache;
 import dev.rappel.modules.etcd.host.binary.RollbackVersion;
-import dev.rappel.modules.etcd.host.member.DiscoveredMember;
+import dev.rappel.modules.etcd.host.member.Member;
 import dev.rappel.modules.etcd.host.member.MemberDiscovery;
 import dev.rappel.modules.etcd.host.member.UnreadableWalEntries;
 import dev.rappel.modules.etcd.version.EtcdVersions;
@@ -113,7 +113,7 @@ public record RaftSnapshotModule(MemberDiscovery discovery, LocalReleaseCache re
     private boolean needsSnapshot(
             HostAccess host, MemberAccessByHost connections, MinorVersion to, Optional<VersionNumber> release)
             throws Failure, InterruptedException {
-        DiscoveredMember member = discovery.on(host, connections.of(host).unit());
+        Member member = discovery.on(host, connections.of(host).unit());
         boolean runs = member.runningMinor().filter(to::equals).isPresent();
         VersionNumber next = RollbackVersion.of(member, to, release).orElse(oldest(to));
         return !runs && UnreadableWalEntries.wouldCrash(host, member, next);

@@ -5,7 +5,8 @@ import dev.rappel.engine.module.MemberData;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.modules.Failures;
 import dev.rappel.modules.etcd.host.member.BinaryVersionCache;
-import dev.rappel.modules.etcd.host.member.DiscoveredMember;
+import dev.rappel.modules.etcd.host.member.DataDirectory;
+import dev.rappel.modules.etcd.host.member.Member;
 import dev.rappel.modules.etcd.host.member.MemberDiscovery;
 import java.util.ArrayList;
 import java.util.List;
@@ -31,11 +32,9 @@ final class EtcdData {
         List<String> directories = new ArrayList<>();
         Optional<String> wal = Optional.empty();
         try {
-            DiscoveredMember member = new MemberDiscovery(BinaryVersionCache.persistent()).on(host, unit);
+            Member member = new MemberDiscovery(BinaryVersionCache.persistent()).on(host, unit);
             member.hostPath("data-dir").ifPresent(directories::add);
-            member.data().stream()
-                    .filter(DiscoveredMember.DataDirectory::isOpen)
-                    .forEach(open -> directories.add(open.path()));
+            member.data().stream().filter(DataDirectory::isOpen).forEach(open -> directories.add(open.path()));
             wal = member.hostPath("wal-dir");
             MemberDirectory.at(host, directories.toArray(String[]::new))
                     .forEach(found -> found.ifPresent(real -> directories.add(real.path())));

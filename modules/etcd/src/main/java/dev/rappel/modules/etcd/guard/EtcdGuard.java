@@ -60,7 +60,7 @@ public final class EtcdGuard implements ServiceGuard {
             HostAccess host, List<Disruption.Target> targets, GuardSettings settings, ScriptResult detected)
             throws Failure, InterruptedException {
         HostMembers onHost = HostMembers.read(host.name(), detected);
-        List<HostMembers.Member> affected = onHost.affectedBy(targets);
+        List<HostMembers.Server> affected = onHost.affectedBy(targets);
         // A defragmentation leaves the member's container alone, and requireDataSurvives checks a reboot.
         if (!targets.contains(new Disruption.WholeHost())
                 && !(settings.taskArguments(host.name()).orElse(null) instanceof DefragArguments)) {
@@ -83,16 +83,16 @@ public final class EtcdGuard implements ServiceGuard {
             String host, List<Disruption.Target> targets, ScriptResult detected, List<ServiceMember> affected)
             throws Failure {
         return HostMembers.read(host, detected).dependingOn(targets).stream()
-                .map(HostMembers.Member::unit)
+                .map(HostMembers.Server::unit)
                 .filter(unit -> affected.stream().map(ServiceMember::unit).noneMatch(unit::equals))
                 .distinct()
                 .toList();
     }
 
     private static void requireDataOutlivesContainers(
-            HostAccess host, HostMembers onHost, List<HostMembers.Member> members)
+            HostAccess host, HostMembers onHost, List<HostMembers.Server> members)
             throws Failure, InterruptedException {
-        for (HostMembers.Member member : members) {
+        for (HostMembers.Server member : members) {
             Optional<HostProblem> loss = onHost.contained().contains(member.unit())
                     ? ContainerDataCheck.lossAtStop(
                             new MemberDiscovery(BinaryVersionCache.persistent()).on(host, member.unit()))
@@ -109,7 +109,7 @@ public final class EtcdGuard implements ServiceGuard {
     public MembersOnHost membersOn(HostAccess host, GuardSettings settings, ScriptResult detected)
             throws Failure, InterruptedException {
         HostMembers onHost = HostMembers.read(host.name(), detected);
-        List<HostMembers.Member> active = onHost.members().stream()
+        List<HostMembers.Server> active = onHost.members().stream()
                 .filter(member -> member.state() == HostMembers.State.ACTIVE)
                 .toList();
         List<ServiceMember> serving = query(host, onHost, active, settings, true).stream()
@@ -127,14 +127,14 @@ public final class EtcdGuard implements ServiceGuard {
     private static List<GuardedMember> query(
             HostAccess host,
             HostMembers onHost,
-            List<HostMembers.Member> members,
+            List<HostMembers.Server> members,
             GuardSettings settings,
             boolean waits)
             throws Failure, InterruptedException {
         boolean alone =
-                onHost.members().stream().filter(HostMembers.Member::isRunning).count() == 1;
+                onHost.members().stream().filter(HostMembers.Server::isRunning).count() == 1;
         List<GuardedMember> affected = new ArrayList<>();
-        for (HostMembers.Member member : members) {
+        for (HostMembers.Server member : members) {
             EtcdGuardSettings timeouts = settings.fromVariables(EtcdGuardSettings.class, host.name());
             GuardedMember.find(
                             host,
@@ -193,7 +193,7 @@ public final class EtcdGuard implements ServiceGuard {
             HostAccess host, String unit, Optional<String> clusterId, GuardSettings settings)
             throws Failure, InterruptedException {
         HostMembers onHost = HostMembers.query(host, unit);
-        HostMembers.Member member = onHost.findOrStopped(unit);
+        HostMembers.Server member = onHost.findOrStopped(unit);
         return Optional.of(GuardedMember.interrupted(
                 member,
                 clusterId.map(id -> Long.parseUnsignedLong(id, 16)),

@@ -88,7 +88,7 @@ record GuardedMember(
      * guarded, because a rolling restart would wait forever for the first of them to serve.
      */
     static Optional<GuardedMember> find(
-            HostAccess host, HostMembers.Member member, MemberAccessByHost connections, EtcdGuardSettings settings)
+            HostAccess host, HostMembers.Server member, MemberAccessByHost connections, EtcdGuardSettings settings)
             throws Failure, InterruptedException {
         Countdown time = new Countdown(host, settings.quorumTimeout());
         while (true) {
@@ -136,7 +136,7 @@ record GuardedMember(
 
     /** Returns a member that was interrupted earlier, without querying it. */
     static GuardedMember interrupted(
-            HostMembers.Member member,
+            HostMembers.Server member,
             Optional<Long> cluster,
             MemberAccessByHost connections,
             EtcdGuardSettings settings) {
@@ -463,7 +463,7 @@ record GuardedMember(
 
         long reported = 0;
         for (boolean first = true; ; first = false) {
-            Optional<HostMembers.Member> found = HostMembers.query(host, unit).find(unit);
+            Optional<HostMembers.Server> found = HostMembers.query(host, unit).find(unit);
             HostMembers.State state = found
                     // A wrapper unit is active before its container has started.
                     .map(now -> !pids.isEmpty() && !now.hasProcess() && now.isRunning()

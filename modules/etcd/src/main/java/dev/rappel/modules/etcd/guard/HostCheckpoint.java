@@ -17,7 +17,7 @@ import dev.rappel.modules.etcd.cluster.MemberReport;
 import dev.rappel.modules.etcd.database.BackendProgress;
 import dev.rappel.modules.etcd.database.BackendSummary;
 import dev.rappel.modules.etcd.database.HostDatabase;
-import dev.rappel.modules.etcd.host.member.DiscoveredMember;
+import dev.rappel.modules.etcd.host.member.Member;
 import dev.rappel.modules.etcd.host.member.MemberTimeouts;
 import dev.rappel.modules.etcd.host.start.MemberStart;
 import dev.rappel.modules.etcd.host.start.Occasion;
@@ -38,7 +38,7 @@ record HostCheckpoint(List<MemberCheckpoint> members) {
     static HostCheckpoint observe(HostAccess host, GuardSettings settings) throws Failure, InterruptedException {
         String unit = EtcdGuardSettings.unit(settings, host.name());
         List<MemberCheckpoint> members = new ArrayList<>();
-        for (HostMembers.Member member : HostMembers.ifAny(host, unit).members()) {
+        for (HostMembers.Server member : HostMembers.ifAny(host, unit).members()) {
             members.add(MemberCheckpoint.observe(host, member, unit));
         }
         return new HostCheckpoint(members);
@@ -72,10 +72,10 @@ record HostCheckpoint(List<MemberCheckpoint> members) {
                             && HostMembers.isSameUnit(name, before.unit()))) {
                 continue;
             }
-            Optional<DiscoveredMember> started = discover(host, before, settings)
+            Optional<Member> started = discover(host, before, settings)
                     .filter(now -> before.precedesStartOf(now) && hasLoaded(reverted, before, now));
             if (started.isPresent()) {
-                DiscoveredMember member = started.get();
+                Member member = started.get();
                 Duration deadline = awaitLoaded(host, before.unit(), member, settings);
                 restarts.add(new MemberRestart(
                         before.unit(),
@@ -87,7 +87,7 @@ record HostCheckpoint(List<MemberCheckpoint> members) {
     }
 
     /** An act on a package or an image names none of the member's files. Its reversal shows in the installed binary. */
-    private static boolean hasLoaded(MemberRestart.Reverted reverted, MemberCheckpoint before, DiscoveredMember now) {
+    private static boolean hasLoaded(MemberRestart.Reverted reverted, MemberCheckpoint before, Member now) {
         MemberStart start = MemberStart.of(Occasion.ROLLBACK, now);
         return !reverted.controlled().contains(now.supervisor().target(now))
                 && (reverted.acts().stream().anyMatch(start::loads)
@@ -95,7 +95,7 @@ record HostCheckpoint(List<MemberCheckpoint> members) {
     }
 
     /** Returns empty if discovery fails. {@link #canRevert} refuses the rollback for that, unless it is waived. */
-    private static Optional<DiscoveredMember> discover(HostAccess host, MemberCheckpoint before, GuardSettings settings)
+    private static Optional<Member> discover(HostAccess host, MemberCheckpoint before, GuardSettings settings)
             throws Failure, InterruptedException {
         try {
             return MemberCheckpoint.discover(host, before.unit(), EtcdGuardSettings.unit(settings, host.name()));
@@ -106,7 +106,7 @@ record HostCheckpoint(List<MemberCheckpoint> members) {
     }
 
     /** Returns the deadline of a start. */
-    private Duration awaitLoaded(HostAccess host, String unit, DiscoveredMember member, GuardSettings settings)
+    private Duration awaitLoaded(HostAccess host, String unit, Member member, GuardSettings settings)
             throws Failure, InterruptedException {
         Duration deadline =
                 settings.fromVariables(EtcdGuardSettings.class, host.name()).startDeadline();
@@ -117,7 +117,7 @@ record HostCheckpoint(List<MemberCheckpoint> members) {
 
     private Optional<GuardVerdict.Denied> check(HostAccess host, MemberCheckpoint before, GuardSettings settings)
             throws Failure, InterruptedException {
-        HostMembers.Member member = HostMembers.query(host, before.unit()).findOrStopped(before.unit());
+        HostMembers.Server member = HostMembers.query(host, before.unit()).findOrStopped(before.unit());
         MemberCheckpoint now = MemberCheckpoint.observe(host, member, EtcdGuardSettings.unit(settings, host.name()));
         MemberAccessByHost connections =
                 EtcdGuardSettings.connections(settings, host, member.unit(), members.size() == 1);
@@ -132,10 +132,9 @@ record HostCheckpoint(List<MemberCheckpoint> members) {
             return Optional.empty();
         }
         ClusterState cluster = ClusterSurvey.of(host, connections);
-        Optional<DiscoveredMember> loading =
-                cluster.on(host.name()).isEmpty() && VersionRules.mayRaiseData(before, now, cluster)
-                        ? discover(host, before, settings)
-                        : Optional.empty();
+        Optional<Member> loading = cluster.on(host.name()).isEmpty() && VersionRules.mayRaiseData(before, now, cluster)
+                ? discover(host, before, settings)
+                : Optional.empty();
         if (loading.isPresent()) {
             var _ = awaitLoaded(host, before.unit(), loading.get(), settings);
             cluster = ClusterSurvey.of(host, connections);

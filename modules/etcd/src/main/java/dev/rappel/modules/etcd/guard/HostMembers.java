@@ -4,38 +4,28 @@ import dev.rappel.engine.module.Disruption;
 import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.module.Script;
 import dev.rappel.engine.module.ScriptResult;
-import dev.rappel.engine.module.ShutdownState;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.modules.SafetyQuery;
 import dev.rappel.modules.ScriptFactory;
-import dev.rappel.modules.etcd.cluster.EtcdProcessScript;
 import dev.rappel.modules.etcd.host.member.Supervisor;
-import dev.rappel.modules.systemd.ProcessFinder;
+import dev.rappel.modules.etcd.probe.ProbeOutput;
+import dev.rappel.modules.etcd.probe.ProbeScripts;
 import dev.rappel.modules.systemd.ProcessSupervisors;
-import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The etcd members of one host, as reported by {@code members.sh}.
+ * The etcd members of one host, as reported by {@code servers.sh}.
  *
  * @param affectedUnits the units that stop when the target units stop
  * @param contained the units of the members that run in a Docker or Podman container
  */
-record HostMembers(List<Member> members, Set<String> affectedUnits, Set<String> contained) {
-    private static final String SCRIPT =
-            "# Lists the etcd members\n" + ShutdownState.FUNCTION + ProcessFinder.WITH_MANIFESTS
-                    + EtcdProcessScript.EMBEDDED
-                    + ScriptFactory.text(HostMembers.class, "members.sh");
-
+record HostMembers(List<Server> members, Set<String> affectedUnits, Set<String> contained) {
     private static final String SUBJECT = "whether etcd is running";
-    private static final String IF_ANY = ScriptFactory.text(HostMembers.class, "present.sh") + SCRIPT;
 
     /** How a member is supervised. */
     enum Kind {
@@ -58,7 +48,7 @@ record HostMembers(List<Member> members, Set<String> affectedUnits, Set<String> 
      * @param pids its server processes
      * @param owner the unit of the Kubernetes distribution that contains or restarts it: k3s, RKE2 or k0s
      */
-    record Member(Kind kind, String unit, State state, List<String> pids, Optional<String> owner) {
+    record Server(Kind kind, String unit, State state, List<String> pids, Optional<String> owner) {
         boolean hasProcess() {
             return !pids.isEmpty();
         }
@@ -82,13 +72,14 @@ record HostMembers(List<Member> members, Set<String> affectedUnits, Set<String> 
 
     /** Like {@link #query}, but cheap on a host without a trace of etcd. */
     static HostMembers ifAny(HostAccess host, String configuredUnit) throws Failure, InterruptedException {
-        return parse(SafetyQuery.of(SUBJECT, IF_ANY, configuredUnit, "").output(host));
+        return parse(new SafetyQuery(SUBJECT, ScriptFactory.reading(ProbeScripts.SERVERS_IF_ANY, configuredUnit, ""))
+                .output(host));
     }
 
     /** Returns the query's script, which also lists the units that go down with the targets. */
     static Script script(String configuredUnit, List<Disruption.Target> targets) {
         return ScriptFactory.reading(
-                SafetyQuery.withFunctions(SCRIPT),
+                ProbeScripts.SERVERS,
                 Stream.concat(
                                 Stream.of(configuredUnit),
                                 Stream.concat(
@@ -113,34 +104,16 @@ record HostMembers(List<Member> members, Set<String> affectedUnits, Set<String> 
     }
 
     static HostMembers parse(String output) {
-        List<Member> members = new ArrayList<>();
-        Set<String> affected = new HashSet<>();
-        Set<String> contained = new HashSet<>();
-        for (String line : output.lines().toList()) {
-            String[] fields = line.split(" ", -1);
-            if (fields[0].equals("member") && fields.length >= 5) {
-                members.add(new Member(
-                        Kind.valueOf(fields[1].toUpperCase(Locale.ROOT)),
-                        fields[2],
-                        State.valueOf(fields[3].toUpperCase(Locale.ROOT)),
-                        fields[4].equals("-") ? List.of() : List.of(fields[4].split(",", -1)),
-                        Stream.of(fields).skip(5).findFirst()));
-            } else if (fields[0].equals("affected") && fields.length == 2) {
-                affected.add(fields[1]);
-            } else if (fields[0].equals("contained") && fields.length == 2) {
-                contained.add(fields[1]);
-            }
-        }
-        return new HostMembers(members, affected, contained);
+        return HostMembersReader.read(ProbeOutput.parse(output));
     }
 
     /** Returns the running members that disrupting the targets would stop. */
-    List<Member> affectedBy(List<Disruption.Target> targets) {
-        return dependingOn(targets).stream().filter(Member::isRunning).toList();
+    List<Server> affectedBy(List<Disruption.Target> targets) {
+        return dependingOn(targets).stream().filter(Server::isRunning).toList();
     }
 
     /** Like {@link #affectedBy}, with the members that are not running. */
-    List<Member> dependingOn(List<Disruption.Target> targets) {
+    List<Server> dependingOn(List<Disruption.Target> targets) {
         return members.stream()
                 .filter(member -> targets.stream().anyMatch(target -> switch (target) {
                     case Disruption.WholeHost _ -> true;
@@ -155,15 +128,15 @@ record HostMembers(List<Member> members, Set<String> affectedUnits, Set<String> 
                 .toList();
     }
 
-    Optional<Member> find(String unit) {
+    Optional<Server> find(String unit) {
         return members.stream()
                 .filter(member -> isSameUnit(member.unit(), unit))
-                .max(Comparator.comparing(Member::isRunning));
+                .max(Comparator.comparing(Server::isRunning));
     }
 
     /** Like {@link #find}, for a member that is known to exist although it may have no process or unit now. */
-    Member findOrStopped(String unit) {
-        return find(unit).orElseGet(() -> new Member(Kind.UNIT, unit, State.STOPPED, List.of(), Optional.empty()));
+    Server findOrStopped(String unit) {
+        return find(unit).orElseGet(() -> new Server(Kind.UNIT, unit, State.STOPPED, List.of(), Optional.empty()));
     }
 
     static boolean isSameUnit(String one, String other) {

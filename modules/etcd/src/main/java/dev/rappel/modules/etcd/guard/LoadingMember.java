@@ -7,7 +7,7 @@ import dev.rappel.modules.Failures;
 import dev.rappel.modules.etcd.cluster.MemberAccessByHost;
 import dev.rappel.modules.etcd.cluster.MemberConnector;
 import dev.rappel.modules.etcd.cluster.MemberReason;
-import dev.rappel.modules.etcd.host.member.DiscoveredMember;
+import dev.rappel.modules.etcd.host.member.Member;
 import dev.rappel.modules.etcd.host.restart.CrashLoopWatch;
 import dev.rappel.modules.etcd.rpc.EtcdClient;
 import java.time.Duration;
@@ -26,9 +26,9 @@ record LoadingMember(HostAccess host, String unit, MemberAccessByHost connection
      *
      * @param deadline counts from the start of its process, so that consecutive waits share it
      */
-    void await(DiscoveredMember member, Duration deadline) throws Failure, InterruptedException {
+    void await(Member member, Duration deadline) throws Failure, InterruptedException {
         long age = member.process()
-                .map(process -> (long) (member.clock() - process.started()))
+                .map(process -> (long) (member.host().clock() - process.started()))
                 .orElse(0L);
         Countdown time = new Countdown(host, deadline.minusSeconds(age));
         CrashLoopWatch crashes = new CrashLoopWatch(member.unit(), member.supervisor());

@@ -7,11 +7,14 @@ import dev.rappel.engine.value.VersionNumber;
 import dev.rappel.modules.ResultBuilder;
 import dev.rappel.modules.SafetyQuery;
 import dev.rappel.modules.ScriptFactory;
-import dev.rappel.modules.etcd.cluster.ProcessOptionsReader;
+import dev.rappel.modules.etcd.config.EtcdOptions;
 import dev.rappel.modules.etcd.host.member.BinaryVersionCache;
-import dev.rappel.modules.etcd.host.member.DiscoveredMember;
+import dev.rappel.modules.etcd.host.member.DataDirectory;
+import dev.rappel.modules.etcd.host.member.Member;
 import dev.rappel.modules.etcd.host.member.MemberDiscovery;
 import dev.rappel.modules.etcd.host.start.MemberStart;
+import dev.rappel.modules.etcd.probe.Activity;
+import dev.rappel.modules.etcd.probe.Deployment;
 import dev.rappel.modules.etcd.version.EtcdVersions;
 import dev.rappel.modules.etcd.version.MinorVersion;
 import java.util.List;
@@ -45,7 +48,7 @@ record MemberCheckpoint(
      * Discovery runs the member's binary with the play's privileges, so it is limited to static pods and to units that
      * are meant to run etcd.
      */
-    static Optional<DiscoveredMember> discover(HostAccess host, String unit, String configuredUnit)
+    static Optional<Member> discover(HostAccess host, String unit, String configuredUnit)
             throws Failure, InterruptedException {
         return unit.contains("etcd") || HostMembers.isSameUnit(unit, configuredUnit)
                 ? Optional.of(new MemberDiscovery(BinaryVersionCache.persistent()).on(host, unit))
@@ -54,12 +57,12 @@ record MemberCheckpoint(
     }
 
     /** Observes a member without contacting it. Of one that cannot be {@linkplain #discover discovered}, only the version is known. */
-    static MemberCheckpoint observe(HostAccess host, HostMembers.Member member, String configuredUnit)
+    static MemberCheckpoint observe(HostAccess host, HostMembers.Server member, String configuredUnit)
             throws Failure, InterruptedException {
         String pid = member.hasProcess() && member.state() == HostMembers.State.ACTIVE
                 ? member.pids().getFirst()
                 : "";
-        Optional<DiscoveredMember> found = discover(host, member.unit(), configuredUnit)
+        Optional<Member> found = discover(host, member.unit(), configuredUnit)
                 .filter(one -> member.kind() != HostMembers.Kind.OTHER
                         || one.container().isPresent());
         if (found.isPresent()) {
@@ -71,7 +74,7 @@ record MemberCheckpoint(
                 member.unit(), "", pid, running, running, false, Optional.empty(), Optional.empty(), Optional.empty());
     }
 
-    private static MemberCheckpoint ofDiscovered(HostAccess host, String unit, String pid, DiscoveredMember member)
+    private static MemberCheckpoint ofDiscovered(HostAccess host, String unit, String pid, Member member)
             throws Failure, InterruptedException {
         Optional<String> data = dataDirectory(member);
         List<Optional<MemberDirectory>> directories = data.isEmpty()
@@ -82,7 +85,7 @@ record MemberCheckpoint(
                         path(member, "wal-dir").orElse(data.get() + "/member/wal"));
         return new MemberCheckpoint(
                 unit,
-                member.property("InvocationID"),
+                invocationOf(member),
                 pid,
                 member.runningVersion(),
                 member.installed(),
@@ -99,27 +102,27 @@ record MemberCheckpoint(
     }
 
     /** Prefers the directory that the process has open, unless the configuration has changed since its start. */
-    private static Optional<String> dataDirectory(DiscoveredMember member) {
+    private static Optional<String> dataDirectory(Member member) {
         Optional<String> configured = path(member, "data-dir");
         Optional<String> open = member.data().stream()
-                .filter(directory -> directory.isOpen() && !member.isPod())
-                .map(DiscoveredMember.DataDirectory::path)
+                .filter(directory -> directory.isOpen() && !(member.deployment() instanceof Deployment.Pod))
+                .map(DataDirectory::path)
                 .findFirst();
         return member.newer().isEmpty() ? open.or(() -> configured) : configured.or(() -> open);
     }
 
-    private static Optional<String> path(DiscoveredMember member, String option) {
-        String workingDirectory = member.property("WorkingDirectory").replaceFirst("^[-!]+", "");
+    private static Optional<String> path(Member member, String option) {
+        String workingDirectory = member.serviceSettings().workingDirectory();
         return member.supportedMinor()
                 .flatMap(_ -> member.hostPath(option))
                 .map(path -> path.startsWith("/") ? path : workingDirectory + "/" + path);
     }
 
-    private static boolean readsNextMinor(DiscoveredMember member) {
+    private static boolean readsNextMinor(Member member) {
         return member.supportedMinor()
                 .filter(EtcdVersions.DOWNGRADE_BY_OPTION::includes)
                 .flatMap(_ -> member.option("next-cluster-version-compatible"))
-                .filter(ProcessOptionsReader::isOn)
+                .filter(EtcdOptions::isOn)
                 .isPresent();
     }
 
@@ -148,20 +151,18 @@ record MemberCheckpoint(
     }
 
     /** Whether the member has had a start since this checkpoint, or has one queued. One that is stopped again does not count. */
-    boolean precedesStartOf(DiscoveredMember now) {
-        if (now.process().isEmpty()
-                && !now.isStarting()
-                && !now.property("ActiveState").equals("failed")) {
+    boolean precedesStartOf(Member now) {
+        if (now.process().isEmpty() && !now.isStarting() && now.activity() != Activity.FAILED) {
             return false;
         }
         // A member that was down may only be in the same crash loop, which a rollback need not end.
         return isUp()
-                ? !invocation.equals(now.property("InvocationID"))
+                ? !invocation.equals(invocationOf(now))
                         || (invocation.isEmpty()
                                 && !now.process()
                                         .map(process -> Long.toString(process.pid()))
                                         .equals(Optional.of(pid)))
-                : now.isRunning() && (invocation.isEmpty() || !invocation.equals(now.property("InvocationID")));
+                : now.isRunning() && (invocation.isEmpty() || !invocation.equals(invocationOf(now)));
     }
 
     Value toValue() {
@@ -201,5 +202,9 @@ record MemberCheckpoint(
 
     static String text(Value.MapValue value, String field) {
         return value.fields().get(field) instanceof Value.Scalar scalar ? scalar.written() : "";
+    }
+
+    private static String invocationOf(Member member) {
+        return member.deployment().unit().map(Deployment.Unit::invocation).orElse("");
     }
 }

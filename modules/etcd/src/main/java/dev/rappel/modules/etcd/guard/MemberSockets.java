@@ -26,7 +26,7 @@ final class MemberSockets {
     static boolean proveNoPeers(HostAccess host, String unit) throws Failure, InterruptedException {
         List<String> pids = HostMembers.query(host, unit)
                 .find(unit)
-                .map(HostMembers.Member::pids)
+                .map(HostMembers.Server::pids)
                 .orElse(List.of());
         for (String pid : pids) {
             try {

@@ -5,7 +5,7 @@ import dev.rappel.engine.module.ModuleCall;
 import dev.rappel.engine.value.Value;
 import dev.rappel.modules.CommaSeparated;
 import dev.rappel.modules.ResultBuilder;
-import dev.rappel.modules.etcd.host.member.DiscoveredMember;
+import dev.rappel.modules.etcd.host.member.Member;
 import dev.rappel.modules.etcd.host.peer.PeerUrlCheck;
 import dev.rappel.modules.etcd.rpc.ListedMember;
 import java.util.List;
@@ -19,7 +19,7 @@ import java.util.Set;
  * @param hasCa whether it can verify a peer that uses TLS
  */
 record PeerSetup(String name, String listenUrls, String advertisedUrls, boolean hasCa) {
-    static Optional<PeerSetup> of(DiscoveredMember member) {
+    static Optional<PeerSetup> of(Member member) {
         return member.supportedMinor()
                 .map(member::config)
                 .filter(config -> config.parseError().isEmpty())

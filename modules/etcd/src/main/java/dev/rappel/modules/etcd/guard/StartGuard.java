@@ -15,7 +15,7 @@ import dev.rappel.modules.SafetyQuery;
 import dev.rappel.modules.etcd.auth.KeptAuthentication;
 import dev.rappel.modules.etcd.cluster.MemberAccessByHost;
 import dev.rappel.modules.etcd.host.member.BinaryVersionCache;
-import dev.rappel.modules.etcd.host.member.DiscoveredMember;
+import dev.rappel.modules.etcd.host.member.Member;
 import dev.rappel.modules.etcd.host.member.MemberDiscovery;
 import dev.rappel.modules.etcd.host.restart.MemberRestartArguments;
 import dev.rappel.modules.etcd.host.start.LiveManifest;
@@ -100,7 +100,7 @@ record StartGuard(HostAccess host, UpcomingStart upcoming, GuardSettings setting
                                     .orElse(true)) {
                         units.addAll(interruptedUnits());
                         HostMembers.ifAny(host, configuredUnit()).members().stream()
-                                .map(HostMembers.Member::unit)
+                                .map(HostMembers.Server::unit)
                                 .filter(unit -> unit.endsWith(".service"))
                                 .forEach(units::add);
                     }
@@ -120,7 +120,7 @@ record StartGuard(HostAccess host, UpcomingStart upcoming, GuardSettings setting
         Waivers waivers = settings.taskArguments(host.name()).orElse(null) instanceof MemberRestartArguments arguments
                 ? arguments.waivers()
                 : settings.fromVariables(Waivers.class, host.name());
-        DiscoveredMember member;
+        Member member;
         try {
             if (!isMeantForEtcd(unit)) {
                 return unreadable(
@@ -138,9 +138,9 @@ record StartGuard(HostAccess host, UpcomingStart upcoming, GuardSettings setting
         MemberStart start = withContext(forecast.start(), member, unit);
         if (!reviewed.add(member.unit())
                 || !getsNewProcess(member, unit)
-                || PROXY.matcher(member.property("ExecStart")).find()) {
+                || PROXY.matcher(member.serviceSettings().execStart()).find()) {
             return StartReview.NONE;
-        } else if (!start.member().isUnit() && !start.member().isPod()) {
+        } else if (!start.member().isDeployed()) {
             // Either an earlier task installs it, or something else runs it.
             return interruptedUnits().contains(unit)
                     ? unreadable(unit, "no unit, pod or container runs it")
@@ -163,8 +163,8 @@ record StartGuard(HostAccess host, UpcomingStart upcoming, GuardSettings setting
                 .orElse(review);
     }
 
-    private DiscoveredMember discover(String unit) throws Failure, InterruptedException {
-        DiscoveredMember member = new MemberDiscovery(BinaryVersionCache.persistent()).on(host, unit);
+    private Member discover(String unit) throws Failure, InterruptedException {
+        Member member = new MemberDiscovery(BinaryVersionCache.persistent()).on(host, unit);
         boolean installsDraft = occasion() == Occasion.ROLLBACK || (isEtcdModule() && !upcoming.reboots());
         return installsDraft ? member : LiveManifest.withoutDraft(host, member);
     }
@@ -213,7 +213,7 @@ record StartGuard(HostAccess host, UpcomingStart upcoming, GuardSettings setting
         };
     }
 
-    private boolean getsNewProcess(DiscoveredMember member, String unit) {
+    private boolean getsNewProcess(Member member, String unit) {
         if (upcoming.reboots()) {
             return member.process().isPresent() || member.startsWithHost();
         }
@@ -226,7 +226,7 @@ record StartGuard(HostAccess host, UpcomingStart upcoming, GuardSettings setting
                 || upcoming.starts().stream().anyMatch(MayStart::restarts);
     }
 
-    private MemberStart withContext(MemberStart start, DiscoveredMember now, String unit) throws Failure {
+    private MemberStart withContext(MemberStart start, Member now, String unit) throws Failure {
         boolean hasProcess = start.member().process().isPresent();
         List<String> peerUrls =
                 settings.taskArguments(host.name()).orElse(null) instanceof MemberRestartArguments arguments
@@ -253,7 +253,7 @@ record StartGuard(HostAccess host, UpcomingStart upcoming, GuardSettings setting
     }
 
     /** Returns where a stopped member has last had its data in this run, or else before the planned edits. */
-    private Optional<MemberStart.Directories> lastSeen(MemberStart start, DiscoveredMember member, String unit) {
+    private Optional<MemberStart.Directories> lastSeen(MemberStart start, Member member, String unit) {
         return upcoming.checkpoints().reversed().stream()
                 .flatMap(byService -> byService.fields().get("etcd") instanceof Value.MapValue own
                         ? HostCheckpoint.of(own).members().stream()

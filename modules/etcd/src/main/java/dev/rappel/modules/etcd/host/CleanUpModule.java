@@ -16,13 +16,14 @@ import dev.rappel.modules.Outputs;
 import dev.rappel.modules.ResultBuilder;
 import dev.rappel.modules.ScriptFactory;
 import dev.rappel.modules.etcd.config.MemberConfig;
+import dev.rappel.modules.etcd.host.member.Binary;
 import dev.rappel.modules.etcd.host.member.BinaryVersionCache;
-import dev.rappel.modules.etcd.host.member.DiscoveredMember;
-import dev.rappel.modules.etcd.host.member.DiscoveredMember.Binary;
-import dev.rappel.modules.etcd.host.member.DiscoveredMember.DataDirectory;
-import dev.rappel.modules.etcd.host.member.DiscoveredMember.FoundText;
+import dev.rappel.modules.etcd.host.member.DataDirectory;
+import dev.rappel.modules.etcd.host.member.Member;
 import dev.rappel.modules.etcd.host.member.MemberDiscovery;
+import dev.rappel.modules.etcd.host.member.MemberFile;
 import dev.rappel.modules.etcd.host.member.MemberScripts;
+import dev.rappel.modules.etcd.host.member.TranslatedFile;
 import dev.rappel.modules.etcd.host.member.VersionLink;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -41,7 +42,7 @@ final class CleanUpModule implements Remover<CleanUpArguments, CleanUpModule.Sta
         }
     }
 
-    record State(DiscoveredMember member, List<Leftover> leftovers) {
+    record State(Member member, List<Leftover> leftovers) {
         State {
             leftovers = List.copyOf(leftovers);
         }
@@ -80,12 +81,12 @@ final class CleanUpModule implements Remover<CleanUpArguments, CleanUpModule.Sta
     public ObservationMethod<State> observe(ModuleCall<CleanUpArguments> call) {
         String unit = call.args().unit();
         return new ObservationMethod.Direct<>(host -> {
-            DiscoveredMember member = discovery.on(host, unit);
+            Member member = discovery.on(host, unit);
             return new State(member, leftovers(host, member));
         });
     }
 
-    static List<Leftover> leftovers(HostAccess host, DiscoveredMember member) throws Failure, InterruptedException {
+    static List<Leftover> leftovers(HostAccess host, Member member) throws Failure, InterruptedException {
         List<String> parameters = new ArrayList<>(List.of(member.unit()));
         // Until the member has been restarted, a backup may be the only copy of what it runs with.
         parameters.add(member.runsOldConfig() ? "keep-backups" : "list-backups");
@@ -98,8 +99,8 @@ final class CleanUpModule implements Remover<CleanUpArguments, CleanUpModule.Sta
                 .ifPresent(etcd -> parameters.add(
                         Path.of(etcd.path()).resolveSibling("etcdutl").toString()));
         parameters.add("--");
-        member.texts().stream().map(FoundText::path).distinct().forEach(parameters::add);
-        member.past().stream().map(DiscoveredMember.TranslatedFile::path).forEach(parameters::add);
+        member.files().stream().map(MemberFile::path).distinct().forEach(parameters::add);
+        member.translatedFiles().stream().map(TranslatedFile::path).forEach(parameters::add);
         Optional<MemberConfig> config = member.supportedMinor().map(member::config);
         for (String option : TLS_FILE_OPTIONS) {
             config.flatMap(c -> c.value(option))
@@ -139,7 +140,7 @@ final class CleanUpModule implements Remover<CleanUpArguments, CleanUpModule.Sta
         if (state.leftovers.isEmpty()) {
             return new Change.None<>();
         }
-        if (state.member.isUnit() && !state.member.isRunning() && !isRetired(state)) {
+        if (state.member.isDeployed() && !state.member.isRunning() && !isRetired(state)) {
             return new Change.Blocked<>(
                     "the member is not serving and may still need the files kept by earlier changes",
                     "run etcd-health.yml; clean up once the member is healthy");
@@ -166,7 +167,7 @@ final class CleanUpModule implements Remover<CleanUpArguments, CleanUpModule.Sta
      * Whether the member has been retired by {@code etcd.leave}, which disables its unit and moves its data aside.
      */
     private static boolean isRetired(State state) {
-        DiscoveredMember member = state.member;
+        Member member = state.member;
         return member.process().isEmpty()
                 && !member.isStarting()
                 && !member.startsWithHost()

@@ -7,7 +7,9 @@ import dev.rappel.modules.SafetyQuery;
 import dev.rappel.modules.ScriptFactory;
 import dev.rappel.modules.etcd.config.ReferencedFiles;
 import dev.rappel.modules.etcd.config.UnitSandbox;
-import dev.rappel.modules.etcd.host.member.DiscoveredMember;
+import dev.rappel.modules.etcd.host.member.DataDirectory;
+import dev.rappel.modules.etcd.host.member.Member;
+import dev.rappel.modules.etcd.probe.Deployment;
 import java.util.List;
 
 /**
@@ -21,13 +23,13 @@ record DataDirectories(String data, String wal) {
         data = data.replaceFirst("/+$", "");
     }
 
-    static DataDirectories of(DiscoveredMember member) {
-        String data = member.isPod()
+    static DataDirectories of(Member member) {
+        String data = member.deployment() instanceof Deployment.Pod
                 ? member.hostPath("data-dir").orElse("")
                 : member.installedMinor()
                         .map(member::config)
                         .flatMap(member::dataDirectory)
-                        .map(DiscoveredMember.DataDirectory::path)
+                        .map(DataDirectory::path)
                         .orElse("");
         return new DataDirectories(
                 data,

@@ -25,7 +25,7 @@ import dev.rappel.modules.etcd.cluster.MemberAccessByHost;
 import dev.rappel.modules.etcd.cluster.MemberReport;
 import dev.rappel.modules.etcd.consistency.DataComparator;
 import dev.rappel.modules.etcd.health.SplitCheck;
-import dev.rappel.modules.etcd.host.member.DiscoveredMember;
+import dev.rappel.modules.etcd.host.member.Member;
 import dev.rappel.modules.etcd.host.member.MemberDiscovery;
 import dev.rappel.modules.etcd.host.member.MemberTimeouts;
 import dev.rappel.modules.etcd.host.peer.PeerConnections;
@@ -252,8 +252,7 @@ public record JoinModule(MemberDiscovery discovery, MemberRestartModule start)
                             MEMBERSHIP_TIMEOUT,
                             member -> member.addLearner(urls));
                 case JoinStep.Start() -> {
-                    DiscoveredMember member =
-                            discovery.on(host, call.args().access().unit());
+                    Member member = discovery.on(host, call.args().access().unit());
                     long data = largestDatabase(ClusterQuery.at(host, connections(call)));
                     start.start(
                             host,

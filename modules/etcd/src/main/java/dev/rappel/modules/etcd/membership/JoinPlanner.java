@@ -17,8 +17,9 @@ import dev.rappel.modules.etcd.config.MemberConfig;
 import dev.rappel.modules.etcd.config.ReferencedFiles;
 import dev.rappel.modules.etcd.config.UnitSandbox;
 import dev.rappel.modules.etcd.config.UnitSettings;
-import dev.rappel.modules.etcd.host.member.DiscoveredMember;
+import dev.rappel.modules.etcd.host.member.EtcdProcess;
 import dev.rappel.modules.etcd.host.member.HostProblem;
+import dev.rappel.modules.etcd.host.member.Member;
 import dev.rappel.modules.etcd.host.member.MemberContainer;
 import dev.rappel.modules.etcd.host.member.MemberDiscovery;
 import dev.rappel.modules.etcd.host.member.MemberTimeouts;
@@ -28,6 +29,8 @@ import dev.rappel.modules.etcd.host.start.MemberStart;
 import dev.rappel.modules.etcd.host.start.StartCheck;
 import dev.rappel.modules.etcd.host.start.StartChecks;
 import dev.rappel.modules.etcd.host.start.StartFindings;
+import dev.rappel.modules.etcd.probe.Activity;
+import dev.rappel.modules.etcd.probe.Deployment;
 import dev.rappel.modules.etcd.rpc.DowngradeStatus;
 import dev.rappel.modules.etcd.rpc.Endpoint;
 import dev.rappel.modules.etcd.rpc.ListedMember;
@@ -77,7 +80,7 @@ record JoinPlanner(
         if (leaving.includesHost(host.name())) {
             return Remaining.of(List.of());
         }
-        DiscoveredMember newHost = discover(host);
+        Member newHost = discover(host);
         MemberReport.Answered template = JoinVersions.template(cluster)
                 .orElseThrow(() -> refused("no healthy member has a configuration to copy", "start the members first"));
         HostAccess source = host.partitionHosts().stream()
@@ -88,24 +91,23 @@ record JoinPlanner(
                 .filter(m -> m.id() == template.status().id())
                 .findFirst()
                 .orElseThrow();
-        DiscoveredMember member = discover(source);
+        Member member = discover(source);
         MemberContainer.requireNone(member, "adding a member");
         MemberContainer.requireNone(newHost, "adding a member");
         checkAddresses(remainingMembers());
-        if (newHost.isPod()) {
+        if (newHost.deployment() instanceof Deployment.Pod) {
             return Remaining.of(rejoinPod(newHost, template, source, listed));
-        } else if (member.isPod()) {
+        } else if (member.deployment() instanceof Deployment.Pod) {
             return new Remaining(List.of(), Optional.of(kubeadmInstructions(template, member, newHost)));
         }
         return Remaining.of(copyMember(newHost, template, source, listed, member));
     }
 
     /** Checks the cluster for {@code kubeadm join}, and returns how to run it. */
-    private String kubeadmInstructions(
-            MemberReport.Answered template, DiscoveredMember member, DiscoveredMember newHost)
+    private String kubeadmInstructions(MemberReport.Answered template, Member member, Member newHost)
             throws Failure, InterruptedException {
         checkMembers(
-                newHost.node(),
+                newHost.host().node(),
                 remainingMembers().stream()
                         .filter(m -> host.name().equals(leaving.learnerHosts().get(m.id())))
                         .findFirst());
@@ -138,8 +140,7 @@ record JoinPlanner(
     }
 
     /** Plans a new member on a node that still has its manifest and certificates, but no data. */
-    private List<Act> rejoinPod(
-            DiscoveredMember pod, MemberReport.Answered template, HostAccess source, ListedMember listed)
+    private List<Act> rejoinPod(Member pod, MemberReport.Answered template, HostAccess source, ListedMember listed)
             throws Failure, InterruptedException {
         MinorVersion minor = JoinVersions.minor(template);
         RejoiningPod rejoining = RejoiningPod.of(pod, minor);
@@ -152,7 +153,7 @@ record JoinPlanner(
         checkIdentity(identity, pod.config(minor));
         checkVersion(template, minor);
         if (identity.listed().isEmpty()
-                && (!pod.property("ActiveState").equals("inactive")
+                && (pod.activity() != Activity.STOPPED
                         || pod.startsWithHost()
                         || !DataDirectories.of(pod).held(host).isEmpty())) {
             throw refused(
@@ -184,11 +185,7 @@ record JoinPlanner(
 
     /** Plans a new member as a copy of the template's unit. */
     private List<Act> copyMember(
-            DiscoveredMember newHost,
-            MemberReport.Answered template,
-            HostAccess source,
-            ListedMember listed,
-            DiscoveredMember member)
+            Member newHost, MemberReport.Answered template, HostAccess source, ListedMember listed, Member member)
             throws Failure, InterruptedException {
         MinorVersion minor = minor(member, newHost);
         MemberConfig config = member.config(minor);
@@ -204,7 +201,11 @@ record JoinPlanner(
                 new UnitSettings(config.source().unitFiles(), config.source().specifiers()));
         NameAndAddressMapping own = addresses
                 .map(
-                        names(listed, source.name(), member.node(), newHost.node()),
+                        names(
+                                listed,
+                                source.name(),
+                                member.host().node(),
+                                newHost.host().node()),
                         config,
                         listed.peerUrls(),
                         learnerUrls)
@@ -217,10 +218,7 @@ record JoinPlanner(
         checkTemplateListens(source, member, config, listed);
         addresses.checkResolves(remainingMembers());
         ReferencedFiles references = new ReferencedFiles(
-                config,
-                member.process()
-                        .map(DiscoveredMember.RunningMember::workingDirectory)
-                        .orElse("/"));
+                config, member.process().map(EtcdProcess::workingDirectory).orElse("/"));
         NewMemberConfig written = NewMemberConfig.derive(config, minor, own, identity);
         LeftoverConfig leftovers = LeftoverConfig.of(newHost.sources(), written.config());
         UnitSandbox sandbox = new UnitSandbox(leftovers.unit());
@@ -290,8 +288,7 @@ record JoinPlanner(
     }
 
     /** A template whose listener was edited but not restarted would pass on a URL at which nothing listens. */
-    private static void checkTemplateListens(
-            HostAccess source, DiscoveredMember member, MemberConfig config, ListedMember listed)
+    private static void checkTemplateListens(HostAccess source, Member member, MemberConfig config, ListedMember listed)
             throws Failure, InterruptedException {
         String listenUrls = PeerUrlCheck.listenUrls(config);
         if (member.runsOldConfig()
@@ -307,9 +304,9 @@ record JoinPlanner(
     }
 
     private void checkUnit(
-            DiscoveredMember newHost, DataDirectories directories, UnitSandbox sandbox, UnitSandbox templateSandbox)
+            Member newHost, DataDirectories directories, UnitSandbox sandbox, UnitSandbox templateSandbox)
             throws Failure {
-        if (newHost.property("LoadState").equals("masked")) {
+        if (newHost.deployment() instanceof Deployment.Unit own && own.load() == Deployment.Unit.Load.MASKED) {
             throw refused(newHost.unit() + " is masked", "run `systemctl unmask %s`".formatted(newHost.unit()));
         }
         for (String path : List.of(directories.data(), directories.wal())) {
@@ -360,16 +357,16 @@ record JoinPlanner(
         return cluster.listed().stream().filter(m -> !lost.contains(m)).toList();
     }
 
-    private DiscoveredMember discover(HostAccess at) throws Failure, InterruptedException {
+    private Member discover(HostAccess at) throws Failure, InterruptedException {
         String unit = call.on(at.name()).access().unit();
         return discovery.on(at, unit);
     }
 
-    private MinorVersion minor(DiscoveredMember member, DiscoveredMember newHost) throws Failure {
-        if (!member.arch().equals(newHost.arch())) {
+    private MinorVersion minor(Member member, Member newHost) throws Failure {
+        if (!member.host().arch().equals(newHost.host().arch())) {
             throw refused(
                     "the other members' binaries are built for %s, but the host is %s"
-                            .formatted(member.arch(), newHost.arch()),
+                            .formatted(member.host().arch(), newHost.host().arch()),
                     "use hosts of one architecture");
         }
         return member.installedMinor()
@@ -461,7 +458,7 @@ record JoinPlanner(
     }
 
     /** The new host has no binary yet that the start checks could run. */
-    private static void checkFlags(HostAccess source, DiscoveredMember member, NewMemberConfig written)
+    private static void checkFlags(HostAccess source, Member member, NewMemberConfig written)
             throws Failure, InterruptedException {
         String binary = Objects.requireNonNull(member.binaries().get("etcd")).path();
         Optional<String> problem = BinaryTrial.rejection(source, binary, written.flags());
@@ -475,7 +472,7 @@ record JoinPlanner(
      *
      * @return the action that stops the default member started by the etcd package, if that member is running
      */
-    private Optional<Act> clearHost(DiscoveredMember newHost, DataDirectories wanted, UnitSandbox sandbox)
+    private Optional<Act> clearHost(Member newHost, DataDirectories wanted, UnitSandbox sandbox)
             throws Failure, InterruptedException {
         Optional<String> defaultData = defaultMemberData(newHost);
         DataDirectories empty =
@@ -511,8 +508,8 @@ record JoinPlanner(
     }
 
     /** Such a unit has a process only now and then, and could start with half of its new configuration. */
-    private static boolean isCrashLooping(DiscoveredMember member) {
-        return member.property("ActiveState").equals("activating");
+    private static boolean isCrashLooping(Member member) {
+        return member.activity() == Activity.STARTING;
     }
 
     static String moveCommand(String path) {
@@ -520,12 +517,12 @@ record JoinPlanner(
     }
 
     /** Returns the data and WAL paths of the host's own unit; {@code etcd.leave} moves no others aside. */
-    private static List<String> ownDataPaths(DiscoveredMember newHost) {
+    private static List<String> ownDataPaths(Member newHost) {
         DataDirectories own = DataDirectories.of(newHost);
-        return newHost.isUnit() ? List.of(own.data() + "/member", own.wal()) : List.of();
+        return newHost.isDeployed() ? List.of(own.data() + "/member", own.wal()) : List.of();
     }
 
-    private Optional<String> defaultMemberData(DiscoveredMember newHost) throws Failure, InterruptedException {
+    private Optional<String> defaultMemberData(Member newHost) throws Failure, InterruptedException {
         boolean runsDefault = newHost.process().isPresent()
                 && ClusterQuery.runsEmptyDefaultMember(host, MemberAccessByHost.of(call, JoinArguments::access));
         return newHost.data().stream()

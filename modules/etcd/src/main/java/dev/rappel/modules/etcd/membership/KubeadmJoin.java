@@ -2,7 +2,7 @@ package dev.rappel.modules.etcd.membership;
 
 import dev.rappel.engine.text.syntax.ShellWords;
 import dev.rappel.modules.etcd.config.ParsedPodManifest;
-import dev.rappel.modules.etcd.host.member.DiscoveredMember;
+import dev.rappel.modules.etcd.host.member.Member;
 
 /** The steps that a kubeadm cluster leaves to the operator. */
 final class KubeadmJoin {
@@ -11,7 +11,7 @@ final class KubeadmJoin {
     /**
      * @param source the host of {@code member}, a healthy static pod
      */
-    static String instructions(String host, String source, DiscoveredMember member) {
+    static String instructions(String host, String source, Member member) {
         return """
             %1$s is not a member yet; kubeadm must add it:
             1. on %2$s: `kubeadm init phase upload-certs --upload-certs`, which prints a KEY

@@ -21,8 +21,8 @@ import dev.rappel.modules.etcd.cluster.ClusterState;
 import dev.rappel.modules.etcd.cluster.MemberAccessByHost;
 import dev.rappel.modules.etcd.cluster.MemberReport;
 import dev.rappel.modules.etcd.consistency.DataComparator;
-import dev.rappel.modules.etcd.host.member.DiscoveredMember;
 import dev.rappel.modules.etcd.host.member.HostProblem;
+import dev.rappel.modules.etcd.host.member.Member;
 import dev.rappel.modules.etcd.host.member.MemberContainer;
 import dev.rappel.modules.etcd.host.member.MemberDiscovery;
 import dev.rappel.modules.etcd.host.member.MemberTimeouts;
@@ -32,6 +32,7 @@ import dev.rappel.modules.etcd.host.start.Occasion;
 import dev.rappel.modules.etcd.host.start.StartChecks;
 import dev.rappel.modules.etcd.host.start.Waivers;
 import dev.rappel.modules.etcd.leadership.LeadershipTransfer;
+import dev.rappel.modules.etcd.probe.Deployment;
 import dev.rappel.modules.etcd.rpc.ListedMember;
 import dev.rappel.modules.etcd.rpc.MemberAlarm;
 import java.util.ArrayList;
@@ -56,7 +57,7 @@ public record LeaveModule(MemberDiscovery discovery) implements ResultlessModule
     public record State(
             Optional<ListedMember> member,
             int voters,
-            Optional<DiscoveredMember> local,
+            Optional<Member> local,
             List<String> held,
             List<ClusterProblem> divergence,
             boolean dissents,
@@ -73,7 +74,7 @@ public record LeaveModule(MemberDiscovery discovery) implements ResultlessModule
         State(
                 Optional<ListedMember> member,
                 int voters,
-                Optional<DiscoveredMember> local,
+                Optional<Member> local,
                 List<String> held,
                 List<ClusterProblem> divergence,
                 boolean dissents) {
@@ -132,7 +133,7 @@ public record LeaveModule(MemberDiscovery discovery) implements ResultlessModule
             return State.OTHER;
         }
         String unit = call.args().access().unit();
-        DiscoveredMember member = discovery.on(host, unit);
+        Member member = discovery.on(host, unit);
         Optional<ListedMember> serving = leaving.on(host.name()).filter(leaving.serving()::contains);
         try {
             MemberContainer.requireNone(member, "removing a member");
@@ -143,11 +144,11 @@ public record LeaveModule(MemberDiscovery discovery) implements ResultlessModule
                             Optional.empty(),
                             Optional.of("its container and data are left in place: " + unsupported.help()));
         }
-        if (!member.isUnit() || member.installed().isEmpty()) {
+        if (!member.isDeployed() || member.installed().isEmpty()) {
             return State.OTHER;
         }
         Optional<HostProblem> refusal = member.supervisor().refusal(member);
-        if (member.isPod() && refusal.isPresent()) {
+        if (member.deployment() instanceof Deployment.Pod && refusal.isPresent()) {
             return State.refused(refusal.get().blocked());
         }
         List<ListedMember> down = cluster.voters().stream()
@@ -212,7 +213,7 @@ public record LeaveModule(MemberDiscovery discovery) implements ResultlessModule
         } else if (state.local.isEmpty()) {
             return new Change.None<>();
         }
-        DiscoveredMember local = state.local.get();
+        Member local = state.local.get();
         List<Act> acts = new ArrayList<>();
         if (state.member.isPresent()) {
             if (!state.divergence.isEmpty()) {
@@ -240,7 +241,7 @@ public record LeaveModule(MemberDiscovery discovery) implements ResultlessModule
             }
             acts.add(removal(state.member.get(), state.voters, local));
         }
-        boolean enabled = !local.property("ActiveState").matches("inactive|failed") || local.startsWithHost();
+        boolean enabled = !local.activity().isDown() || local.startsWithHost();
         if (state.member.isPresent() || enabled || !state.held.isEmpty()) {
             DataDirectories directories = DataDirectories.of(local);
             acts.add(Act.quiet(
@@ -256,7 +257,7 @@ public record LeaveModule(MemberDiscovery discovery) implements ResultlessModule
     /**
      * @param voters the number of voters after the removal
      */
-    private static Act removal(ListedMember member, int voters, DiscoveredMember local) {
+    private static Act removal(ListedMember member, int voters, Member local) {
         // One of two voters cannot be removed once stopped, because the removal needs its vote.
         boolean stopped = voters > 1;
         Act act = new Act(
@@ -270,13 +271,13 @@ public record LeaveModule(MemberDiscovery discovery) implements ResultlessModule
                         stopped ? List.of(local.supervisor().stop(local.stopped(), timeouts(local))) : List.of())
                 .withEffects(List.of(new PlannedMemberRemoval(member.id())));
         // The host's API server goes down with a static pod, so its guard must agree too.
-        return stopped && local.isPod()
+        return stopped && local.deployment() instanceof Deployment.Pod
                 ? act.withAddedEffects(
                         List.of(new Disruption(local.supervisor().target(local), Disruption.Extent.LASTING)))
                 : act;
     }
 
-    private static MemberTimeouts timeouts(DiscoveredMember member) {
+    private static MemberTimeouts timeouts(Member member) {
         return MemberTimeouts.of(member, Optional.empty());
     }
 
@@ -357,7 +358,7 @@ public record LeaveModule(MemberDiscovery discovery) implements ResultlessModule
         try {
             new MembershipChange(host, connections).remove(member);
         } catch (Failure refused) {
-            DiscoveredMember local = discovery.on(host, connections.of(host).unit());
+            Member local = discovery.on(host, connections.of(host).unit());
             Optional<HostProblem> blocker = StartChecks.run(host, MemberStart.of(Occasion.ROLLBACK, local), connections)
                     .blocker(waivers);
             if (blocker.isPresent()) {
@@ -379,8 +380,8 @@ public record LeaveModule(MemberDiscovery discovery) implements ResultlessModule
     @Override
     public Optional<Message> message(State state, ModuleCall<RemovalArguments> call) {
         return state.local
-                .filter(DiscoveredMember::isPod)
-                .map(pod -> KubeadmJoin.afterRemoval(pod.node()))
+                .filter(member -> member.deployment() instanceof Deployment.Pod)
+                .map(pod -> KubeadmJoin.afterRemoval(pod.host().node()))
                 .or(state::note)
                 .map(text -> new Message(new Value.Text(text), 0));
     }

@@ -4,7 +4,7 @@ import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.modules.SafetyQuery;
 import dev.rappel.modules.ScriptFactory;
-import dev.rappel.modules.etcd.host.member.DiscoveredMember;
+import dev.rappel.modules.etcd.host.member.Member;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
@@ -30,9 +30,13 @@ record MemberFileOwnership(Optional<List<String>> user, Map<String, Permissions>
         }
     }
 
-    static MemberFileOwnership of(HostAccess host, DiscoveredMember member, Collection<String> paths)
+    static MemberFileOwnership of(HostAccess host, Member member, Collection<String> paths)
             throws Failure, InterruptedException {
-        String[] arguments = Stream.concat(Stream.of(member.property("User"), member.property("Group")), paths.stream())
+        String[] arguments = Stream.concat(
+                        Stream.of(
+                                member.serviceSettings().user(),
+                                member.serviceSettings().group()),
+                        paths.stream())
                 .toArray(String[]::new);
         Optional<List<String>> user = Optional.empty();
         Map<String, Permissions> permissions = new HashMap<>();

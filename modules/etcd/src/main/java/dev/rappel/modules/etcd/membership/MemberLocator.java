@@ -7,7 +7,7 @@ import dev.rappel.modules.etcd.cluster.InitialCluster;
 import dev.rappel.modules.etcd.cluster.MemberAccessByHost;
 import dev.rappel.modules.etcd.cluster.MemberReason;
 import dev.rappel.modules.etcd.cluster.MemberReport;
-import dev.rappel.modules.etcd.host.member.DiscoveredMember;
+import dev.rappel.modules.etcd.host.member.Member;
 import dev.rappel.modules.etcd.host.member.MemberDiscovery;
 import dev.rappel.modules.etcd.rpc.ListedMember;
 import java.util.ArrayList;
@@ -59,9 +59,9 @@ record MemberLocator(
 
     private boolean ranLeavingMember(HostAccess candidate, MembersToRemove leaving)
             throws Failure, InterruptedException {
-        DiscoveredMember discovered = discover(candidate);
+        Member discovered = discover(candidate);
         Optional<String> name = discovered.option("name").filter(leaving.names()::contains);
-        if (!discovered.isUnit() || name.isEmpty()) {
+        if (!discovered.isDeployed() || name.isEmpty()) {
             return false;
         }
         Optional<ListedMember> listed = leaving.listed().stream()
@@ -82,7 +82,7 @@ record MemberLocator(
         return urls.isEmpty() || isAt(urls, candidate, discovered);
     }
 
-    private boolean isAt(List<String> peerUrls, HostAccess candidate, DiscoveredMember discovered)
+    private boolean isAt(List<String> peerUrls, HostAccess candidate, Member discovered)
             throws Failure, InterruptedException {
         return discovered.option("initial-advertise-peer-urls").stream()
                         .flatMap(urls -> Stream.of(urls.split(",", -1)))
@@ -123,7 +123,7 @@ record MemberLocator(
         return urls;
     }
 
-    private DiscoveredMember discover(HostAccess at) throws Failure, InterruptedException {
+    private Member discover(HostAccess at) throws Failure, InterruptedException {
         return discovery.on(at, connections.of(at).unit());
     }
 }

@@ -4,6 +4,7 @@ import dev.rappel.engine.text.Failure;
 import dev.rappel.modules.etcd.config.ConfigSetting;
 import dev.rappel.modules.etcd.config.ConfigSources;
 import dev.rappel.modules.etcd.config.ConfigTranslation;
+import dev.rappel.modules.etcd.config.EtcdOptions;
 import dev.rappel.modules.etcd.config.MemberConfig;
 import dev.rappel.modules.etcd.config.OptionRemover;
 import dev.rappel.modules.etcd.config.OptionSetter;
@@ -52,8 +53,9 @@ record NewMemberConfig(MemberConfig config, SequencedMap<String, String> files, 
         options.put("name", identity.name());
         options.putAll(identity.initialOptions());
         // The default directory is named after the member, and must be the one that the join prepares.
-        String defaultData = mapping.path(source.value("name").orElse("default") + ".etcd");
-        if (source.value("data-dir").orElse("").isEmpty() && !defaultData.equals(identity.name() + ".etcd")) {
+        String defaultData = mapping.path(EtcdOptions.defaultDataDir(source.value("name")));
+        if (source.value("data-dir").orElse("").isEmpty()
+                && !defaultData.equals(EtcdOptions.defaultDataDir(Optional.of(identity.name())))) {
             options.put("data-dir", defaultData);
         }
         // With this option the member would remove all others at its second start.

@@ -15,9 +15,10 @@ import dev.rappel.modules.ScriptFactory;
 import dev.rappel.modules.etcd.certificates.LocalCertificateDirectory;
 import dev.rappel.modules.etcd.config.ReferencedFiles;
 import dev.rappel.modules.etcd.config.UnitSandbox;
+import dev.rappel.modules.etcd.host.member.Binary;
 import dev.rappel.modules.etcd.host.member.ConfigFileInstaller;
-import dev.rappel.modules.etcd.host.member.DiscoveredMember;
-import dev.rappel.modules.etcd.host.member.DiscoveredMember.FoundText;
+import dev.rappel.modules.etcd.host.member.Member;
+import dev.rappel.modules.etcd.host.member.MemberFile;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -47,7 +48,7 @@ final class NewMemberSetup {
 
     private final HostAccess source;
     private final HostAccess host;
-    private final DiscoveredMember member;
+    private final Member member;
     private final ReferencedFiles references;
     private final NameAndAddressMapping mapping;
     private final LocalCertificateDirectory certificates;
@@ -96,7 +97,7 @@ final class NewMemberSetup {
     NewMemberSetup(
             HostAccess source,
             HostAccess host,
-            DiscoveredMember member,
+            Member member,
             ReferencedFiles references,
             NameAndAddressMapping mapping,
             LocalCertificateDirectory certificates,
@@ -156,7 +157,7 @@ final class NewMemberSetup {
 
     private void addConfiguration(NewMemberConfig written) throws Failure, InterruptedException {
         Map<String, String> texts = new LinkedHashMap<>(written.files());
-        for (FoundText found : member.texts()) {
+        for (MemberFile found : member.files()) {
             String changed = texts.remove(found.path());
             switch (found.role()) {
                 case LINK -> links.put(found.path(), found.text());
@@ -228,7 +229,7 @@ final class NewMemberSetup {
                 // systemd creates and owns these, and etcd creates what is below.
                 .filter(path -> sandbox.privatePath(mapping.path(path)).isEmpty())
                 .forEach(path -> directories.put(mapping.path(path), path));
-        String working = member.property("WorkingDirectory").replaceFirst("^[!-]", "");
+        String working = member.serviceSettings().workingDirectory();
         if (working.startsWith("/")
                 && working.length() > 1
                 && !sandbox.privateDirectories().contains(working.replaceFirst("/+$", ""))) {
@@ -260,7 +261,8 @@ final class NewMemberSetup {
         paths.addAll(links.keySet());
         paths.addAll(notGiven.keySet());
         member.binaries().values().forEach(p -> paths.add(p.path()));
-        JoiningHostState hostState = JoiningHostState.of(host, member.property("User"), paths);
+        JoiningHostState hostState =
+                JoiningHostState.of(host, member.serviceSettings().user(), paths);
         checkCertificates(hostState);
         DeniedPaths denied = checkAccess(sourceOwnership, hostState);
         List<Act> acts = new ArrayList<>();
@@ -342,7 +344,7 @@ final class NewMemberSetup {
     private void requireAccounts(List<String> created) {
         List<HostNeeds.Kind> kinds = List.of(HostNeeds.Kind.USER, HostNeeds.Kind.GROUP);
         if (!sandbox.hasDynamicUser()) {
-            owners.add(":" + member.property("Group"));
+            owners.add(":" + member.serviceSettings().group());
         }
         for (String owner : owners) {
             String[] names = owner.split(":", 2);
@@ -381,8 +383,11 @@ final class NewMemberSetup {
         if (sourceOwnership.user().isEmpty() && !sandbox.hasDynamicUser()) {
             return DeniedPaths.NONE;
         }
-        List<String> account =
-                sourceOwnership.user().orElse(List.of(member.property("User"), member.property("Group")));
+        List<String> account = sourceOwnership
+                .user()
+                .orElse(List.of(
+                        member.serviceSettings().user(),
+                        member.serviceSettings().group()));
         String user = account.getFirst();
         String group = account.get(1);
         Collection<DeniedPaths.Requirement> requirements = requirements();
@@ -506,7 +511,7 @@ final class NewMemberSetup {
                 .withEffects(file.changed() ? List.of(Approval.CONTENT_KNOWN_LATER) : List.of());
     }
 
-    private Act copyBinary(DiscoveredMember.Binary binary) {
+    private Act copyBinary(Binary binary) {
         MemberFileOwnership.Permissions permissions = new MemberFileOwnership.Permissions("755", "root:root");
         require(binary.path(), permissions);
         return Act.quiet(

@@ -8,8 +8,8 @@ import dev.rappel.engine.text.Failure;
 import dev.rappel.modules.etcd.config.ConfigTranslation;
 import dev.rappel.modules.etcd.config.OptionSetter;
 import dev.rappel.modules.etcd.host.member.ConfigFileInstaller;
-import dev.rappel.modules.etcd.host.member.DiscoveredMember;
 import dev.rappel.modules.etcd.host.member.HostProblem;
+import dev.rappel.modules.etcd.host.member.Member;
 import dev.rappel.modules.etcd.host.peer.PeerUrlCheck;
 import dev.rappel.modules.etcd.rpc.Endpoint;
 import dev.rappel.modules.etcd.version.MinorVersion;
@@ -21,14 +21,14 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /** A static pod that becomes a new member under its old name, at the address where it listens. */
-record RejoiningPod(DiscoveredMember pod, MinorVersion minor) {
+record RejoiningPod(Member pod, MinorVersion minor) {
     private static final long MAX_PEM_SIZE = 1 << 20;
 
     /**
      * @param minor the version that a new member must run
      * @throws Failure of kind REFUSED if the pod could not start as a new member
      */
-    static RejoiningPod of(DiscoveredMember pod, MinorVersion minor) throws Failure {
+    static RejoiningPod of(Member pod, MinorVersion minor) throws Failure {
         Optional<HostProblem> problem = pod.supervisor().refusal(pod);
         if (problem.isPresent()) {
             throw Failure.of(Failure.Kind.REFUSED, problem.get().what())

@@ -11,8 +11,8 @@ import dev.rappel.engine.text.Failure;
 import dev.rappel.modules.ResultlessModule;
 import dev.rappel.modules.etcd.cluster.ClusterQuery;
 import dev.rappel.modules.etcd.cluster.MemberAccessByHost;
-import dev.rappel.modules.etcd.host.member.DiscoveredMember;
 import dev.rappel.modules.etcd.host.member.HostProblem;
+import dev.rappel.modules.etcd.host.member.Member;
 import dev.rappel.modules.etcd.host.member.MemberDiscovery;
 import dev.rappel.modules.etcd.host.member.MemberTimeouts;
 import dev.rappel.modules.etcd.rpc.ListedMember;
@@ -26,7 +26,7 @@ public record StrayMemberModule(MemberDiscovery discovery)
     /**
      * @param stray the host's member, if it is a stray and is to be removed
      */
-    public record State(Optional<DiscoveredMember> stray) {
+    public record State(Optional<Member> stray) {
         private static final State NONE = new State(Optional.empty());
     }
 
@@ -67,7 +67,7 @@ public record StrayMemberModule(MemberDiscovery discovery)
         if (state.stray.isEmpty()) {
             return new Change.None<>();
         }
-        DiscoveredMember member = state.stray.get();
+        Member member = state.stray.get();
         Optional<HostProblem> refusal = member.supervisor().refusal(member);
         if (refusal.isPresent()) {
             return refusal.get().blocked();

@@ -2,7 +2,8 @@ package dev.rappel.modules.etcd.preflight;
 
 import dev.rappel.modules.etcd.cluster.ClusterProblem;
 import dev.rappel.modules.etcd.config.ConfigTranslator;
-import dev.rappel.modules.etcd.host.member.DiscoveredMember;
+import dev.rappel.modules.etcd.host.member.Installation;
+import dev.rappel.modules.etcd.host.member.Member;
 import dev.rappel.modules.etcd.host.member.VersionChangeCheck;
 import dev.rappel.modules.etcd.version.EtcdVersions;
 import dev.rappel.modules.etcd.version.MinorVersion;
@@ -55,7 +56,7 @@ final class HostChecks {
      */
     private void options(HostReport seen, MinorVersion now) {
         seen.member()
-                .filter(m -> m.isUnit() && !now.equals(step.to()))
+                .filter(m -> m.isDeployed() && !now.equals(step.to()))
                 .filter(_ -> ConfigTranslator.supports(now, step.to()))
                 .filter(m -> !m.isKeptFor(step.to(), now))
                 .ifPresent(member -> ConfigTranslator.translate(member.config(now), now, step.to())
@@ -64,12 +65,12 @@ final class HostChecks {
                                 seen.host(), r.setting() + " (" + r.where() + "): " + r.why(), r.help()))));
     }
 
-    private void host(HostReport seen, DiscoveredMember member) {
+    private void host(HostReport seen, Member member) {
         MinorVersion now = context.runs(seen).map(MinorVersion::of).orElse(step.from());
         boolean translates = now.equals(step.to()) || (step.walkable() && now.isNextTo(step.to()));
         VersionChangeCheck.of(member, now, translates ? step.to() : now, args.freeSpace())
                 .forEach(f -> found.add(new ClusterProblem(seen.host(), f.what(), f.help())));
-        if (!member.isUnit()) {
+        if (!member.isDeployed()) {
             return;
         }
         seen.start()
@@ -77,24 +78,27 @@ final class HostChecks {
                 .forEach(f -> found.add(new ClusterProblem(seen.host(), f.what(), f.help())));
         packages(seen);
         others(seen, member);
-        String type = member.property("Type");
+        String type = member.serviceSettings().type();
         if (!UNIT_TYPES.contains(type) && member.container().isEmpty()) {
             found.add(new ClusterProblem(
                     seen.host(), member.unit() + " has Type=" + type + ", which is not supported", "set Type=notify"));
         }
         context.machine()
-                .filter(machine -> !same(machine, member.arch()))
+                .filter(machine -> !same(machine, member.host().arch()))
                 .ifPresent(machine -> found.add(new ClusterProblem(
                         seen.host(),
-                        "its architecture is " + member.arch() + ", but the release is for " + machine,
+                        "its architecture is " + member.host().arch() + ", but the release is for " + machine,
                         "use the release for "
-                                + member.arch().replace("x86_64", "amd64").replace("aarch64", "arm64"))));
+                                + member.host()
+                                        .arch()
+                                        .replace("x86_64", "amd64")
+                                        .replace("aarch64", "arm64"))));
         if (EtcdVersions.FEWER_ARCHITECTURES.includes(step.to())
-                && !ARCHITECTURES_OF_OLDEST.contains(member.arch())
+                && !ARCHITECTURES_OF_OLDEST.contains(member.host().arch())
                 && !setsUnsupportedArch(member)) {
             found.add(new ClusterProblem(
                     seen.host(),
-                    "etcd 3.4 does not start on " + member.arch() + " by default",
+                    "etcd 3.4 does not start on " + member.host().arch() + " by default",
                     "set ETCD_UNSUPPORTED_ARCH in the unit's environment"));
         }
     }
@@ -111,12 +115,13 @@ final class HostChecks {
                         p.help())));
     }
 
-    private void others(HostReport seen, DiscoveredMember member) {
+    private void others(HostReport seen, Member member) {
         boolean stays = member.installedMinor().filter(step.to()::equals).isPresent();
         if (args.allowShared() || stays) {
             return;
         }
-        for (String other : member.others()) {
+        for (String other :
+                member.hostInstallation().map(Installation.Binaries::otherUsers).orElse(List.of())) {
             found.add(new ClusterProblem(
                     seen.host(),
                     other + " runs the same binary, and would use the new version at its next start",
@@ -125,8 +130,8 @@ final class HostChecks {
         }
     }
 
-    private static boolean setsUnsupportedArch(DiscoveredMember member) {
-        return member.texts().stream().anyMatch(t -> t.text().contains("ETCD_UNSUPPORTED_ARCH"));
+    private static boolean setsUnsupportedArch(Member member) {
+        return member.files().stream().anyMatch(t -> t.text().contains("ETCD_UNSUPPORTED_ARCH"));
     }
 
     private static boolean same(String machine, String uname) {

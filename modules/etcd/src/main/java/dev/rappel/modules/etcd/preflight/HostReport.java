@@ -1,7 +1,7 @@
 package dev.rappel.modules.etcd.preflight;
 
 import dev.rappel.modules.etcd.cluster.ClusterProblem;
-import dev.rappel.modules.etcd.host.member.DiscoveredMember;
+import dev.rappel.modules.etcd.host.member.Member;
 import dev.rappel.modules.etcd.host.member.PackagedBinary;
 import dev.rappel.modules.etcd.host.start.StartFindings;
 import java.util.List;
@@ -19,7 +19,7 @@ import java.util.Optional;
  */
 record HostReport(
         String host,
-        Optional<DiscoveredMember> member,
+        Optional<Member> member,
         Optional<ClusterProblem> problem,
         List<PackagedBinary> packaged,
         StartFindings start,

@@ -7,8 +7,8 @@ import dev.rappel.modules.etcd.auth.KeptAuthentication;
 import dev.rappel.modules.etcd.cluster.ClusterProblem;
 import dev.rappel.modules.etcd.cluster.ClusterQuery;
 import dev.rappel.modules.etcd.cluster.MemberAccessByHost;
-import dev.rappel.modules.etcd.host.member.DiscoveredMember;
 import dev.rappel.modules.etcd.host.member.HostProblem;
+import dev.rappel.modules.etcd.host.member.Member;
 import dev.rappel.modules.etcd.host.member.MemberDiscovery;
 import dev.rappel.modules.etcd.host.member.VersionChangeCheck;
 import dev.rappel.modules.etcd.host.start.MemberStart;
@@ -80,7 +80,7 @@ final class LaterSteps {
             Waivers waivers)
             throws InterruptedException {
         try {
-            DiscoveredMember member = discovery.on(host, connections.of(host).unit());
+            Member member = discovery.on(host, connections.of(host).unit());
             // In the middle of a step, the files may already be written for the next minor.
             if (member.hasPendingRestart()) {
                 return List.of();
@@ -104,11 +104,7 @@ final class LaterSteps {
 
     /** Checks the files that an upgrade beyond the next minor version must be able to read. */
     private static StartFindings ofFiles(
-            HostAccess host,
-            MemberAccessByHost connections,
-            DiscoveredMember member,
-            MinorVersion running,
-            MinorVersion target)
+            HostAccess host, MemberAccessByHost connections, Member member, MinorVersion running, MinorVersion target)
             throws Failure, InterruptedException {
         if (running.next().compareTo(target) >= 0) {
             return StartFindings.NONE;

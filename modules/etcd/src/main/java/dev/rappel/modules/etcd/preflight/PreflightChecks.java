@@ -12,7 +12,7 @@ import dev.rappel.modules.etcd.config.ConfigTranslation;
 import dev.rappel.modules.etcd.config.ConfigTranslator;
 import dev.rappel.modules.etcd.config.MemberConfig;
 import dev.rappel.modules.etcd.host.binary.ArchiveVersionReader;
-import dev.rappel.modules.etcd.host.member.DiscoveredMember;
+import dev.rappel.modules.etcd.host.member.Member;
 import dev.rappel.modules.etcd.host.member.VersionChangeCheck;
 import dev.rappel.modules.etcd.rpc.AuthStatus;
 import dev.rappel.modules.etcd.rpc.DowngradeStatus;
@@ -142,7 +142,7 @@ final class PreflightChecks {
                 reported.add(seen.host());
                 found.add(problem);
             });
-            if (seen.member().filter(m -> !m.isUnit()).isPresent()) {
+            if (seen.member().filter(m -> !m.isDeployed()).isPresent()) {
                 reported.add(seen.host());
             }
         }
@@ -320,7 +320,7 @@ final class PreflightChecks {
 
     private void apiServers() {
         for (HostReport seen : context.hosts()) {
-            List<DiscoveredMember> others = context.hosts().stream()
+            List<Member> others = context.hosts().stream()
                     .filter(other -> !other.equals(seen))
                     .flatMap(other -> other.member().stream())
                     .toList();
@@ -367,7 +367,7 @@ final class PreflightChecks {
         SequencedMap<String, List<String>> rewrites = new LinkedHashMap<>();
         for (HostReport seen : context.hosts()) {
             MinorVersion now = context.runs(seen).map(MinorVersion::of).orElse(step.from());
-            if (seen.member().filter(DiscoveredMember::isUnit).isEmpty()
+            if (seen.member().filter(Member::isDeployed).isEmpty()
                     || now.equals(step.to())
                     || !ConfigTranslator.supports(now, step.to())) {
                 continue;

@@ -16,8 +16,8 @@ import dev.rappel.modules.etcd.cluster.PendingDowngradeProbe;
 import dev.rappel.modules.etcd.host.binary.ArchiveArchitectureReader;
 import dev.rappel.modules.etcd.host.binary.ArchiveVersionReader;
 import dev.rappel.modules.etcd.host.binary.LocalReleaseCache;
-import dev.rappel.modules.etcd.host.member.DiscoveredMember;
 import dev.rappel.modules.etcd.host.member.ImageName;
+import dev.rappel.modules.etcd.host.member.Member;
 import dev.rappel.modules.etcd.host.member.MemberDiscovery;
 import dev.rappel.modules.etcd.host.member.PackagedBinary;
 import dev.rappel.modules.etcd.host.start.MemberStart;
@@ -112,9 +112,9 @@ record PreflightContext(
             long start = System.nanoTime();
             ScriptResult reply = host.run(discovery.askNow(unit));
             double took = (System.nanoTime() - start) / NANOS;
-            DiscoveredMember member = discovery.answer(unit, reply);
+            Member member = discovery.answer(unit, reply);
             try (var packaged = Parallel.start(() -> PackagedBinary.on(host, member))) {
-                StartFindings findings = member.isUnit() && member.isRoot()
+                StartFindings findings = member.isDeployed() && member.host().isRoot()
                         ? StartChecks.run(host, MemberStart.ofPreflight(member, to), connections)
                         : StartFindings.NONE;
                 List<PackagedBinary> owned = List.of();
@@ -130,7 +130,7 @@ record PreflightContext(
                         Optional.empty(),
                         owned,
                         findings,
-                        member.clock() - (before + took / 2),
+                        member.host().clock() - (before + took / 2),
                         took / 2);
             }
         } catch (Failure e) {
@@ -153,7 +153,7 @@ record PreflightContext(
         for (int i = 0; i < all.size(); i++) {
             HostReport seen = hosts.get(i);
             Optional<VersionNumber> version = version(cluster, seen)
-                    .or(() -> seen.member().flatMap(DiscoveredMember::installed))
+                    .or(() -> seen.member().flatMap(Member::installed))
                     .filter(EtcdVersions.NO_AUTH_STATUS::includes);
             if (version.isPresent()) {
                 oldest.add(all.get(i));

@@ -20,7 +20,7 @@ import dev.rappel.modules.etcd.cluster.MembersOutsidePlay;
 import dev.rappel.modules.etcd.host.binary.ArchiveRequest;
 import dev.rappel.modules.etcd.host.binary.LocalReleaseCache;
 import dev.rappel.modules.etcd.host.binary.ReleaseArchive;
-import dev.rappel.modules.etcd.host.member.DiscoveredMember;
+import dev.rappel.modules.etcd.host.member.Member;
 import dev.rappel.modules.etcd.host.member.MemberDiscovery;
 import dev.rappel.modules.etcd.host.member.MemberTimeouts;
 import dev.rappel.modules.etcd.host.member.V2KeysCheck;
@@ -170,10 +170,10 @@ public record PreflightModule(MemberDiscovery discovery, LocalReleaseCache relea
         if (!step.involves34()) {
             return OptionalLong.empty();
         }
-        Map<String, DiscoveredMember> members = new HashMap<>();
+        Map<String, Member> members = new HashMap<>();
         context.hosts().forEach(report -> report.member().ifPresent(member -> members.put(report.host(), member)));
         return Parallel.all(host.partitionHosts(), each -> {
-                    DiscoveredMember member = members.get(each.name());
+                    Member member = members.get(each.name());
                     return member == null ? OptionalLong.empty() : V2KeysCheck.size(each, member);
                 })
                 .stream()

@@ -6,7 +6,7 @@ import dev.rappel.engine.text.Failure;
 import dev.rappel.modules.etcd.cluster.MemberAccess;
 import dev.rappel.modules.etcd.cluster.MemberAccessByHost;
 import dev.rappel.modules.etcd.cluster.MemberConnector;
-import dev.rappel.modules.etcd.host.member.DiscoveredMember;
+import dev.rappel.modules.etcd.host.member.Member;
 import dev.rappel.modules.etcd.host.member.MemberDiscovery;
 import dev.rappel.modules.etcd.restore.ExcludedMemberProbe.Finding;
 import dev.rappel.modules.etcd.rpc.Endpoint;
@@ -70,7 +70,7 @@ record ExcludedHostCheck(
             throws InterruptedException {
         HostAccess host;
         MemberAccess access;
-        DiscoveredMember found;
+        Member found;
         try {
             host = from.excludedHost(name, timeout);
             // A given endpoint may lead to another member.
@@ -85,7 +85,7 @@ record ExcludedHostCheck(
                 .toList();
         List<String> peerUrls = listening.isEmpty() ? urls(found, "initial-advertise-peer-urls") : listening;
         ListedMember configured = new ListedMember(0, found.option("name").orElse(""), peerUrls, List.of(), false);
-        if ((!found.isUnit() && !found.isPod()) || included.test(configured)) {
+        if (!found.isDeployed() || included.test(configured)) {
             return Optional.empty();
         }
         List<ExcludedMemberProbe> same = probes.stream()
@@ -107,12 +107,11 @@ record ExcludedHostCheck(
                 : Optional.empty();
     }
 
-    private static List<String> urls(DiscoveredMember member, String option) {
+    private static List<String> urls(Member member, String option) {
         return member.option(option).map(urls -> List.of(urls.split(",", -1))).orElse(List.of());
     }
 
-    private ExcludedMemberProbe probe(
-            ExcludedMember member, DiscoveredMember found, HostAccess host, MemberAccess access)
+    private ExcludedMemberProbe probe(ExcludedMember member, Member found, HostAccess host, MemberAccess access)
             throws InterruptedException {
         if (found.process().isEmpty()) {
             return ExcludedMemberProbe.withoutStatus(member, Finding.STOPPED, "");

@@ -11,7 +11,7 @@ import dev.rappel.engine.module.Upload;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.text.QuantityText;
 import dev.rappel.modules.ScriptFactory;
-import dev.rappel.modules.etcd.host.member.DiscoveredMember;
+import dev.rappel.modules.etcd.host.member.Member;
 import dev.rappel.modules.etcd.host.member.MemberDiscovery;
 import dev.rappel.modules.etcd.snapshot.SnapshotFile;
 import dev.rappel.modules.etcd.snapshot.TestRestore;
@@ -37,7 +37,7 @@ public record HostTestRestore(MemberDiscovery discovery) implements TestRestore 
     @Override
     public void run(HostAccess host, String unit, SnapshotFile snapshot, Duration timeout)
             throws Failure, InterruptedException {
-        DiscoveredMember member = discovery.on(host, unit);
+        Member member = discovery.on(host, unit);
         long expected = snapshot.backend().lastKeyRevision();
         FileContent.Local content = content(snapshot);
         String directory = createDirectory(host, snapshot.size() * COPIES + WAL_BYTES);

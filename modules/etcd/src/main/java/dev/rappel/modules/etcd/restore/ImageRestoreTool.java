@@ -5,7 +5,8 @@ import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.value.VersionNumber;
 import dev.rappel.modules.SafetyQuery;
 import dev.rappel.modules.ScriptFactory;
-import dev.rappel.modules.etcd.host.member.DiscoveredMember;
+import dev.rappel.modules.etcd.host.member.Installation;
+import dev.rappel.modules.etcd.host.member.Member;
 import dev.rappel.modules.etcd.host.member.MemberScripts;
 import dev.rappel.modules.etcd.version.EtcdVersions;
 import dev.rappel.modules.etcd.version.MinorVersion;
@@ -23,12 +24,12 @@ record ImageRestoreTool(String image, VersionNumber version, Optional<String> en
             MemberScripts.POD_FUNCTIONS + ScriptFactory.text(ImageRestoreTool.class, "pod-tool.sh");
 
     /** Returns empty for a process of the host, and for an image of unknown version. */
-    static Optional<ImageRestoreTool> of(DiscoveredMember member) {
+    static Optional<ImageRestoreTool> of(Member member) {
         Optional<String> engine =
                 member.container().map(container -> container.current().engine());
-        return Optional.ofNullable(member.binaries().get("etcd"))
-                .filter(_ -> member.isPod() || engine.isPresent())
-                .flatMap(image -> image.version().map(version -> new ImageRestoreTool(image.path(), version, engine)));
+        return member.installation() instanceof Installation.Image image
+                ? image.version().map(version -> new ImageRestoreTool(image.name(), version, engine))
+                : Optional.empty();
     }
 
     /** Whether the tool or its image is on the host. Neither mounts nor starts the image. */

@@ -9,9 +9,11 @@ import dev.rappel.modules.ScriptFactory;
 import dev.rappel.modules.etcd.cluster.ClusterProblem;
 import dev.rappel.modules.etcd.cluster.InitialCluster;
 import dev.rappel.modules.etcd.config.ConfigSetting;
-import dev.rappel.modules.etcd.host.member.DiscoveredMember;
 import dev.rappel.modules.etcd.host.member.HostProblem;
+import dev.rappel.modules.etcd.host.member.Member;
 import dev.rappel.modules.etcd.host.member.MemberDiscovery;
+import dev.rappel.modules.etcd.probe.Activity;
+import dev.rappel.modules.etcd.probe.Deployment;
 import dev.rappel.modules.etcd.rpc.Endpoint;
 import dev.rappel.modules.etcd.rpc.ListedMember;
 import dev.rappel.modules.etcd.snapshot.SnapshotSummary;
@@ -30,11 +32,7 @@ import java.util.stream.Stream;
  * @param peer its peer URLs in the restored cluster; empty until they have been chosen
  */
 record MemberToRestore(
-        String host,
-        DiscoveredMember member,
-        Map<String, String> state,
-        StoredData data,
-        Optional<PeerUrlChoice.Result> peer) {
+        String host, Member member, Map<String, String> state, StoredData data, Optional<PeerUrlChoice.Result> peer) {
     private static final long KIB = 1024;
 
     /**
@@ -52,16 +50,16 @@ record MemberToRestore(
         state = Map.copyOf(state);
     }
 
-    MemberToRestore(String host, DiscoveredMember member, Map<String, String> state, StoredData data) {
+    MemberToRestore(String host, Member member, Map<String, String> state, StoredData data) {
         this(host, member, state, data, Optional.empty());
     }
 
     /** @param minor the snapshot's version. If the host has only kept that, the member is described as it will be with it */
     static MemberToRestore on(HostAccess host, MemberDiscovery discovery, String unit, Optional<MinorVersion> minor)
             throws Failure, InterruptedException {
-        DiscoveredMember found = discovery.on(host, unit);
-        Optional<DiscoveredMember> kept = minor.flatMap(wanted -> KeptVersion.putBack(found, wanted));
-        DiscoveredMember member = kept.orElse(found);
+        Member found = discovery.on(host, unit);
+        Optional<Member> kept = minor.flatMap(wanted -> KeptVersion.putBack(found, wanted));
+        Member member = kept.orElse(found);
         Optional<String> directory = member.hostPath("data-dir");
         Map<String, String> state = new HashMap<>();
         kept.flatMap(_ -> found.installedMinor())
@@ -114,7 +112,7 @@ record MemberToRestore(
 
     /** The units that stop together with the member's unit. */
     List<String> dependents() {
-        return member.property("dependents").lines().toList();
+        return member.dependents();
     }
 
     /** Returns the WAL directory; empty if the WAL is inside the data directory. */
@@ -122,7 +120,7 @@ record MemberToRestore(
         return walDir(member);
     }
 
-    private static String walDir(DiscoveredMember member) {
+    private static String walDir(Member member) {
         return member.hostPath("wal-dir")
                 .filter(wal -> !wal.startsWith(member.hostPath("data-dir").orElse("") + "/member/"))
                 .orElse("");
@@ -189,8 +187,8 @@ record MemberToRestore(
 
     /** The owner in the unit. It identifies the staging act in saved plans; the scripts ask systemd. */
     String owner() {
-        String user = member.property("User");
-        return user.isEmpty() ? "root" : user + ":" + member.property("Group");
+        String user = member.serviceSettings().user();
+        return user.isEmpty() ? "root" : user + ":" + member.serviceSettings().group();
     }
 
     /**
@@ -285,21 +283,22 @@ record MemberToRestore(
 
     boolean isRunning() {
         return member.process().isPresent()
-                || member.property("ActiveState").matches("activating|deactivating")
+                || member.activity().isChanging()
                 // A unit counts as started before its container is.
-                || (member.container().isPresent()
-                        && member.property("SubState").equals("running"));
+                || (member.deployment() instanceof Deployment.Container && member.activity() == Activity.RUNNING);
     }
 
     /** Returns why no snapshot can be restored on this host. */
     Optional<ClusterProblem> blocker() {
-        boolean hasImage = member.isPod() || member.container().isPresent();
+        boolean hasImage = member.isContained();
         Optional<ClusterProblem> ofImage = hasImage ? imageBlocker() : Optional.empty();
         if (ofImage.isPresent()) {
             return ofImage;
         }
-        if (!member.isUnit() || member.installed().isEmpty()) {
-            String parking = member.property(DiscoveredMember.PARKING);
+        if (!member.isDeployed() || member.installed().isEmpty()) {
+            String parking = member.deployment() instanceof Deployment.Absent absent
+                    ? absent.parking().orElse("")
+                    : "";
             String find = parking.isEmpty()
                     ? "if its unit or container has another name, set etcd_unit"
                     : "if you have moved its static pod's manifest away, put it where the kubelet ignores it and Rappel finds it: mkdir -p %1$s && mv etcd.yaml %1$s/"
@@ -345,7 +344,7 @@ record MemberToRestore(
         if (refusal.isPresent()) {
             return problem(refusal.get().what(), refusal.get().help());
         }
-        String definition = member.isPod() ? member.property("Manifest") : member.displayName();
+        String definition = member.pod().map(Deployment.Pod::manifest).orElse(member.displayName());
         if (minor().isEmpty()) {
             return problem(
                     "the etcd version of the image of %s is unknown".formatted(definition),
@@ -355,7 +354,11 @@ record MemberToRestore(
             if (member.option(option).isPresent() && member.hostPath(option).isEmpty()) {
                 return problem(
                         "its %s is not known to be on a %s"
-                                .formatted(option, member.isPod() ? "hostPath volume" : "mount of the host"),
+                                .formatted(
+                                        option,
+                                        member.deployment() instanceof Deployment.Pod
+                                                ? "hostPath volume"
+                                                : "mount of the host"),
                         "mount a directory of the host there, in " + definition);
             }
         }

@@ -2,6 +2,7 @@ package dev.rappel.modules.etcd.restore;
 
 import dev.rappel.engine.text.Failure;
 import dev.rappel.modules.etcd.cluster.ClusterProblem;
+import dev.rappel.modules.etcd.probe.Deployment;
 import dev.rappel.modules.etcd.rpc.Endpoint;
 import dev.rappel.modules.etcd.rpc.ListedMember;
 import java.util.ArrayList;
@@ -95,8 +96,8 @@ record PeerUrlChoice(
     /** Returns the member's own URLs if NAT, a proxy or a container engine may forward them to it. */
     private Optional<Result> forwarded(Network network) throws Failure, InterruptedException {
         // The host cannot judge the names and addresses of a container's own network.
-        boolean ownNetwork =
-                member.member().container().isPresent() && listeners().stream().noneMatch(this::isAddressOfHost);
+        boolean ownNetwork = member.member().deployment() instanceof Deployment.Container
+                && listeners().stream().noneMatch(this::isAddressOfHost);
         for (List<String> urls : own(member, lists)) {
             if (isLocal(urls) || urls.stream().anyMatch(this::leadsToMember)) {
                 continue;

@@ -10,7 +10,7 @@ import dev.rappel.engine.module.Upload;
 import dev.rappel.engine.text.QuantityText;
 import dev.rappel.engine.value.Value;
 import dev.rappel.modules.ScriptFactory;
-import dev.rappel.modules.etcd.host.member.DiscoveredMember;
+import dev.rappel.modules.etcd.host.member.Member;
 import dev.rappel.modules.etcd.host.member.MemberScripts;
 import dev.rappel.modules.etcd.host.member.MemberTimeouts;
 import dev.rappel.modules.etcd.host.member.Supervisor;
@@ -103,7 +103,7 @@ record RestoreActs(MemberToRestore member, RestoreArguments args, SnapshotSummar
     }
 
     /** The member without its process, so that the steps are the same whenever that crashes or restarts. */
-    private DiscoveredMember stopped() {
+    private Member stopped() {
         return member.member().stopped();
     }
 

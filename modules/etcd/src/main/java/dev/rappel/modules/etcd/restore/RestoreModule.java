@@ -24,6 +24,7 @@ import dev.rappel.modules.etcd.cluster.JournalExplainer;
 import dev.rappel.modules.etcd.cluster.MemberAccessByHost;
 import dev.rappel.modules.etcd.host.member.MemberContainer;
 import dev.rappel.modules.etcd.host.member.MemberDiscovery;
+import dev.rappel.modules.etcd.probe.Deployment;
 import dev.rappel.modules.etcd.rpc.Endpoint;
 import dev.rappel.modules.etcd.rpc.ListedMember;
 import dev.rappel.modules.etcd.snapshot.SnapshotReader;
@@ -277,7 +278,7 @@ public record RestoreModule(MemberDiscovery discovery, SnapshotReader snapshots)
         return new ResultBuilder()
                 .put("kept", state.member.kept().orElse(""))
                 .put("data", state.member.member().hostPath("data-dir").orElse("") + "/member")
-                .put("static_pod", state.member.member().isPod())
+                .put("static_pod", state.member.member().deployment() instanceof Deployment.Pod)
                 .fields();
     }
 

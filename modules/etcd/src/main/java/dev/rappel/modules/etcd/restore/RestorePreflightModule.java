@@ -17,6 +17,7 @@ import dev.rappel.modules.ResultBuilder;
 import dev.rappel.modules.etcd.cluster.ClusterProblem;
 import dev.rappel.modules.etcd.cluster.MemberAccessByHost;
 import dev.rappel.modules.etcd.host.member.MemberDiscovery;
+import dev.rappel.modules.etcd.probe.Deployment;
 import dev.rappel.modules.etcd.rpc.ListedMember;
 import dev.rappel.modules.etcd.snapshot.SnapshotReader;
 import dev.rappel.modules.etcd.snapshot.SnapshotSummary;
@@ -224,7 +225,7 @@ public record RestorePreflightModule(MemberDiscovery discovery, SnapshotReader s
                 .put(
                         "static_pods",
                         state.cluster.members().stream()
-                                .anyMatch(member -> member.member().isPod()))
+                                .anyMatch(member -> member.member().deployment() instanceof Deployment.Pod))
                 .put("auth", state.cluster.snapshot().backend().auth())
                 .fields();
     }

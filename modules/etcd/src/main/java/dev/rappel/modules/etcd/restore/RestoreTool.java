@@ -1,7 +1,8 @@
 package dev.rappel.modules.etcd.restore;
 
-import dev.rappel.modules.etcd.host.member.DiscoveredMember;
-import dev.rappel.modules.etcd.host.member.DiscoveredMember.Binary;
+import dev.rappel.modules.etcd.host.member.Binary;
+import dev.rappel.modules.etcd.host.member.Member;
+import dev.rappel.modules.etcd.host.member.VersionChangeCheck;
 import dev.rappel.modules.etcd.version.EtcdVersions;
 import dev.rappel.modules.etcd.version.MinorVersion;
 import java.util.Map;
@@ -15,7 +16,7 @@ final class RestoreTool {
     private RestoreTool() {}
 
     /** Returns the path of an installed, backed-up or staged restore tool of the same minor version as etcd. */
-    static Optional<String> find(DiscoveredMember member) {
+    static Optional<String> find(Member member) {
         return member.installedMinor()
                 .flatMap(minor -> find(member, "etcdutl", minor)
                         .or(() -> EtcdVersions.ETCDCTL_RESTORE.includes(minor)
@@ -23,7 +24,7 @@ final class RestoreTool {
                                 : Optional.empty()));
     }
 
-    private static Optional<String> find(DiscoveredMember member, String name, MinorVersion minor) {
+    private static Optional<String> find(Member member, String name, MinorVersion minor) {
         Optional<Binary> binary = Optional.ofNullable(member.binaries().get(name));
         Stream<String> installed = binary
                 .filter(p ->
@@ -34,9 +35,9 @@ final class RestoreTool {
                 .flatMap(p -> p.kept().stream()
                         .filter(version -> MinorVersion.of(version).equals(minor))
                         .map(version -> p.path() + "." + version));
-        Stream<String> staged = member.staged().entrySet().stream()
-                .filter(release ->
-                        member.noexecDirectory().isEmpty() && release.getValue().containsKey(name))
+        Stream<String> staged = member.installation().staged().entrySet().stream()
+                .filter(release -> VersionChangeCheck.noexecDirectory(member).isEmpty()
+                        && release.getValue().containsKey(name))
                 .map(Map.Entry::getKey)
                 .filter(version ->
                         MinorVersion.parse(version).filter(minor::equals).isPresent())

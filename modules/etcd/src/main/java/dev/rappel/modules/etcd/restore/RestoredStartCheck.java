@@ -11,8 +11,8 @@ import dev.rappel.modules.ScriptFactory;
 import dev.rappel.modules.etcd.cluster.ClusterProblem;
 import dev.rappel.modules.etcd.cluster.MemberAccessByHost;
 import dev.rappel.modules.etcd.host.member.DirectoryProblem;
-import dev.rappel.modules.etcd.host.member.DiscoveredMember;
 import dev.rappel.modules.etcd.host.member.HostProblem;
+import dev.rappel.modules.etcd.host.member.Member;
 import dev.rappel.modules.etcd.host.member.MemberScripts;
 import dev.rappel.modules.etcd.host.peer.PeerHandshake;
 import dev.rappel.modules.etcd.host.start.MemberStart;
@@ -71,7 +71,7 @@ final class RestoredStartCheck {
                 || (restored.wasStarted(cluster.token()) && restored.member().isRunning())) {
             return new Findings(restored, List.of(), List.of(), Optional.empty());
         }
-        DiscoveredMember member = restored.member();
+        Member member = restored.member();
         List<HostProblem> problems = new ArrayList<>(directories(host, restored));
         boolean hasPeers = cluster.members().size() > 1;
         MemberStart start = MemberStart.ofRestore(member, hasPeers);
@@ -114,7 +114,7 @@ final class RestoredStartCheck {
     }
 
     /** A database at its quota raises the NOSPACE alarm at the first write. The plan warns of one that the snapshot has. */
-    private static Optional<HostProblem> quota(DiscoveredMember member, SnapshotSummary snapshot) {
+    private static Optional<HostProblem> quota(Member member, SnapshotSummary snapshot) {
         String written = member.option("quota-backend-bytes").orElse("0");
         if (!written.matches("\\d{1,18}") || !snapshot.backend().alarms().isEmpty()) {
             return Optional.empty();

@@ -19,7 +19,7 @@ import dev.rappel.modules.etcd.cluster.MembersOutsidePlay;
 import dev.rappel.modules.etcd.cluster.PendingDowngradeProbe;
 import dev.rappel.modules.etcd.consistency.DataComparator;
 import dev.rappel.modules.etcd.health.SplitCheck;
-import dev.rappel.modules.etcd.host.member.DiscoveredMember;
+import dev.rappel.modules.etcd.host.member.Member;
 import dev.rappel.modules.etcd.host.member.MemberDiscovery;
 import dev.rappel.modules.etcd.host.start.MemberStart;
 import dev.rappel.modules.etcd.host.start.Occasion;
@@ -188,14 +188,16 @@ record StatusCollector(HostAccess host, MemberAccessByHost connections, MemberDi
     }
 
     private List<StatusWarning> restartWarnings(HostAccess on) throws Failure, InterruptedException {
-        DiscoveredMember member = discovery.on(on, connections.of(on).unit());
+        Member member = discovery.on(on, connections.of(on).unit());
         // The advice for a pending restart is an etcd playbook, so its conditions apply.
         MemberStart start =
                 MemberStart.of(Occasion.HEALTH, member).with(MemberStart.Trait.STRICT, member.hasPendingRestart());
         return StatusWarnings.ofRestart(
                 on.name(),
                 member,
-                member.isUnit() && member.isRoot() ? StartChecks.run(on, start, connections) : StartFindings.NONE);
+                member.isDeployed() && member.host().isRoot()
+                        ? StartChecks.run(on, start, connections)
+                        : StartFindings.NONE);
     }
 
     private OptionalLong keys(ClusterState cluster) throws InterruptedException {

@@ -3,8 +3,8 @@ package dev.rappel.modules.etcd.status;
 import dev.rappel.engine.value.VersionNumber;
 import dev.rappel.modules.etcd.cluster.PendingDowngradeProbe;
 import dev.rappel.modules.etcd.config.UnsupportedVersion;
-import dev.rappel.modules.etcd.host.member.DiscoveredMember;
 import dev.rappel.modules.etcd.host.member.HostProblem;
+import dev.rappel.modules.etcd.host.member.Member;
 import dev.rappel.modules.etcd.host.start.StartFindings;
 import dev.rappel.modules.etcd.rpc.ListedMember;
 import dev.rappel.modules.etcd.rpc.MemberStatus;
@@ -148,8 +148,8 @@ final class StatusWarnings {
     }
 
     /** Returns the warnings about the next restart of a running member. One that would harm it is not advised. */
-    static List<StatusWarning> ofRestart(String host, DiscoveredMember member, StartFindings findings) {
-        if (!member.isUnit() && member.otherInstances().managed().isPresent()) {
+    static List<StatusWarning> ofRestart(String host, Member member, StartFindings findings) {
+        if (!member.isDeployed() && member.host().otherInstances().managed().isPresent()) {
             return List.of(); // its distribution restarts it
         }
         List<String> hosts = List.of(host);
@@ -173,7 +173,7 @@ final class StatusWarnings {
         return warnings;
     }
 
-    private static Optional<StatusWarning> pendingRestart(List<String> hosts, DiscoveredMember member) {
+    private static Optional<StatusWarning> pendingRestart(List<String> hosts, Member member) {
         Optional<MinorVersion> next = member.installedMinor();
         Optional<MinorVersion> running = member.runningMinor();
         if (next.isPresent() && running.isPresent() && !next.equals(running)) {

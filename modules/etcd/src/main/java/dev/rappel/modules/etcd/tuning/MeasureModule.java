@@ -17,7 +17,7 @@ import dev.rappel.modules.etcd.cluster.ClusterQuery;
 import dev.rappel.modules.etcd.cluster.MemberAccessByHost;
 import dev.rappel.modules.etcd.cluster.MemberConnector;
 import dev.rappel.modules.etcd.config.MemberConfig;
-import dev.rappel.modules.etcd.host.member.DiscoveredMember;
+import dev.rappel.modules.etcd.host.member.Member;
 import dev.rappel.modules.etcd.host.member.MemberDiscovery;
 import dev.rappel.modules.etcd.rpc.Endpoint;
 import dev.rappel.modules.etcd.rpc.EtcdClient;
@@ -167,7 +167,7 @@ public record MeasureModule(MemberDiscovery discovery)
     private ElectionTimers timers(HostAccess host, MemberAccessByHost connections)
             throws Failure, InterruptedException {
         String unit = connections.of(host).unit();
-        DiscoveredMember member = discovery.on(host, unit);
+        Member member = discovery.on(host, unit);
         Optional<MemberConfig> config = member.installedMinor().map(member::config);
         return new ElectionTimers(
                 number(config, "heartbeat-interval", ElectionTimers.DEFAULTS.heartbeat()),

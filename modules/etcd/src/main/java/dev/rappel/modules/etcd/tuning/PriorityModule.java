@@ -10,10 +10,10 @@ import dev.rappel.engine.module.Undo;
 import dev.rappel.engine.value.Value;
 import dev.rappel.modules.ResultlessModule;
 import dev.rappel.modules.ScriptFactory;
-import dev.rappel.modules.etcd.cluster.EtcdProcessScript;
 import dev.rappel.modules.etcd.host.member.FileRevert;
 import dev.rappel.modules.etcd.host.member.MemberDiscovery;
 import dev.rappel.modules.etcd.host.options.KeepsStartConditions;
+import dev.rappel.modules.etcd.probe.ProbeScripts;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -42,8 +42,7 @@ public final class PriorityModule implements ResultlessModule<PriorityArguments,
     @Override
     public ObservationMethod<PriorityState> observe(ModuleCall<PriorityArguments> call) {
         return new ObservationMethod.Scripted<>(
-                ScriptFactory.reading(EtcdProcessScript.SCRIPT + text("priority.sh"), unit(call)),
-                PriorityState::parse);
+                ScriptFactory.reading(ProbeScripts.FUNCTIONS + text("priority.sh"), unit(call)), PriorityState::parse);
     }
 
     private static String text(String file) {
@@ -102,7 +101,7 @@ public final class PriorityModule implements ResultlessModule<PriorityArguments,
 
     private static Step set(ModuleCall<PriorityArguments> call, String dropIn) {
         return ScriptFactory.step(
-                EtcdProcessScript.SCRIPT
+                ProbeScripts.FUNCTIONS
                         + text("priority-set.sh")
                         + ScriptFactory.text(MemberDiscovery.class, "since.sh"),
                 unit(call),

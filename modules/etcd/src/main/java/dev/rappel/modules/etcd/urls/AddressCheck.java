@@ -8,7 +8,7 @@ import dev.rappel.modules.etcd.certificates.MemberCertificate;
 import dev.rappel.modules.etcd.cluster.ClusterProblem;
 import dev.rappel.modules.etcd.cluster.ClusterState;
 import dev.rappel.modules.etcd.cluster.HostRoute;
-import dev.rappel.modules.etcd.cluster.ProcessOptionsReader;
+import dev.rappel.modules.etcd.config.EtcdOptions;
 import dev.rappel.modules.etcd.host.peer.PeerReachability;
 import dev.rappel.modules.etcd.host.peer.PeerUrlUpdate;
 import dev.rappel.modules.etcd.rpc.Endpoint;
@@ -104,8 +104,8 @@ record AddressCheck(ClusterState cluster, List<AddressMove> moves) {
             boolean verifiesSource = cas.isPresent()
                     && other.peerUrls().getFirst().tls()
                     && Stream.of("", "experimental-")
-                            .noneMatch(prefix -> ProcessOptionsReader.isOn(
-                                    peer.value(prefix + "peer-skip-client-san-verification")));
+                            .noneMatch(prefix ->
+                                    EtcdOptions.isOn(peer.value(prefix + "peer-skip-client-san-verification")));
             // The route to a peer's new address may select another source address.
             if (problem.isEmpty() && dialing.isPresent() && verifiesSource && other.changesPeerUrls()) {
                 problem = dialing.get()

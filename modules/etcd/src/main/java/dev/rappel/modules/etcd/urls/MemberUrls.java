@@ -15,8 +15,8 @@ import dev.rappel.modules.etcd.cluster.HostRoute;
 import dev.rappel.modules.etcd.cluster.InitialCluster;
 import dev.rappel.modules.etcd.cluster.MemberAccessByHost;
 import dev.rappel.modules.etcd.config.ConfigSetting;
-import dev.rappel.modules.etcd.host.member.DiscoveredMember;
 import dev.rappel.modules.etcd.host.member.HostProblem;
+import dev.rappel.modules.etcd.host.member.Member;
 import dev.rappel.modules.etcd.host.member.MemberDiscovery;
 import dev.rappel.modules.etcd.host.member.SystemdUnit;
 import dev.rappel.modules.etcd.host.peer.PeerUrlUpdate;
@@ -38,7 +38,7 @@ import java.util.stream.Collectors;
  *
  * @param entry empty if the cluster has no quorum
  */
-record MemberUrls(HostAccess host, DiscoveredMember member, Optional<ListedMember> entry) {
+record MemberUrls(HostAccess host, Member member, Optional<ListedMember> entry) {
     static final String LISTEN_CLIENTS = "listen-client-urls";
     static final String LISTEN_HTTP = "listen-client-http-urls";
     static final String ADVERTISE_CLIENTS = "advertise-client-urls";
@@ -66,7 +66,7 @@ record MemberUrls(HostAccess host, DiscoveredMember member, Optional<ListedMembe
             String job)
             throws Failure, InterruptedException {
         List<MemberUrls> members = Parallel.all(host.partitionHosts(), each -> {
-            DiscoveredMember member = discovery.on(each, connections.of(each).unit());
+            Member member = discovery.on(each, connections.of(each).unit());
             SystemdUnit.requireUnlessAbsent(member, job);
             Optional<HostProblem> problem = member.supervisor().refusal(member);
             if (problem.isPresent()) {

@@ -7,7 +7,7 @@ import dev.rappel.engine.value.VersionNumber;
 import dev.rappel.modules.etcd.certificates.MemberCertificate;
 import dev.rappel.modules.etcd.cluster.ClusterProblem;
 import dev.rappel.modules.etcd.cluster.ClusterState;
-import dev.rappel.modules.etcd.cluster.ProcessOptionsReader;
+import dev.rappel.modules.etcd.config.EtcdOptions;
 import dev.rappel.modules.etcd.host.peer.PeerUrlUpdate;
 import dev.rappel.modules.etcd.rpc.Endpoint;
 import dev.rappel.modules.etcd.version.EtcdVersions;
@@ -29,10 +29,7 @@ record TlsCheck(ClusterState cluster, SequencedMap<MemberUrls, TlsSteps> steps, 
     /** Returns what rules the member out, whatever its certificates are. */
     static Optional<ClusterProblem> ofSetup(MemberUrls member, boolean closes) throws Failure {
         for (String option : List.of("auto-tls", "peer-auto-tls")) {
-            if (member.member()
-                    .option(option)
-                    .filter(ProcessOptionsReader::isOn)
-                    .isPresent()) {
+            if (member.member().option(option).filter(EtcdOptions::isOn).isPresent()) {
                 return Optional.of(member.problem(
                         "it uses " + option + ", whose self-signed certificates no CA can verify",
                         "replace that option with certificates by hand"));

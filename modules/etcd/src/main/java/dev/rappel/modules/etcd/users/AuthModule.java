@@ -23,7 +23,7 @@ import dev.rappel.modules.etcd.cluster.MemberAccess;
 import dev.rappel.modules.etcd.cluster.MemberAccessByHost;
 import dev.rappel.modules.etcd.cluster.MemberConnector;
 import dev.rappel.modules.etcd.cluster.MemberReason;
-import dev.rappel.modules.etcd.host.member.DiscoveredMember;
+import dev.rappel.modules.etcd.host.member.Member;
 import dev.rappel.modules.etcd.host.member.MemberDiscovery;
 import dev.rappel.modules.etcd.rpc.EtcdClient;
 import dev.rappel.modules.etcd.version.MinorVersion;
@@ -37,7 +37,7 @@ public record AuthModule(MemberDiscovery discovery) implements Module<AuthArgume
     /** @param has34 whether a member runs 3.4 */
     record State(List<AuthStep> steps, List<ClusterProblem> problems, boolean has34) {}
 
-    private record Member(StoredAuth stored, List<KnownLogin> logins) {}
+    private record MemberAuth(StoredAuth stored, List<KnownLogin> logins) {}
 
     public static final ModuleSpec<AuthArguments> SPEC = ModuleSpec.of("etcd.auth", AuthArguments.class, """
             Ensures that a healthy cluster has the declared users and roles, and that authentication is on or off. \
@@ -79,9 +79,9 @@ public record AuthModule(MemberDiscovery discovery) implements Module<AuthArgume
             throw ClusterProblem.failure(
                     Failure.Kind.REFUSED, "users are changed only in a healthy cluster", unhealthy);
         }
-        List<Member> members = Parallel.all(host.partitionHosts(), each -> member(each, call));
+        List<MemberAuth> members = Parallel.all(host.partitionHosts(), each -> member(each, call));
         AuthDifference change =
-                new AuthDifference(members.stream().map(Member::stored).toList(), args);
+                new AuthDifference(members.stream().map(MemberAuth::stored).toList(), args);
         List<AuthStep> steps = change.steps();
         List<ClusterProblem> problems = new ArrayList<>(change.problems());
         members.stream()
@@ -104,9 +104,9 @@ public record AuthModule(MemberDiscovery discovery) implements Module<AuthArgume
         return new State(steps, problems, has34);
     }
 
-    private Member member(HostAccess host, ModuleCall<AuthArguments> call) throws Failure, InterruptedException {
+    private MemberAuth member(HostAccess host, ModuleCall<AuthArguments> call) throws Failure, InterruptedException {
         MemberAccess access = connections(call).of(host);
-        DiscoveredMember member = discovery.on(host, access.unit());
+        Member member = discovery.on(host, access.unit());
         boolean certificatesName = member.runningMinor()
                 .flatMap(minor -> member.config(minor).value("client-cert-auth"))
                 .filter(value -> value.matches("(?i)true|t|1"))
@@ -115,7 +115,7 @@ public record AuthModule(MemberDiscovery discovery) implements Module<AuthArgume
                 new ArrayList<>(call.args().ignoreClients() ? List.of() : KnownLogin.ofClients(host, certificatesName));
         try (EtcdClient rpc = MemberConnector.open(host, connections(call))) {
             logins.add(KnownLogin.own(access, rpc.endpoint(), certificatesName));
-            return new Member(
+            return new MemberAuth(
                     CommittedAuth.await(
                             host, rpc, connections(call), call.args().timeout()),
                     logins);

@@ -1,4 +1,4 @@
-# shellcheck shell=sh disable=SC2154 # the variables are those of pod.sh and find_pod
+# shellcheck shell=sh disable=SC2154 # the variables are those of pods.sh and find_pod
 # Finds a restore tool for a static pod: in the running container, on the host, or in the image.
 image_root=/run/rappel-etcd-image
 # Sets tool to a restore tool of minor version $1, below the root directory $2.

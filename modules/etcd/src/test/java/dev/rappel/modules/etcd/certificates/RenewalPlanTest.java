@@ -9,7 +9,7 @@ import dev.rappel.engine.module.Sha256;
 import dev.rappel.engine.value.Value;
 import dev.rappel.modules.etcd.certificates.TestAuthority.Identity;
 import dev.rappel.modules.etcd.host.TestMember;
-import dev.rappel.modules.etcd.host.member.DiscoveredMember;
+import dev.rappel.modules.etcd.host.member.Member;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -250,13 +250,13 @@ final class RenewalPlanTest {
         return new HostFile(path, Sha256.of(text.getBytes(StandardCharsets.UTF_8)), "600", "0:0", text, 100);
     }
 
-    private DiscoveredMember discovered(String host) {
+    private Member discovered(String host) {
         String unit = """
             [Service]
             ExecStart=/usr/bin/etcd --initial-advertise-peer-urls https://%s:2380 \\
               --peer-cert-file /links/current.pem %s
             """.formatted(host, more);
-        return TestMember.of("node " + host, TestMember.unit(unit), "program etcd 00 3.6.14 - /usr/bin/etcd");
+        return TestMember.of("node " + host, TestMember.unit(unit), "binary etcd 00 3.6.14 - /usr/bin/etcd");
     }
 
     @Test

@@ -49,7 +49,7 @@ final class PeerListenerTest {
                 boolean options =
                         script.text().equals(RunningMemberOptions.query("etcd").text());
                 return new ScriptResult(
-                        0, options ? "7 1\n/\nenv\nargs\netcd\n" + flags.replace(' ', '\n') : addresses, "");
+                        0, options ? "pid 7\ncwd /" + (" etcd " + flags).replace(" ", "\ncmdline ") : addresses, "");
             }
         };
         return PeerListener.of(host, "etcd");

@@ -47,8 +47,8 @@ final class DatabasePrefetchTest {
     void a_large_database_is_read_from_the_running_members_data_directory() throws Exception {
         Path data = directory.resolve("it's $data");
         Files.writeString(Files.createDirectories(data.resolve("member/snap")).resolve("db"), "pages");
-        Member member =
-                new Member(ScriptFactory.reading("printf '%s\\n' '1 1' / env args etcd \"$1\"", "--data-dir=" + data));
+        Member member = new Member(ScriptFactory.reading(
+                "printf '%s\\n' 'pid 1' 'cwd /' 'cmdline etcd' \"$1\"", "cmdline --data-dir=" + data));
 
         prefetch(member, LARGE);
 

@@ -34,7 +34,7 @@ final class ContainerMemberTest {
     private List<String> affectedBy(Disruption.Target target) throws Exception {
         List<Disruption.Target> targets = List.of(target);
         return HostMembers.read(host.name(), host.run(HostMembers.script("etcd", targets))).affectedBy(targets).stream()
-                .map(HostMembers.Member::unit)
+                .map(HostMembers.Server::unit)
                 .toList();
     }
 
@@ -83,7 +83,7 @@ final class ContainerMemberTest {
             }
         };
         ScriptResult detected = new ScriptResult(
-                0, "member unit etcd.service active 70\naffected etcd.service\ncontained etcd.service\n", "");
+                0, "unit etcd etcd.service loaded active 0\nserver 70 docker\naffected etcd.service\n", "");
 
         assertThatThrownBy(() -> new EtcdGuard()
                         .affectedMembers(

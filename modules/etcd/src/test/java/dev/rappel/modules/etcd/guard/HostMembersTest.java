@@ -15,10 +15,12 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 final class HostMembersTest {
     private static final String MEMBERS = """
-            member unit etcd-main.service active 70
-            member unit etcd-events.service changing 70
-            member unit etcd.service stopped -
-            member pod etcd.service active 70
+            unit etcd etcd.service loaded inactive 0
+            unit etcd-main.service etcd-main.service loaded active 0
+            unit etcd-events.service etcd-events.service loaded active 12
+            server 70 etcd-main.service
+            server 71 etcd-events.service
+            server 72 pod
             """;
 
     /** @param units those that the host reports to go down with the target */
@@ -51,16 +53,17 @@ final class HostMembersTest {
         List<Disruption.Target> reboot = List.of(new Disruption.WholeHost(), Disruption.NESTED_SYSTEMS);
 
         assertThat(HostMembers.query(host, "etcd").members()).isEmpty();
-        List<HostMembers.Member> affected = HostMembers.read("h", host.run(HostMembers.script("etcd", reboot)))
+        List<HostMembers.Server> affected = HostMembers.read("h", host.run(HostMembers.script("etcd", reboot)))
                 .affectedBy(reboot);
-        assertThat(affected).extracting(HostMembers.Member::pids).containsExactly(List.of("70"));
+        assertThat(affected).extracting(HostMembers.Server::pids).containsExactly(List.of("70"));
         assertThat(HostMembers.query(host, affected.getFirst().unit()).members())
                 .isEqualTo(affected);
     }
 
     @Test
     void a_stopped_member_is_down_only_for_the_targets_that_it_depends_on() throws Exception {
-        ScriptResult detected = new ScriptResult(0, "member unit etcd.service stopped -\naffected cron.service\n", "");
+        ScriptResult detected =
+                new ScriptResult(0, "unit etcd etcd.service loaded inactive 0\naffected cron.service\n", "");
         EtcdGuard guard = new EtcdGuard();
 
         assertThat(guard.downUnits("h", List.of(new Disruption.WholeHost()), detected, List.of()))

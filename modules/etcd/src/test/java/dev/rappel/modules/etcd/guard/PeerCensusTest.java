@@ -45,7 +45,10 @@ final class PeerCensusTest {
             public ScriptResult run(Script script) throws InterruptedException {
                 return script.text().contains("/environ")
                         ? new ScriptResult(
-                                0, "70 7\n/\nenv\nargs\netcd\n--name=m0\n--listen-peer-urls=" + running + "\n", "")
+                                0,
+                                "pid 70\ncwd /\ncmdline etcd\ncmdline --name=m0\ncmdline --listen-peer-urls=" + running
+                                        + "\n",
+                                "")
                         : super.run(script);
             }
 

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rappel.engine.module.Sha256;
 import dev.rappel.modules.ScriptFactory;
-import dev.rappel.modules.etcd.host.member.DiscoveredMember;
+import dev.rappel.modules.etcd.host.member.Member;
 import dev.rappel.modules.etcd.host.member.MemberDiscovery;
 import dev.rappel.testkit.LocalHost;
 import java.nio.file.Files;
@@ -47,11 +47,11 @@ final class CleanUpModuleTest {
             Files.createDirectories(root.resolve(name).getParent());
             Files.createFile(root.resolve(name));
         }
-        DiscoveredMember member = TestMember.of(
+        Member member = TestMember.of(
                 TestMember.unit(
                         "[Service]\nExecStart=%1$s/bin/etcd --data-dir %1$s/data --wal-dir %1$s/wal --peer-key-file %1$s/peer/key.pem\n"
                                 .formatted(root)),
-                "program etcd 00 3.6.14 - " + root + "/bin/etcd",
+                "binary etcd 00 3.6.14 - " + root + "/bin/etcd",
                 "data - 0 0 - " + root + "/data");
 
         assertThat(CleanUpModule.leftovers(new LocalHost(root.resolve("own")), member))
@@ -67,9 +67,9 @@ final class CleanUpModuleTest {
         Path backup = Files.createFile(backups.resolve(".etcd.env.rappel-before"));
         Path foreign = Files.createFile(backups.resolve(".hosts.rappel-before"));
         LocalHost host = new LocalHost(root.resolve("own"));
-        String file = TestMember.text("env", directory + "/etcd.env", "A=b");
+        String file = TestMember.text("environment", directory + "/etcd.env", "A=b");
 
-        assertThat(CleanUpModule.leftovers(host, TestMember.of(file, "pid 7", "show NeedDaemonReload=yes")))
+        assertThat(CleanUpModule.leftovers(host, TestMember.of(file, "pid 7", "property NeedDaemonReload=yes")))
                 .isEmpty();
         assertThat(CleanUpModule.leftovers(host, TestMember.of(file)))
                 .map(CleanUpModule.Leftover::path)
@@ -84,7 +84,7 @@ final class CleanUpModuleTest {
 
     private List<String> leftoversOfBinary(String binary, String... more) throws Exception {
         List<String> lines = new ArrayList<>(List.of(more));
-        lines.addFirst("program etcd 00 3.6.14 - " + root.resolve(binary));
+        lines.addFirst("binary etcd 00 3.6.14 - " + root.resolve(binary));
         return CleanUpModule.leftovers(new LocalHost(root.resolve("own")), TestMember.of(lines.toArray(String[]::new)))
                 .stream()
                 .map(leftover -> Path.of(leftover.path()).getFileName().toString())
@@ -123,7 +123,7 @@ final class CleanUpModuleTest {
         Files.createSymbolicLink(root.resolve("current"), Path.of("v-current"));
         Files.createSymbolicLink(root.resolve("previous"), Path.of("v-linked"));
 
-        assertThat(leftoversOfBinary("current/etcd", "turn etcd " + root.resolve("current") + " v-current"))
+        assertThat(leftoversOfBinary("current/etcd", "version_link etcd " + root.resolve("current") + " v-current"))
                 .containsExactly("v-unused");
     }
 }

@@ -46,7 +46,7 @@ import dev.rappel.modules.etcd.host.binary.BinaryArguments;
 import dev.rappel.modules.etcd.host.binary.BinaryModule;
 import dev.rappel.modules.etcd.host.binary.LocalReleaseCache;
 import dev.rappel.modules.etcd.host.member.BinaryVersionCache;
-import dev.rappel.modules.etcd.host.member.DiscoveredMember;
+import dev.rappel.modules.etcd.host.member.Member;
 import dev.rappel.modules.etcd.host.member.MemberScripts;
 import dev.rappel.modules.etcd.host.member.VersionChangeCheck;
 import dev.rappel.modules.etcd.host.options.ConfigTranslationArguments;
@@ -148,7 +148,7 @@ final class MemberModulesIT {
         boot(style);
 
         ModuleCall<ConfigTranslationArguments> config = config("3.7", "3.6.14");
-        DiscoveredMember before = observe(new ConfigTranslationModule(BinaryVersionCache.none()), config);
+        Member before = observe(new ConfigTranslationModule(BinaryVersionCache.none()), config);
         assertThat(before.isRunning()).isTrue();
         assertThat(before.installed().map(VersionNumber::written)).contains("3.7.1");
         MemberConfig read = before.config(new MinorVersion(3, 7));
@@ -165,7 +165,7 @@ final class MemberModulesIT {
         done(binaries, binary(true));
         Undo configBack = done(new ConfigTranslationModule(BinaryVersionCache.none()), config);
         done(starts, start);
-        DiscoveredMember gone = observe(new ConfigTranslationModule(BinaryVersionCache.none()), config);
+        Member gone = observe(new ConfigTranslationModule(BinaryVersionCache.none()), config);
         assertThat(gone.isRunning()).isTrue();
         assertThat(gone.process().orElseThrow().command().toString()
                         + gone.process().get().environment())
@@ -190,7 +190,7 @@ final class MemberModulesIT {
         undo(((Undo.Steps) configBack).steps());
         undo(startBack.then());
 
-        DiscoveredMember after = observe(new ConfigTranslationModule(BinaryVersionCache.none()), config);
+        Member after = observe(new ConfigTranslationModule(BinaryVersionCache.none()), config);
         assertThat(after.isRunning()).isTrue();
         assertThat(after.process().orElseThrow().version().map(VersionNumber::written))
                 .contains("3.7.1");
@@ -275,7 +275,7 @@ final class MemberModulesIT {
         ModuleCall<ConfigTranslationArguments> down = config("3.7", "3.6.14");
         ModuleCall<ConfigTranslationArguments> up = config("3.6", "3.7.1");
         ConfigTranslationModule configs = new ConfigTranslationModule(BinaryVersionCache.none());
-        DiscoveredMember before = observe(configs, down);
+        Member before = observe(configs, down);
         done(new BinaryModule(BinaryVersionCache.none(), new LocalReleaseCache()), binary(true));
         done(configs, down);
         assertThat(texts(observe(configs, up))).isNotEqualTo(texts(before));
@@ -286,8 +286,8 @@ final class MemberModulesIT {
         host.run(Script.of(
                 "echo '# mine' >> \"$1\"",
                 Duration.ofSeconds(9),
-                new Value.Text(observe(configs, up).past().getLast().path())));
-        DiscoveredMember mine = observe(configs, up);
+                new Value.Text(observe(configs, up).translatedFiles().getLast().path())));
+        Member mine = observe(configs, up);
         assertThat(configs.message(mine, up)).isPresent();
     }
 
@@ -389,8 +389,8 @@ final class MemberModulesIT {
         return host.run(Script.of(command, TIMEOUT)).out();
     }
 
-    private static List<String> texts(DiscoveredMember member) {
-        return member.texts().stream()
+    private static List<String> texts(Member member) {
+        return member.files().stream()
                 .map(t -> t.path() + " " + t.mode() + " " + t.owner() + "\n" + t.text())
                 .toList();
     }

@@ -7,7 +7,7 @@ import dev.rappel.engine.text.Failure;
 import dev.rappel.modules.etcd.Trace34;
 import dev.rappel.modules.etcd.Trace34.Moment;
 import dev.rappel.modules.etcd.cluster.JournalExplainer;
-import dev.rappel.modules.etcd.host.member.DiscoveredMember;
+import dev.rappel.modules.etcd.host.member.Member;
 import dev.rappel.modules.etcd.host.restart.RestartNeed;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -56,7 +56,7 @@ final class StartOf34Test {
 
     @Test
     void a_member_that_systemd_gave_up_on_is_not_well_and_is_to_be_started() {
-        DiscoveredMember first = member(Moment.STARTED_WITHOUT_SWITCH, "h1");
+        Member first = member(Moment.STARTED_WITHOUT_SWITCH, "h1");
         assertThat(first.isRunning()).isFalse();
         assertThat(RestartNeed.of(first).isFresh()).isFalse();
         assertThat(RestartNeed.of(member(Moment.STARTED_WITHOUT_SWITCH, "h2")).isFresh())
@@ -83,10 +83,10 @@ final class StartOf34Test {
         }
     }
 
-    private static DiscoveredMember member(Moment moment, String host) {
+    private static Member member(Moment moment, String host) {
         Trace34 trace = Trace34.at(moment);
         List<String> lines = new ArrayList<>();
-        trace.systemd(host).forEach((name, value) -> lines.add("show " + name + "=" + value));
+        trace.systemd(host).forEach((name, value) -> lines.add("property " + name + "=" + value));
         String pid = trace.systemd(host).get("MainPID");
         if (!"0".equals(pid)) {
             lines.add("pid " + pid);

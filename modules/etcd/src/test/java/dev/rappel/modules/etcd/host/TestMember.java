@@ -3,12 +3,12 @@ package dev.rappel.modules.etcd.host;
 import dev.rappel.engine.module.ScriptResult;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.modules.etcd.host.member.BinaryVersionCache;
-import dev.rappel.modules.etcd.host.member.DiscoveredMember;
+import dev.rappel.modules.etcd.host.member.Member;
 import dev.rappel.modules.etcd.host.member.MemberDiscovery;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 
-/** A member as its host tells of it: by the lines that {@code discover.sh} prints. */
+/** Builds a member from the facts that {@code member.sh} prints. */
 public final class TestMember {
     private TestMember() {}
 
@@ -17,8 +17,8 @@ public final class TestMember {
      *
      * @param lines all else that its host tells
      */
-    public static DiscoveredMember of(String... lines) {
-        String told = "show LoadState=loaded\nuser 0\narch x86_64\nmachine m\n" + String.join("\n", lines);
+    public static Member of(String... lines) {
+        String told = "property LoadState=loaded\nuser 0\narch x86_64\nmachine m\n" + String.join("\n", lines);
         try {
             return discovery().answer("etcd", new ScriptResult(0, told, ""));
         } catch (Failure e) {
@@ -39,10 +39,22 @@ public final class TestMember {
     /**
      * The line for a file.
      *
-     * @param role what the file is to the member, as {@code discover.sh} names it
+     * @param role what the file is to the member, as {@code file-facts.sh} names it
      */
     public static String text(String role, String path, String text) {
         String base64 = Base64.getEncoder().encodeToString(text.getBytes(StandardCharsets.UTF_8));
-        return "text " + role + " 644,root:root,0,0 " + base64 + " " + path;
+        return "file " + role + " " + base64 + " " + path + "\nstat 644|root:root|0|0|" + path;
+    }
+
+    /** Returns the facts of a static pod without a draft. */
+    public static String pod(String path, String version, String manifest) {
+        String file = text("manifest", path, manifest);
+        return String.join(
+                "\n",
+                "manifest " + path,
+                file,
+                file.replaceFirst("file manifest", "live_manifest -"),
+                "live_image " + version + " image",
+                "next_image " + version + " image");
     }
 }

@@ -54,7 +54,7 @@ final class FakeCluster {
     /**
      * Adds a host whose etcd is stopped.
      *
-     * @param discovered more output of {@code discover.sh}
+     * @param discovered more output of {@code member.sh}
      */
     FakeCluster withStopped(int n, String flags, String discovered) {
         addHost(n, flags, discovered);
@@ -74,12 +74,12 @@ final class FakeCluster {
     private void addHost(int n, String flags, String discovered) {
         String discovery = String.join(
                         "\n",
-                        "show LoadState=loaded",
+                        "property LoadState=loaded",
                         "user 0",
                         "arch x86_64",
                         "machine m",
                         TestMember.unit("[Service]\nExecStart=/usr/bin/etcd " + flags + "\n"),
-                        "program etcd 00 3.6.14 - /usr/bin/etcd",
+                        "binary etcd 00 3.6.14 - /usr/bin/etcd",
                         discovered)
                 .strip();
         hosts.add(new LocalHost() {

@@ -15,7 +15,7 @@ import dev.rappel.modules.etcd.config.ReferencedFiles;
 import dev.rappel.modules.etcd.config.UnitSandbox;
 import dev.rappel.modules.etcd.config.UnitSettings;
 import dev.rappel.modules.etcd.host.TestMember;
-import dev.rappel.modules.etcd.host.member.DiscoveredMember;
+import dev.rappel.modules.etcd.host.member.Member;
 import dev.rappel.modules.etcd.version.MinorVersion;
 import dev.rappel.testkit.LocalHost;
 import java.nio.file.Path;
@@ -91,8 +91,8 @@ final class NewMemberSetupTest {
     }
 
     private List<Act> actsOn(String name) throws Exception {
-        DiscoveredMember member = TestMember.of(
-                "show User=nobody",
+        Member member = TestMember.of(
+                "property User=nobody",
                 TestMember.text(
                         "unit",
                         root + "/etcd.service",

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.rappel.engine.module.HostAccess;
 import dev.rappel.modules.etcd.host.TestMember;
-import dev.rappel.modules.etcd.host.member.DiscoveredMember;
+import dev.rappel.modules.etcd.host.member.Member;
 import dev.rappel.modules.etcd.version.MinorVersion;
 import java.util.List;
 import java.util.Optional;
@@ -35,8 +35,7 @@ final class RejoiningPodTest {
     }
 
     private static List<String> peerUrls(String initial, String listen) throws Exception {
-        DiscoveredMember pod =
-                TestMember.of("program etcd 00 3.6.14 - /etcd", TestMember.text("manifest", "/etcd.yaml", """
+        Member pod = TestMember.of(TestMember.pod("/etcd.yaml", "3.6.14", """
             kind: Pod
             spec:
               containers:
@@ -46,8 +45,7 @@ final class RejoiningPodTest {
                 - etcd
                 - --initial-advertise-peer-urls=%s
                 - --listen-peer-urls=%s
-            """.formatted(
-                                initial, listen)));
+            """.formatted(initial, listen)));
         HostAccess host = new FakeCluster(1, 1, 1).locator().host();
         return new RejoiningPod(pod, new MinorVersion(3, 6))
                 .peerUrls(new NewMemberAddresses(host, host, Optional.empty()), FakeCluster.url(2));

@@ -61,11 +61,11 @@ final class LaterStepsCrlTest {
     private static List<ClusterProblem> problems(byte[] crl, int from, int to) throws Exception {
         String discovered = String.join(
                 "\n",
-                "show LoadState=loaded",
+                "property LoadState=loaded",
                 "user 0",
                 TestMember.unit(
                         "[Service]\nExecStart=/bin/etcd --peer-cert-file /peer.pem --peer-crl-file /peer.crl\n"),
-                "program etcd 00 3." + from + ".40 - /bin/etcd",
+                "binary etcd 00 3." + from + ".40 - /bin/etcd",
                 "pid 7",
                 "exe_sha 00",
                 "exe_version 3." + from + ".40",

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.rappel.engine.value.VersionNumber;
 import dev.rappel.modules.etcd.cluster.ClusterProblem;
 import dev.rappel.modules.etcd.host.TestMember;
-import dev.rappel.modules.etcd.host.member.DiscoveredMember;
 import dev.rappel.modules.etcd.host.member.HostProblem;
+import dev.rappel.modules.etcd.host.member.Member;
 import dev.rappel.modules.etcd.host.member.VersionChangeCheck;
 import dev.rappel.modules.etcd.version.MinorVersion;
 import java.util.List;
@@ -55,8 +55,7 @@ final class LaterStepsTest {
     }
 
     private static List<HostProblem> options(String flags, int from, int to) {
-        DiscoveredMember member =
-                TestMember.of(TestMember.unit("[Service]\nExecStart=/usr/bin/etcd --name=a " + flags + "\n"));
+        Member member = TestMember.of(TestMember.unit("[Service]\nExecStart=/usr/bin/etcd --name=a " + flags + "\n"));
         return VersionChangeCheck.ofLaterSteps(member, new MinorVersion(3, from), new MinorVersion(3, to));
     }
 

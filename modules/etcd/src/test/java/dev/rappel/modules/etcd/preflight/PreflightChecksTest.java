@@ -12,8 +12,8 @@ import dev.rappel.modules.etcd.cluster.MemberReport;
 import dev.rappel.modules.etcd.cluster.MembersOutsidePlay;
 import dev.rappel.modules.etcd.host.TestMember;
 import dev.rappel.modules.etcd.host.binary.ArchiveOptions;
-import dev.rappel.modules.etcd.host.member.DiscoveredMember;
 import dev.rappel.modules.etcd.host.member.HostProblem;
+import dev.rappel.modules.etcd.host.member.Member;
 import dev.rappel.modules.etcd.host.member.PackagedBinary;
 import dev.rappel.modules.etcd.host.start.StartCheck;
 import dev.rappel.modules.etcd.host.start.StartFindings;
@@ -256,7 +256,7 @@ final class PreflightChecksTest {
         PreflightContext up = situation();
         List<HostReport> hosts = new ArrayList<>(up.hosts().subList(0, 2));
         String unit = "[Service]\nExecStart=/bin/bash -c '/bin/etcd --name=$(hostname)'\n";
-        DiscoveredMember down = TestMember.of("program etcd 00 3.6.14 - /bin/etcd", TestMember.unit(unit));
+        Member down = TestMember.of("binary etcd 00 3.6.14 - /bin/etcd", TestMember.unit(unit));
         hosts.add(new HostReport("h3", Optional.of(down), Optional.empty(), List.of(), StartFindings.NONE, 0, 0.5));
         List<MemberReport> members = new ArrayList<>(up.cluster().reports().subList(0, 2));
         members.add(new MemberReport.Unresponsive("h3", MemberReason.NOT_RUNNING, "etcd does not run", ""));
@@ -453,16 +453,16 @@ final class PreflightChecksTest {
                 downgrade);
     }
 
-    private DiscoveredMember member() {
+    private Member member() {
         List<String> lines = new ArrayList<>(List.of(
-                "show Type=" + type,
+                "property Type=" + type,
                 TestMember.unit("[Service]\nType=notify\n" + "ExecStart=/usr/bin/etcd --data-dir /data" + flags + "\n"),
-                "program etcd 00 - - /usr/bin/etcd",
+                "binary etcd 00 - - /usr/bin/etcd",
                 "data - 0 " + (1 << 20) + " - /data",
-                "free " + (free >> 10) + " /data",
-                "room " + (MUCH >> 10) + " /usr/bin"));
-        fixed.ifPresent(directory -> lines.add("fixed " + directory));
-        others.forEach(other -> lines.add("other " + other));
+                "data_space " + (free >> 10) + " /data",
+                "binary_space " + (MUCH >> 10) + " /usr/bin"));
+        fixed.ifPresent(directory -> lines.add("read_only " + directory));
+        others.forEach(other -> lines.add("binary_user " + other));
         return TestMember.of(lines.toArray(String[]::new));
     }
 

@@ -27,10 +27,10 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 final class ExcludedHostCheckTest {
-    private static final String STOPPED = "show LoadState=loaded\nuser 0\n"
+    private static final String STOPPED = "property LoadState=loaded\nuser 0\n"
             + TestMember.unit(
                     "[Service]\nExecStart=/usr/bin/etcd --name b --initial-advertise-peer-urls http://b:2380\n")
-            + "\nprogram etcd 00 3.6.14 - /usr/bin/etcd\n";
+            + "\nbinary etcd 00 3.6.14 - /usr/bin/etcd\n";
     private static final String RUNNING = STOPPED
             + "pid 7\nexe /usr/bin/etcd\ncmdline /usr/bin/etcd\ncmdline --initial-advertise-peer-urls=http://b:2380\n";
 
@@ -91,7 +91,7 @@ final class ExcludedHostCheckTest {
 
     @Test
     void a_lost_or_reinstalled_host_does_not_block() throws Exception {
-        for (HostAccess from : List.of(new LocalHost(), reaching("show LoadState=not-found\nuser 0\n"))) {
+        for (HostAccess from : List.of(new LocalHost(), reaching("property LoadState=not-found\nuser 0\n"))) {
             assertThat(refine(Finding.UNREACHABLE, from))
                     .allMatch(probe -> probe.finding() == Finding.UNREACHABLE)
                     .hasSize(2);
@@ -109,7 +109,8 @@ final class ExcludedHostCheckTest {
 
     /** A restored host from which the excluded host, with this output of discovery, can be reached. */
     private HostAccess reaching(String discovered) {
-        String options = "7 7\n/\nenv\nargs\netcd\n--listen-client-urls\nhttp://127.0.0.1:" + server.getPort() + "\n";
+        String options = "pid 7\ncwd /\ncmdline etcd\ncmdline --listen-client-urls\ncmdline http://127.0.0.1:"
+                + server.getPort() + "\n";
         return new LocalHost() {
             @Override
             public HostAccess excludedHost(String name, Duration connectTimeout) {

@@ -144,7 +144,8 @@ final class QuorumProbeTest {
         return new VirtualTimeHost() {
             @Override
             public ScriptResult run(Script script) {
-                return new ScriptResult(0, "7 7\n/\nenv\nargs\netcd\n--listen-client-urls\n" + url + "\n", "");
+                return new ScriptResult(
+                        0, "pid 7\ncwd /\ncmdline etcd\ncmdline --listen-client-urls\ncmdline " + url + "\n", "");
             }
         };
     }

@@ -72,8 +72,8 @@ final class RestoreFixtures {
                         TestMember.unit(
                                 "[Service]\nExecStart=/usr/bin/etcd --name %1$s --data-dir /data --initial-advertise-peer-urls http://%1$s:2380 %2$s\n"
                                         .formatted(name, flags)),
-                        "program etcd 00 3.6.14 - /usr/bin/etcd",
-                        "program etcdutl 00 3.6.14 - /usr/bin/etcdutl"),
+                        "binary etcd 00 3.6.14 - /usr/bin/etcd",
+                        "binary etcdutl 00 3.6.14 - /usr/bin/etcdutl"),
                 state,
                 data);
     }

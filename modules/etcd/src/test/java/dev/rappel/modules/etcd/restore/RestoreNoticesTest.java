@@ -75,9 +75,9 @@ final class RestoreNoticesTest {
                 "a",
                 TestMember.of(
                         TestMember.unit("[Service]\nExecStart=/usr/bin/etcd --name a --data-dir /data\n"),
-                        "show UnitFileState=disabled",
-                        "program etcdutl 00 3.6.14 - /usr/bin/etcdutl",
-                        "program etcd 00 3.6.14 - /usr/bin/etcd"),
+                        "property UnitFileState=disabled",
+                        "binary etcdutl 00 3.6.14 - /usr/bin/etcdutl",
+                        "binary etcd 00 3.6.14 - /usr/bin/etcd"),
                 enabled.state(),
                 StoredData.NONE);
 

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rappel.modules.etcd.cluster.ClusterProblem;
 import dev.rappel.modules.etcd.host.TestMember;
-import dev.rappel.modules.etcd.host.member.DiscoveredMember;
+import dev.rappel.modules.etcd.host.member.Member;
 import dev.rappel.modules.etcd.snapshot.SnapshotSummary;
 import dev.rappel.modules.etcd.version.MinorVersion;
 import java.time.Instant;
@@ -223,13 +223,13 @@ final class RestoredClusterTest {
     private static MemberToRestore member(String name, Map<String, String> more, String flag, String url) {
         Map<String, String> state = new HashMap<>(Map.of("free", "100000"));
         state.putAll(more);
-        DiscoveredMember member = TestMember.of(
+        Member member = TestMember.of(
                 TestMember.unit("""
                     [Service]
                     ExecStart=/usr/bin/etcd --name %1$s --data-dir /data --initial-advertise-peer-urls %3$s %2$s
                     """.formatted(name, flag, url)),
-                "program etcd 00 3.6.14 - /usr/bin/etcd",
-                "program etcdutl 00 3.6.14 - /usr/bin/etcdutl");
+                "binary etcd 00 3.6.14 - /usr/bin/etcd",
+                "binary etcdutl 00 3.6.14 - /usr/bin/etcdutl");
         return new MemberToRestore(name, member, state, StoredData.NONE);
     }
 }

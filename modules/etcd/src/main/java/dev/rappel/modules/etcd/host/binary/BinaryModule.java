@@ -17,25 +17,22 @@ import dev.rappel.engine.value.Value;
 import dev.rappel.engine.value.VersionNumber;
 import dev.rappel.modules.Outputs;
 import dev.rappel.modules.ResultBuilder;
+import dev.rappel.modules.etcd.host.member.Artifact;
 import dev.rappel.modules.etcd.host.member.BinaryVersionCache;
-import dev.rappel.modules.etcd.host.member.ContainerUnit;
-import dev.rappel.modules.etcd.host.member.DiscoveredMember;
-import dev.rappel.modules.etcd.host.member.DiscoveredMember.Binary;
 import dev.rappel.modules.etcd.host.member.HostProblem;
+import dev.rappel.modules.etcd.host.member.Installation;
+import dev.rappel.modules.etcd.host.member.Member;
 import dev.rappel.modules.etcd.host.member.MemberDiscovery;
 import dev.rappel.modules.etcd.host.member.MemberScripts;
-import dev.rappel.modules.etcd.host.member.StandaloneContainer;
-import dev.rappel.modules.etcd.host.member.StaticPod;
-import dev.rappel.modules.etcd.host.member.SystemdUnit;
 import dev.rappel.modules.etcd.host.member.VersionChangeCheck;
 import dev.rappel.modules.etcd.host.start.PlannedBinary;
+import dev.rappel.modules.etcd.probe.Deployment;
 import dev.rappel.modules.etcd.version.MinorVersion;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 
@@ -95,7 +92,7 @@ public final class BinaryModule implements Module<BinaryArguments, BinaryState> 
         String unit = call.args().unit();
         return new ObservationMethod.Direct<>(host -> {
             Optional<ReleaseArchive> archive = releases.archives().get(host, archiveRequest(call));
-            DiscoveredMember member = discovery.on(host, unit);
+            Member member = discovery.on(host, unit);
             if (member.supervisor().versionRefusal(member).isPresent()) {
                 return new BinaryState(member, plain(call.args().version()), Map.of(), false); // diff reports it
             }
@@ -115,19 +112,18 @@ public final class BinaryModule implements Module<BinaryArguments, BinaryState> 
     }
 
     private static Optional<BinaryState> before(
-            DiscoveredMember member, ModuleCall<BinaryArguments> call, Optional<ReleaseArchive> archive)
-            throws Failure {
+            Member member, ModuleCall<BinaryArguments> call, Optional<ReleaseArchive> archive) throws Failure {
         MinorVersion minor = MinorVersion.of(call.args().version());
         return RollbackVersion.isSuperseded(member, minor, ArchiveVersionReader.given(archive))
                 ? Optional.empty()
                 : BinaryState.before(member, minor);
     }
 
-    private VersionReplacement binaries(DiscoveredMember member) {
-        return switch (member.supervisor()) {
-            case ContainerUnit _, StandaloneContainer _ -> new ContainerImageReplacement();
-            case SystemdUnit _ -> new BinaryReplacement(releases);
-            case StaticPod _ -> new PodImageReplacement();
+    private VersionReplacement binaries(Member member) {
+        return switch (member.deployment()) {
+            case Deployment.Container _ -> new ContainerImageReplacement();
+            case Deployment.Unit _, Deployment.Absent _ -> new BinaryReplacement(releases);
+            case Deployment.Pod _ -> new PodImageReplacement();
         };
     }
 
@@ -150,7 +146,7 @@ public final class BinaryModule implements Module<BinaryArguments, BinaryState> 
             return refusal.get().blocked();
         }
         boolean stage = call.args().stage();
-        if (!stage && !state.member().binaries().containsKey("etcd")) {
+        if (!stage && state.member().etcd().isEmpty()) {
             return VersionChangeCheck.missingBinary(state.member()).blocked();
         }
         boolean old = !state.outdated().isEmpty();
@@ -175,9 +171,7 @@ public final class BinaryModule implements Module<BinaryArguments, BinaryState> 
         if (!stage) {
             for (String name : state.outdated()) {
                 Act install = binaries(state.member()).install(state, name);
-                String replaced = Objects.requireNonNull(
-                                state.member().binaries().get(name))
-                        .path();
+                String replaced = state.installed(name).orElseThrow().location();
                 acts.add(install.withAddedEffects(
                         List.of(new PlannedBinary(replaced, VersionNumber.parse(state.version()), state.kept()))));
             }
@@ -189,17 +183,14 @@ public final class BinaryModule implements Module<BinaryArguments, BinaryState> 
     }
 
     private BinaryState promised(BinaryState state, boolean active, Optional<MissingEtcdutl> etcdutl) {
-        Map<String, Binary> binaries = new HashMap<>(state.member().binaries());
-        if (active) {
-            state.wanted()
-                    .forEach((name, sha256) -> binaries.computeIfPresent(
-                            name, (_, old) -> binaries(state.member()).installed(old, sha256, state.version())));
+        Installation next = active
+                ? binaries(state.member()).installed(state)
+                : state.member().installation();
+        if (etcdutl.isPresent() && next instanceof Installation.Binaries binaries) {
+            next = binaries.withBinary(MissingEtcdutl.NAME, etcdutl.get().installed());
         }
-        etcdutl.ifPresent(added -> binaries.put(MissingEtcdutl.NAME, added.installed()));
-        Map<String, Map<String, String>> staged = new HashMap<>(state.member().staged());
-        staged.put(state.version(), state.wanted());
         return new BinaryState(
-                state.member().withBinaries(binaries, staged),
+                state.member().withInstallation(next.withStaged(state.version(), state.wanted())),
                 state.version(),
                 state.wanted(),
                 state.kept(),
@@ -249,9 +240,9 @@ public final class BinaryModule implements Module<BinaryArguments, BinaryState> 
                 }
                 continue;
             }
-            for (Binary old : before.member().binaries().values()) {
-                if (old.path().equals(act.subject())) {
-                    Undo.Steps putBack = binaries.putBack(before, old);
+            for (var old : before.member().installation().artifacts().entrySet()) {
+                if (old.getValue().location().equals(act.subject())) {
+                    Undo.Steps putBack = binaries.putBack(before, old.getKey());
                     steps.addAll(putBack.steps());
                     tidy.addAll(putBack.tidy());
                 }
@@ -269,22 +260,25 @@ public final class BinaryModule implements Module<BinaryArguments, BinaryState> 
 
     @Override
     public Value.MapValue result(BinaryState state, ModuleCall<BinaryArguments> call) {
-        Optional<Binary> etcd = Optional.ofNullable(state.member().binaries().get("etcd"));
+        Optional<Artifact> etcd = state.member().etcd();
         return new ResultBuilder()
-                .put("path", etcd.map(Binary::path).orElse(""))
+                .put("path", etcd.map(Artifact::location).orElse(""))
                 .put(
                         "installed",
-                        etcd.flatMap(Binary::version)
+                        etcd.flatMap(Artifact::version)
                                 .map(VersionNumber::written)
                                 .orElse(""))
                 .put(
                         "runs_as",
-                        state.member().isPod()
-                                ? "static_pod"
-                                : state.member().container().isPresent() ? "container" : "binary")
+                        switch (state.member().deployment()) {
+                            case Deployment.Pod _ -> "static_pod";
+                            case Deployment.Container _ -> "container";
+                            case Deployment.Unit _, Deployment.Absent _ -> "binary";
+                        })
                 .put(
                         "shared",
-                        state.member().others().stream()
+                        state.member().hostInstallation().stream()
+                                .flatMap(binaries -> binaries.otherUsers().stream())
                                 .filter(other -> other.endsWith(".service"))
                                 .toList())
                 .fields();

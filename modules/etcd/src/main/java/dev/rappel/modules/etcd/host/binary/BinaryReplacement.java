@@ -8,9 +8,10 @@ import dev.rappel.engine.module.Undo;
 import dev.rappel.engine.module.Upload;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.value.VersionNumber;
-import dev.rappel.modules.etcd.host.member.DiscoveredMember;
-import dev.rappel.modules.etcd.host.member.DiscoveredMember.Binary;
+import dev.rappel.modules.etcd.host.member.Binary;
 import dev.rappel.modules.etcd.host.member.FileRevert;
+import dev.rappel.modules.etcd.host.member.Installation;
+import dev.rappel.modules.etcd.host.member.Member;
 import dev.rappel.modules.etcd.host.member.MemberScripts;
 import dev.rappel.modules.etcd.host.member.VersionLink;
 import java.nio.file.Path;
@@ -27,8 +28,7 @@ record BinaryReplacement(LocalReleaseCache releases) implements VersionReplaceme
     private static final Duration TIMEOUT = Duration.ofMinutes(5);
 
     @Override
-    public BinaryState wanted(
-            DiscoveredMember member, ModuleCall<BinaryArguments> call, Optional<ReleaseArchive> archive)
+    public BinaryState wanted(Member member, ModuleCall<BinaryArguments> call, Optional<ReleaseArchive> archive)
             throws Failure {
         FileContent.Local file = archive.orElseThrow(() -> noArchive(call)).content();
         VersionNumber version = ArchiveVersionReader.wanted(file, call.args().version());
@@ -42,7 +42,7 @@ record BinaryReplacement(LocalReleaseCache releases) implements VersionReplaceme
     }
 
     /** Whether the downgrade replaced this binary. A rollback restores only such binaries. */
-    private static boolean wasChanged(DiscoveredMember member, String name) {
+    private static boolean wasChanged(Member member, String name) {
         Binary installed = member.binaries().get(name);
         return name.equals("etcd") || (installed != null && !installed.kept().isEmpty());
     }
@@ -136,14 +136,31 @@ record BinaryReplacement(LocalReleaseCache releases) implements VersionReplaceme
     }
 
     @Override
-    public Binary installed(Binary old, String sha256, String version) {
-        return new Binary(old.path(), sha256, VersionNumber.parse(version), old.kept(), switchedLink(old, version));
+    public Installation installed(BinaryState state) {
+        Installation.Binaries next = state.member().hostInstallation().orElseThrow();
+        for (Map.Entry<String, String> wanted : state.wanted().entrySet()) {
+            Binary old = next.artifacts().get(wanted.getKey());
+            if (old != null) {
+                next = next.withBinary(
+                        wanted.getKey(),
+                        new Binary(
+                                old.path(),
+                                wanted.getValue(),
+                                VersionNumber.parse(state.version()),
+                                old.kept(),
+                                switchedLink(old, state.version())));
+            }
+        }
+        return next;
     }
 
     @Override
-    public Undo.Steps putBack(BinaryState before, Binary old) {
+    public Undo.Steps putBack(BinaryState before, String name) {
+        Binary old = Objects.requireNonNull(before.member().binaries().get(name));
         String stays = old.version().filter(old.kept()::contains).isPresent() ? "stays" : "";
-        String installed = before.kept() ? old.versionedPath(before.version()) : wantedDigest(before, old);
+        String installed = before.kept()
+                ? old.versionedPath(before.version())
+                : Objects.requireNonNull(before.wanted().get(name));
         Optional<VersionLink> turned = switchedLink(old, before.version());
         if (turned.isEmpty()) {
             FileRevert revert = new FileRevert(old.path(), old.sha256(), installed, kept(old));
@@ -167,14 +184,6 @@ record BinaryReplacement(LocalReleaseCache releases) implements VersionReplaceme
         return new Undo.Steps(steps);
     }
 
-    private static String wantedDigest(BinaryState state, Binary old) {
-        return state.wanted().entrySet().stream()
-                .filter(wanted -> old.equals(state.member().binaries().get(wanted.getKey())))
-                .map(Map.Entry::getValue)
-                .findFirst()
-                .orElseThrow();
-    }
-
     /**
      * Returns the symlink that selects the binary's version, as it will be after the installation; empty if there is
      * no such link, or if the binary is replaced by another build of the same version.
@@ -191,11 +200,12 @@ record BinaryReplacement(LocalReleaseCache releases) implements VersionReplaceme
      * version.
      */
     private static String namingWarning(BinaryState state, String before) {
-        if (state.member().home().isEmpty()) {
+        Optional<String> directory =
+                state.member().hostInstallation().orElseThrow().directories().real();
+        if (directory.isEmpty()) {
             return "; the symlink is replaced by a file: if you switch versions with symlinks, recreate it afterwards";
         }
-        return state.member()
-                .home()
+        return directory
                 .filter(h -> new VersionedDirectory(h).isRightOnlyFor(before, state.version()))
                 .map(h -> "; its directory "
                         + h

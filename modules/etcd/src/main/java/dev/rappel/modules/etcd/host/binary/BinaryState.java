@@ -1,7 +1,9 @@
 package dev.rappel.modules.etcd.host.binary;
 
 import dev.rappel.engine.value.VersionNumber;
-import dev.rappel.modules.etcd.host.member.DiscoveredMember;
+import dev.rappel.modules.etcd.host.member.Artifact;
+import dev.rappel.modules.etcd.host.member.Binary;
+import dev.rappel.modules.etcd.host.member.Member;
 import dev.rappel.modules.etcd.host.member.VersionLink;
 import dev.rappel.modules.etcd.version.MinorVersion;
 import java.util.Comparator;
@@ -15,23 +17,19 @@ import java.util.Optional;
  *
  * @param member the host's member, including its installed and staged binaries
  * @param version the desired version
- * @param wanted the SHA-256 of the desired binaries, by name
+ * @param wanted the {@link Artifact#identity} of the desired binaries or image, by name
  * @param kept whether the desired binaries are backups from an earlier change; their SHA-256 is
  *     then unknown
  * @param archive the source of the desired binaries; empty for backups and images
  */
 public record BinaryState(
-        DiscoveredMember member,
-        String version,
-        Map<String, String> wanted,
-        boolean kept,
-        Optional<ReleaseArchive> archive) {
+        Member member, String version, Map<String, String> wanted, boolean kept, Optional<ReleaseArchive> archive) {
     public BinaryState {
         wanted = Map.copyOf(wanted);
     }
 
     /** Creates a state that needs no archive. */
-    public BinaryState(DiscoveredMember member, String version, Map<String, String> wanted, boolean kept) {
+    public BinaryState(Member member, String version, Map<String, String> wanted, boolean kept) {
         this(member, version, wanted, kept, Optional.empty());
     }
 
@@ -39,11 +37,11 @@ public record BinaryState(
      * Returns the state that restores the binaries of a previous minor version; empty if etcd is at
      * another minor version and the host has no backup of this one.
      */
-    public static Optional<BinaryState> before(DiscoveredMember member, MinorVersion minor) {
+    public static Optional<BinaryState> before(Member member, MinorVersion minor) {
         Map<String, String> changed = new HashMap<>();
         Optional<VersionNumber> newest = Optional.empty();
         for (String name : LocalRelease.NAMES) {
-            DiscoveredMember.Binary installed = member.binaries().get(name);
+            Artifact installed = member.installation().artifacts().get(name);
             if (installed == null || installed.isOf(minor)) {
                 continue;
             }
@@ -65,16 +63,16 @@ public record BinaryState(
         return kept || staged().entrySet().containsAll(wanted.entrySet());
     }
 
-    /** Whether a systemd member already has every desired binary in place. */
+    /** Whether the member already has every desired binary in place. */
     boolean isInstalled() {
-        return member.isUnit()
-                && member.binaries().keySet().containsAll(wanted.keySet())
+        return member.isDeployed()
+                && member.installation().artifacts().keySet().containsAll(wanted.keySet())
                 && outdated().isEmpty();
     }
 
     /** Returns the SHA-256 of the staged binaries of this version, by name. */
     Map<String, String> staged() {
-        return member.staged().getOrDefault(version, Map.of());
+        return member.installation().staged().getOrDefault(version, Map.of());
     }
 
     /**
@@ -96,14 +94,18 @@ public record BinaryState(
 
     private Optional<String> linkPath(String name) {
         return Optional.ofNullable(member.binaries().get(name))
-                .flatMap(DiscoveredMember.Binary::link)
+                .flatMap(Binary::link)
                 .map(VersionLink::path);
+    }
+
+    Optional<Artifact> installed(String name) {
+        return Optional.ofNullable(member.installation().artifacts().get(name));
     }
 
     /** Whether this binary is installed and differs from the desired one. */
     boolean isOld(String name) {
-        DiscoveredMember.Binary installed = member.binaries().get(name);
-        String sha256 = wanted.get(name);
-        return installed != null && sha256 != null && !installed.sha256().equals(sha256);
+        Artifact installed = member.installation().artifacts().get(name);
+        String identity = wanted.get(name);
+        return installed != null && identity != null && !installed.identity().equals(identity);
     }
 }

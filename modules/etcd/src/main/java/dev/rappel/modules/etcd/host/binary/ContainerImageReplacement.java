@@ -12,9 +12,8 @@ import dev.rappel.modules.etcd.config.ConfigTranslation;
 import dev.rappel.modules.etcd.config.ConfigTranslation.FileChange;
 import dev.rappel.modules.etcd.config.ImageEdit;
 import dev.rappel.modules.etcd.host.member.ConfigFileInstaller;
-import dev.rappel.modules.etcd.host.member.ContainerImages;
-import dev.rappel.modules.etcd.host.member.DiscoveredMember;
-import dev.rappel.modules.etcd.host.member.DiscoveredMember.Binary;
+import dev.rappel.modules.etcd.host.member.EtcdProcess;
+import dev.rappel.modules.etcd.host.member.Member;
 import dev.rappel.modules.etcd.host.member.MemberDiscovery;
 import dev.rappel.modules.etcd.host.member.MemberScripts;
 import java.util.List;
@@ -31,7 +30,7 @@ final class ContainerImageReplacement extends ImageReplacement {
     @Override
     public void requireAvailable(HostAccess host, BinaryState state, ModuleCall<BinaryArguments> call)
             throws Failure, InterruptedException {
-        DiscoveredMember member = state.member();
+        Member member = state.member();
         if (state.isOld("etcd") && ImageEdit.of(member.sources(), image(state)).isEmpty()) {
             throw Failure.of(
                             Failure.Kind.REFUSED, "cannot change the image of " + member.unit() + " to " + image(state))
@@ -45,19 +44,19 @@ final class ContainerImageReplacement extends ImageReplacement {
     }
 
     @Override
-    boolean hasImage(DiscoveredMember member, String image) {
-        return new ContainerImages(member).has(image);
+    boolean hasImage(Member member, String image) {
+        return member.container().orElseThrow().deployment().images().has(image);
     }
 
     @Override
-    Script lookUp(DiscoveredMember member, String image) {
+    Script lookUp(Member member, String image) {
         return ScriptFactory.reading(MemberDiscovery.text("container-find-image.sh"), engine(member), image);
     }
 
     @Override
     List<Step> fetch(BinaryState state, String image, String archive) {
-        DiscoveredMember member = state.member();
-        String etcd = member.process().map(DiscoveredMember.RunningMember::exe).orElse("etcd");
+        Member member = state.member();
+        String etcd = member.process().map(EtcdProcess::exe).orElse("etcd");
         return List.of(
                 MemberScripts.run(
                         "container-stage-image.sh", TIMEOUT, engine(member), image, state.version(), etcd, archive),
@@ -65,37 +64,37 @@ final class ContainerImageReplacement extends ImageReplacement {
     }
 
     @Override
-    String file(DiscoveredMember member, String image) {
+    String file(Member member, String image) {
         return edit(member, image).path();
     }
 
     @Override
-    List<Step> write(DiscoveredMember member, String image) {
+    List<Step> write(Member member, String image) {
         Stream<Step> previous = member.installed().stream()
                 .map(version -> record(member, installed(member), version.written(), "replaced"));
         return Stream.concat(previous, fileAct(member, image).steps().stream()).toList();
     }
 
     @Override
-    public Undo.Steps putBack(BinaryState before, Binary old) {
+    public Undo.Steps putBack(BinaryState before, String name) {
         return ConfigFileInstaller.undo(before.member(), List.of(fileAct(before.member(), image(before))));
     }
 
-    private static Act fileAct(DiscoveredMember member, String image) {
+    private static Act fileAct(Member member, String image) {
         FileChange edit = edit(member, image);
         return ConfigFileInstaller.write(
                 member, new ConfigTranslation(List.of(), List.of(), List.of(edit), List.of()), edit, List.of());
     }
 
-    private static FileChange edit(DiscoveredMember member, String image) {
+    private static FileChange edit(Member member, String image) {
         return ImageEdit.of(member.sources(), image).orElseThrow();
     }
 
-    private static Step record(DiscoveredMember member, String image, String version, String role) {
+    private static Step record(Member member, String image, String version, String role) {
         return MemberScripts.run("container-record-image.sh", TIMEOUT, engine(member), image, version, role);
     }
 
-    private static String engine(DiscoveredMember member) {
+    private static String engine(Member member) {
         return member.container().orElseThrow().current().engine();
     }
 }

@@ -10,9 +10,9 @@ import dev.rappel.engine.module.Step;
 import dev.rappel.engine.module.Upload;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.value.VersionNumber;
-import dev.rappel.modules.etcd.host.member.DiscoveredMember;
-import dev.rappel.modules.etcd.host.member.DiscoveredMember.Binary;
 import dev.rappel.modules.etcd.host.member.ImageName;
+import dev.rappel.modules.etcd.host.member.Installation;
+import dev.rappel.modules.etcd.host.member.Member;
 import dev.rappel.modules.etcd.host.member.MemberScripts;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -30,7 +30,7 @@ abstract sealed class ImageReplacement implements VersionReplacement
     abstract String defaultTag();
 
     /** Returns a script that fails if the image cannot be pulled. */
-    abstract Script lookUp(DiscoveredMember member, String image);
+    abstract Script lookUp(Member member, String image);
 
     /**
      * Returns the steps that get the image onto the host.
@@ -40,19 +40,18 @@ abstract sealed class ImageReplacement implements VersionReplacement
     abstract List<Step> fetch(BinaryState state, String image, String archive);
 
     /** Returns the file that {@link #write} changes. */
-    abstract String file(DiscoveredMember member, String image);
+    abstract String file(Member member, String image);
 
     /** Returns the steps that select the image for the next start. */
-    abstract List<Step> write(DiscoveredMember member, String image);
+    abstract List<Step> write(Member member, String image);
 
     /** Whether the host has the image, although it is not staged yet. */
-    boolean hasImage(DiscoveredMember member, String image) {
+    boolean hasImage(Member member, String image) {
         return false;
     }
 
     @Override
-    public BinaryState wanted(
-            DiscoveredMember member, ModuleCall<BinaryArguments> call, Optional<ReleaseArchive> archive)
+    public BinaryState wanted(Member member, ModuleCall<BinaryArguments> call, Optional<ReleaseArchive> archive)
             throws Failure {
         VersionNumber version = call.args().version();
         Optional<String> image = call.args().image().filter(name -> !name.isEmpty());
@@ -92,8 +91,8 @@ abstract sealed class ImageReplacement implements VersionReplacement
         }
     }
 
-    static String installed(DiscoveredMember member) {
-        return Objects.requireNonNull(member.binaries().get("etcd")).path();
+    static String installed(Member member) {
+        return member.etcd().orElseThrow().location();
     }
 
     @Override
@@ -123,7 +122,7 @@ abstract sealed class ImageReplacement implements VersionReplacement
 
     @Override
     public Act install(BinaryState state, String name) {
-        DiscoveredMember member = state.member();
+        Member member = state.member();
         String image = image(state);
         return Act.quiet(
                         Act.Kind.CHANGE,
@@ -142,7 +141,11 @@ abstract sealed class ImageReplacement implements VersionReplacement
     }
 
     @Override
-    public Binary installed(Binary old, String sha256, String version) {
-        return new Binary(sha256, sha256, VersionNumber.parse(version), old.kept());
+    public Installation installed(BinaryState state) {
+        Installation now = state.member().installation();
+        String wanted = state.wanted().get("etcd");
+        return wanted != null && now instanceof Installation.Image image
+                ? image.replacedBy(wanted, VersionNumber.parse(state.version()))
+                : now;
     }
 }

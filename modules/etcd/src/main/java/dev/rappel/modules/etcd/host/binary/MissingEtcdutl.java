@@ -3,9 +3,9 @@ package dev.rappel.modules.etcd.host.binary;
 import dev.rappel.engine.module.Act;
 import dev.rappel.engine.module.Step;
 import dev.rappel.engine.value.VersionNumber;
-import dev.rappel.modules.etcd.host.member.DiscoveredMember;
-import dev.rappel.modules.etcd.host.member.DiscoveredMember.Binary;
+import dev.rappel.modules.etcd.host.member.Binary;
 import dev.rappel.modules.etcd.host.member.FileRevert;
+import dev.rappel.modules.etcd.host.member.Member;
 import dev.rappel.modules.etcd.host.member.MemberScripts;
 import dev.rappel.modules.etcd.version.MinorVersion;
 import java.time.Duration;
@@ -31,8 +31,10 @@ record MissingEtcdutl(String path, String etcd, String version, String sha256) {
      * rolling the downgrade back would leave an older etcdutl behind.
      */
     static Optional<MissingEtcdutl> of(BinaryState state, BinaryArguments args) {
-        DiscoveredMember member = state.member();
-        String path = member.property(DiscoveredMember.MISSING_ETCDUTL);
+        Member member = state.member();
+        String path = member.hostInstallation()
+                .flatMap(binaries -> binaries.directories().missingEtcdutl())
+                .orElse("");
         Binary etcd = member.binaries().get("etcd");
         String sha256 = state.wanted().get(NAME);
         if (args.stage()

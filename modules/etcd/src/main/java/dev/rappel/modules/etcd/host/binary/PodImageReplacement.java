@@ -5,9 +5,8 @@ import dev.rappel.engine.module.Step;
 import dev.rappel.engine.module.Undo;
 import dev.rappel.modules.ScriptFactory;
 import dev.rappel.modules.etcd.host.member.ConfigFileInstaller;
-import dev.rappel.modules.etcd.host.member.DiscoveredMember;
-import dev.rappel.modules.etcd.host.member.DiscoveredMember.Binary;
 import dev.rappel.modules.etcd.host.member.FileRevert;
+import dev.rappel.modules.etcd.host.member.Member;
 import dev.rappel.modules.etcd.host.member.MemberScripts;
 import java.util.ArrayList;
 import java.util.List;
@@ -21,7 +20,7 @@ final class PodImageReplacement extends ImageReplacement {
     }
 
     @Override
-    Script lookUp(DiscoveredMember member, String image) {
+    Script lookUp(Member member, String image) {
         return ScriptFactory.reading(MemberScripts.withPodFunctions("find-image.sh"), image);
     }
 
@@ -31,12 +30,12 @@ final class PodImageReplacement extends ImageReplacement {
     }
 
     @Override
-    String file(DiscoveredMember member, String image) {
-        return member.property("Manifest");
+    String file(Member member, String image) {
+        return member.pod().orElseThrow().manifest();
     }
 
     @Override
-    List<Step> write(DiscoveredMember member, String image) {
+    List<Step> write(Member member, String image) {
         var manifest = member.manifest().orElseThrow();
         List<Step> steps = new ArrayList<>(ConfigFileInstaller.beforeChange(member, manifest.path()));
         steps.add(ConfigFileInstaller.put(
@@ -45,7 +44,7 @@ final class PodImageReplacement extends ImageReplacement {
     }
 
     @Override
-    public Undo.Steps putBack(BinaryState before, Binary old) {
+    public Undo.Steps putBack(BinaryState before, String name) {
         var manifest = before.member().manifest().orElseThrow();
         return ConfigFileInstaller.restore(
                 before.member(),

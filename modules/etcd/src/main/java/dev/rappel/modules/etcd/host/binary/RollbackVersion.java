@@ -1,7 +1,7 @@
 package dev.rappel.modules.etcd.host.binary;
 
 import dev.rappel.engine.value.VersionNumber;
-import dev.rappel.modules.etcd.host.member.DiscoveredMember;
+import dev.rappel.modules.etcd.host.member.Member;
 import dev.rappel.modules.etcd.host.member.UnreadableWalEntries;
 import dev.rappel.modules.etcd.version.MinorVersion;
 import java.util.Comparator;
@@ -18,8 +18,7 @@ public final class RollbackVersion {
      *
      * @param release the version of the given release archive
      */
-    public static Optional<VersionNumber> of(
-            DiscoveredMember member, MinorVersion minor, Optional<VersionNumber> release) {
+    public static Optional<VersionNumber> of(Member member, MinorVersion minor, Optional<VersionNumber> release) {
         return isSuperseded(member, minor, release)
                 ? release
                 : kept(member, minor).or(() -> release);
@@ -29,7 +28,7 @@ public final class RollbackVersion {
      * Whether the release should be used although the host has a binary of that minor version. This is the case if
      * the host's binary may crash on WAL entries written by 3.5 and the release does not.
      */
-    static boolean isSuperseded(DiscoveredMember member, MinorVersion minor, Optional<VersionNumber> release) {
+    static boolean isSuperseded(Member member, MinorVersion minor, Optional<VersionNumber> release) {
         boolean runs = member.runningMinor().filter(minor::equals).isPresent();
         return !runs
                 && kept(member, minor).filter(UnreadableWalEntries::isAffected).isPresent()
@@ -38,8 +37,8 @@ public final class RollbackVersion {
                         .isPresent();
     }
 
-    private static Optional<VersionNumber> kept(DiscoveredMember member, MinorVersion minor) {
-        return Optional.ofNullable(member.binaries().get("etcd")).stream()
+    private static Optional<VersionNumber> kept(Member member, MinorVersion minor) {
+        return member.etcd().stream()
                 .flatMap(p -> Stream.concat(p.version().stream(), p.kept().stream()))
                 .filter(v -> MinorVersion.of(v).equals(minor))
                 .max(Comparator.naturalOrder());

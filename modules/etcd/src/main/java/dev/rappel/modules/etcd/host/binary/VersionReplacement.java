@@ -6,15 +6,15 @@ import dev.rappel.engine.module.ModuleCall;
 import dev.rappel.engine.module.Step;
 import dev.rappel.engine.module.Undo;
 import dev.rappel.engine.text.Failure;
-import dev.rappel.modules.etcd.host.member.DiscoveredMember;
-import dev.rappel.modules.etcd.host.member.DiscoveredMember.Binary;
+import dev.rappel.modules.etcd.host.member.Installation;
+import dev.rappel.modules.etcd.host.member.Member;
 import java.util.List;
 import java.util.Optional;
 
 /** A strategy for changing a member's etcd version: binaries or a container image. */
 interface VersionReplacement {
     /** Returns the desired binaries for a host. */
-    BinaryState wanted(DiscoveredMember member, ModuleCall<BinaryArguments> call, Optional<ReleaseArchive> archive)
+    BinaryState wanted(Member member, ModuleCall<BinaryArguments> call, Optional<ReleaseArchive> archive)
             throws Failure;
 
     /**
@@ -32,17 +32,13 @@ interface VersionReplacement {
     /**
      * Returns an act that replaces one installed binary.
      *
-     * @param name a key of {@link DiscoveredMember#binaries}
+     * @param name a key of {@link Installation#artifacts}
      */
     Act install(BinaryState state, String name);
 
-    /**
-     * Predicts the installed binary after {@link #install}.
-     *
-     * @param sha256 the new digest, from {@link BinaryState#wanted}
-     */
-    Binary installed(Binary old, String sha256, String version);
+    /** Predicts the installation once all that is wanted is installed. */
+    Installation installed(BinaryState state);
 
-    /** Returns the steps that restore a previously installed binary. */
-    Undo.Steps putBack(BinaryState before, Binary old);
+    /** Returns the steps that undo {@link #install}. */
+    Undo.Steps putBack(BinaryState before, String name);
 }

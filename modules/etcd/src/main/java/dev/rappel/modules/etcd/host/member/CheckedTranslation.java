@@ -10,7 +10,7 @@ public final class CheckedTranslation {
     private CheckedTranslation() {}
 
     /** The run verifies a translation by translating its result. */
-    public static ConfigTranslation of(DiscoveredMember member, MinorVersion from, MinorVersion to) {
+    public static ConfigTranslation of(Member member, MinorVersion from, MinorVersion to) {
         ConfigTranslation first = ConfigTranslator.translate(member.config(from), from, to);
         if (first.files().isEmpty()) {
             return first;

@@ -13,7 +13,6 @@ import dev.rappel.engine.value.Value;
 import dev.rappel.modules.ScriptFactory;
 import dev.rappel.modules.etcd.config.ConfigTranslation;
 import dev.rappel.modules.etcd.config.ConfigTranslation.FileChange;
-import dev.rappel.modules.etcd.host.member.DiscoveredMember.FoundText;
 import java.math.BigDecimal;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -69,8 +68,8 @@ public final class ConfigFileInstaller {
      *
      * @param first steps to run before the write
      */
-    public static Act write(DiscoveredMember member, ConfigTranslation translation, FileChange file, List<Step> first) {
-        Optional<FoundText> old = found(member, file.path());
+    public static Act write(Member member, ConfigTranslation translation, FileChange file, List<Step> first) {
+        Optional<MemberFile> old = found(member, file.path());
         List<Step> steps = new ArrayList<>();
         if (old.isEmpty()) {
             String directory = file.path().substring(0, file.path().lastIndexOf('/'));
@@ -91,7 +90,7 @@ public final class ConfigFileInstaller {
     }
 
     /** Returns the steps that must precede any change of a file, for its start and for its rollback. */
-    public static List<Step> beforeChange(DiscoveredMember member, String path) {
+    public static List<Step> beforeChange(Member member, String path) {
         List<Step> steps = new ArrayList<>(member.supervisor().beforeEdit(member));
         found(member, path)
                 .flatMap(ConfigFileInstaller::secretBackup)
@@ -100,7 +99,7 @@ public final class ConfigFileInstaller {
     }
 
     /** Returns where a file with a password is backed up during the run, because the journal cannot hold its text. */
-    private static Optional<String> secretBackup(FoundText old) {
+    private static Optional<String> secretBackup(MemberFile old) {
         int name = old.path().lastIndexOf('/') + 1;
         return SECRET.matcher(old.text()).find()
                 ? Optional.of("%s.%s.%.8s.rappel-before"
@@ -120,16 +119,16 @@ public final class ConfigFileInstaller {
         return ModuleCall.nothing();
     }
 
-    public static Optional<FoundText> found(DiscoveredMember member, String path) {
-        return member.texts().stream().filter(t -> t.path().equals(path)).findFirst();
+    public static Optional<MemberFile> found(Member member, String path) {
+        return member.files().stream().filter(t -> t.path().equals(path)).findFirst();
     }
 
-    public static Step put(String path, String text, Optional<FoundText> old) {
+    public static Step put(String path, String text, Optional<MemberFile> old) {
         return new Step.Put(new Upload(
                 FileContent.Inline.of(text(text)),
                 path,
-                old.map(FoundText::mode).orElse(NEW_MODE),
-                Optional.of(old.map(FoundText::owner).orElse(NEW_OWNER))));
+                old.map(MemberFile::mode).orElse(NEW_MODE),
+                Optional.of(old.map(MemberFile::owner).orElse(NEW_OWNER))));
     }
 
     /** Wraps a string as a value, marked secret if it contains a password. */
@@ -138,28 +137,28 @@ public final class ConfigFileInstaller {
         return SECRET.matcher(text).find() ? new Value.Secret(open) : open;
     }
 
-    public static DiscoveredMember promised(DiscoveredMember member, ConfigTranslation translation) {
-        List<FoundText> texts = new ArrayList<>(member.texts());
+    public static Member promised(Member member, ConfigTranslation translation) {
+        List<MemberFile> texts = new ArrayList<>(member.files());
         for (FileChange file : translation.files()) {
-            Optional<FoundText> old = found(member, file.path());
-            FoundText now = new FoundText(
-                    old.map(FoundText::role).orElse(DiscoveredMember.Role.UNIT),
+            Optional<MemberFile> old = found(member, file.path());
+            MemberFile now = new MemberFile(
+                    old.map(MemberFile::role).orElse(MemberFile.Role.UNIT),
                     file.path(),
                     file.after(),
-                    old.map(FoundText::mode).orElse(NEW_MODE),
-                    old.map(FoundText::owner).orElse(NEW_OWNER),
-                    member.clock());
+                    old.map(MemberFile::mode).orElse(NEW_MODE),
+                    old.map(MemberFile::owner).orElse(NEW_OWNER),
+                    member.host().clock());
             if (old.isPresent()) {
                 texts.set(texts.indexOf(old.get()), now);
             } else {
                 texts.add(now);
             }
         }
-        return member.withTexts(texts);
+        return member.withFiles(texts);
     }
 
     /** Returns the steps that restore the files changed by these acts. */
-    public static Undo.Steps undo(DiscoveredMember before, List<Act> acts) {
+    public static Undo.Steps undo(Member before, List<Act> acts) {
         List<Step> steps = new ArrayList<>();
         List<Step> tidy = new ArrayList<>();
         for (Act act : acts.reversed()) {
@@ -170,7 +169,7 @@ public final class ConfigFileInstaller {
             String after = act.kind() == Act.Kind.REMOVE
                     ? FileRevert.ABSENT
                     : FileContent.Inline.of(act.difference().get().after()).sha256();
-            Optional<FoundText> old = found(before, path);
+            Optional<MemberFile> old = found(before, path);
             if (old.isEmpty()) {
                 FileRevert revert = new FileRevert(path, FileRevert.ABSENT, after, "");
                 steps.add(revert.preserving(MemberScripts.run("gone.sh", TIMEOUT, path)));
@@ -192,7 +191,7 @@ public final class ConfigFileInstaller {
      *
      * @param after the digest of the text that the change writes
      */
-    public static Undo.Steps restore(DiscoveredMember before, FoundText old, String after) {
+    public static Undo.Steps restore(Member before, MemberFile old, String after) {
         Optional<String> backup = secretBackup(old);
         FileRevert revert = new FileRevert(old.path(), FileRevert.digest(old.text()), after, backup.orElse(""));
         List<Step> steps = new ArrayList<>(before.supervisor().beforeEdit(before));
@@ -203,8 +202,8 @@ public final class ConfigFileInstaller {
             steps.add(put(old.path(), old.text(), Optional.of(old)));
         }
         steps.add(
-                old.role() == DiscoveredMember.Role.MANIFEST
-                        ? revert.manifestInspection(before.property("Manifest"))
+                old.role() == MemberFile.Role.MANIFEST
+                        ? revert.manifestInspection(before.pod().orElseThrow().manifest())
                         : revert.inspection());
         return new Undo.Steps(
                 steps,

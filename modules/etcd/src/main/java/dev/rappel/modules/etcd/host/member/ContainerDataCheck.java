@@ -1,7 +1,7 @@
 package dev.rappel.modules.etcd.host.member;
 
-import dev.rappel.modules.etcd.cluster.ContainerMount;
 import dev.rappel.modules.etcd.config.ConfigSetting;
+import dev.rappel.modules.etcd.probe.ContainerMount;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
@@ -12,12 +12,6 @@ import java.util.stream.Stream;
  * runs and the one that the unit would create must have them on the same bind mount or named volume. Performs no I/O.
  */
 public final class ContainerDataCheck {
-    /** Synthetic property: the data directory that the process has open, as it sees it. */
-    static final String OPEN_DATA = "open_data";
-
-    /** Synthetic property: its WAL directory, likewise. */
-    static final String OPEN_WAL = "open_wal";
-
     private static final String SNAP = "/member/snap";
 
     /** A member's directories, inside its container. */
@@ -27,44 +21,44 @@ public final class ContainerDataCheck {
         }
     }
 
-    private final DiscoveredMember member;
+    private final Member member;
     private final MemberContainer container;
     private final Optional<Directories> open;
     private final Optional<Directories> next;
 
-    private ContainerDataCheck(DiscoveredMember member, MemberContainer container) {
+    private ContainerDataCheck(Member member, MemberContainer container) {
         this.member = member;
         this.container = container;
-        open = Optional.of(new Directories(member.property(OPEN_DATA) + SNAP, member.property(OPEN_WAL)))
-                .filter(_ -> member.process().isPresent() && container.current().isInspected())
-                .filter(_ -> !member.property(OPEN_DATA).isEmpty()
-                        && !member.property(OPEN_WAL).isEmpty());
+        open = member.process()
+                .filter(_ -> container.current().isInspected())
+                .flatMap(process -> process.openData()
+                        .flatMap(data -> process.openWal().map(wal -> new Directories(data + SNAP, wal))));
         next = nextDirectories(member, container);
     }
 
     /** Returns the problem if a restart is known to lose the data. */
-    public static Optional<HostProblem> loss(DiscoveredMember member) {
+    public static Optional<HostProblem> loss(Member member) {
         return member.container().flatMap(container -> new ContainerDataCheck(member, container).loss());
     }
 
     /** Returns the problem if a stop alone loses the data, whatever starts next. */
-    public static Optional<HostProblem> lossAtStop(DiscoveredMember member) {
+    public static Optional<HostProblem> lossAtStop(Member member) {
         return member.container().flatMap(container -> new ContainerDataCheck(member, container).discarded());
     }
 
     /** Like {@link #loss}, but also if the files of a running member have changed in a way that cannot be followed. */
-    public static Optional<HostProblem> ofRestart(DiscoveredMember member) {
+    public static Optional<HostProblem> ofRestart(Member member) {
         return member.container()
                 .flatMap(container -> new ContainerDataCheck(member, container).risk(member.runsOldConfig()));
     }
 
     /** Like {@link #ofRestart}, for a member whose files are about to be changed. */
-    static Optional<HostProblem> ofEdit(DiscoveredMember member) {
+    static Optional<HostProblem> ofEdit(Member member) {
         return member.container().flatMap(container -> new ContainerDataCheck(member, container).risk(true));
     }
 
     /** Returns the directories that the unit's files select; empty if they, or their mounts, are not known. */
-    private static Optional<Directories> nextDirectories(DiscoveredMember member, MemberContainer container) {
+    private static Optional<Directories> nextDirectories(Member member, MemberContainer container) {
         UnaryOperator<String> absolute =
                 path -> member.process().map(process -> process.absolute(path)).orElse(path);
         List<ContainerMount> mounts = container.nextMounts();
@@ -99,12 +93,12 @@ public final class ContainerDataCheck {
         boolean recreated =
                 member.process().isPresent() && container.lifecycle() == MemberContainer.Lifecycle.RECREATED;
         // A process that root sees without an open database is still starting, or crashing.
-        boolean proven = next.isPresent() ? member.isRoot() : open.isPresent() && !changed;
+        boolean proven = next.isPresent() ? member.host().isRoot() : open.isPresent() && !changed;
         return loss().or(() -> recreated && !proven ? Optional.of(unproven()) : Optional.empty());
     }
 
     private HostProblem unproven() {
-        return open.isEmpty() || !member.isRoot()
+        return open.isEmpty() || !member.host().isRoot()
                 ? new HostProblem(
                         "cannot determine where the container of " + member.unit() + " keeps its data and its WAL",
                         "run with `become: true`, once the member has started")

@@ -1,18 +1,18 @@
 package dev.rappel.modules.etcd.host.member;
 
 import dev.rappel.engine.module.Step;
-import dev.rappel.modules.etcd.cluster.EtcdContainer;
+import dev.rappel.modules.etcd.probe.EtcdContainer;
 import java.util.Optional;
 
 /** A systemd unit that runs etcd in a Docker or Podman container. */
 public final class ContainerUnit extends SystemdUnit {
     @Override
-    public Optional<HostProblem> refusal(DiscoveredMember member) {
+    public Optional<HostProblem> refusal(Member member) {
         return super.refusal(member).or(() -> uninspected(member));
     }
 
     /** Reports a running container that its engine does not describe. */
-    static Optional<HostProblem> uninspected(DiscoveredMember member) {
+    static Optional<HostProblem> uninspected(Member member) {
         EtcdContainer container = member.container().orElseThrow().current();
         return member.process().isEmpty() || container.isInspected()
                 ? Optional.empty()
@@ -23,13 +23,13 @@ public final class ContainerUnit extends SystemdUnit {
     }
 
     @Override
-    public Optional<HostProblem> versionRefusal(DiscoveredMember member) {
+    public Optional<HostProblem> versionRefusal(Member member) {
         return refusal(member)
                 .or(() -> VersionOwner.ofContainer(member, member.container().orElseThrow()));
     }
 
     @Override
-    Step control(DiscoveredMember member, MemberTimeouts timeouts, String action) {
+    Step control(Member member, MemberTimeouts timeouts, String action) {
         return MemberScripts.notingContainer(member, super.control(member, timeouts, action));
     }
 }

@@ -1,24 +1,22 @@
 package dev.rappel.modules.etcd.host.member;
 
 import dev.rappel.engine.text.Failure;
-import dev.rappel.modules.etcd.cluster.ContainerMount;
-import dev.rappel.modules.etcd.cluster.EtcdContainer;
 import dev.rappel.modules.etcd.config.ConfigSetting;
 import dev.rappel.modules.etcd.config.ConfigSources;
 import dev.rappel.modules.etcd.config.ContainerDefinition;
+import dev.rappel.modules.etcd.probe.ContainerMount;
+import dev.rappel.modules.etcd.probe.Deployment;
+import dev.rappel.modules.etcd.probe.EtcdContainer;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 
 /**
  * A member's Docker or Podman container, and the one that its next start would create.
  *
- * @param current the container; of a member that is down, only the engine and the last known mounts may be known
  * @param next the container that the unit's files define; empty if they define none or cannot be followed
- * @param volumes the directory of each volume of the engine, by name; known only if the container does not exist
  */
 public record MemberContainer(
-        EtcdContainer current, Lifecycle lifecycle, Optional<ContainerDefinition> next, Map<String, String> volumes) {
+        Deployment.Container deployment, Lifecycle lifecycle, Optional<ContainerDefinition> next) {
     /** What a restart does with the container. */
     public enum Lifecycle {
         /** A unit creates it at each start, or may do so. */
@@ -29,27 +27,31 @@ public record MemberContainer(
         STANDALONE
     }
 
-    static MemberContainer of(
-            EtcdContainer current, boolean standalone, ConfigSources files, Map<String, String> volumes) {
-        if (standalone || ContainerDefinition.keepsContainer(files)) {
-            return new MemberContainer(
-                    current, standalone ? Lifecycle.STANDALONE : Lifecycle.KEPT, Optional.empty(), volumes);
+    static MemberContainer of(Deployment.Container deployment, ConfigSources files) {
+        if (deployment.unit().isEmpty()) {
+            return new MemberContainer(deployment, Lifecycle.STANDALONE, Optional.empty());
         }
-        return new MemberContainer(current, Lifecycle.RECREATED, ContainerDefinition.of(files), volumes);
+        return ContainerDefinition.keepsContainer(files)
+                ? new MemberContainer(deployment, Lifecycle.KEPT, Optional.empty())
+                : new MemberContainer(deployment, Lifecycle.RECREATED, ContainerDefinition.of(files));
+    }
+
+    public EtcdContainer current() {
+        return deployment.current();
     }
 
     /** Whether a restart may discard the container's own files. Compose may be attached to it, and then removes it. */
     boolean mayBeDiscarded() {
         return lifecycle == Lifecycle.RECREATED
-                || current.autoRemove()
-                || current.owner().equals(Optional.of(EtcdContainer.Owner.COMPOSE));
+                || current().autoRemove()
+                || current().owner().equals(Optional.of(EtcdContainer.Owner.COMPOSE));
     }
 
     /** Returns the mounts of the next start. A path in them may have variables that could not be expanded. */
     List<ContainerMount> nextMounts() {
         return next.map(definition ->
                         definition.volumes().stream().map(this::mount).toList())
-                .orElse(current.mounts());
+                .orElse(current().mounts());
     }
 
     private ContainerMount mount(ContainerDefinition.Volume volume) {
@@ -60,11 +62,11 @@ public record MemberContainer(
         if (source.contains("/") || !ConfigSetting.isLiteral(source)) {
             return new ContainerMount(ContainerMount.Kind.BIND, volume.destination(), source, "");
         }
-        String directory = current.mounts().stream()
+        String directory = current().mounts().stream()
                 .filter(mount -> mount.volume().equals(source))
                 .map(ContainerMount::source)
                 .findFirst()
-                .orElse(volumes.getOrDefault(source, ""));
+                .orElse(deployment.volumes().getOrDefault(source, ""));
         return new ContainerMount(ContainerMount.Kind.VOLUME, volume.destination(), directory, source);
     }
 
@@ -76,12 +78,32 @@ public record MemberContainer(
     }
 
     /** Refuses an operation that would take the paths and binaries of a container for those of its host. */
-    public static void requireNone(DiscoveredMember member, String operation) throws Failure {
+    public static void requireNone(Member member, String operation) throws Failure {
         Optional<MemberContainer> container = member.container();
         if (container.isPresent()) {
             throw Failure.of(Failure.Kind.REFUSED, operation + " is not supported for etcd in a container")
-                    .why(container.get().current.engine() + " runs the member on " + member.node())
+                    .why(container.get().current().engine() + " runs the member on "
+                            + member.host().node())
                     .help("use the tool that deployed the container");
         }
+    }
+
+    /** Returns a problem if a restart would have to pull its image, or would start an unknown version. */
+    public static Optional<HostProblem> imageProblem(Member member) {
+        Optional<MemberContainer> container = member.container().filter(_ -> member.runsOldBinary());
+        Optional<String> image = container.flatMap(MemberContainer::next).map(ContainerDefinition::image);
+        if (image.isEmpty()) {
+            return Optional.empty();
+        }
+        if (!container.orElseThrow().deployment.images().has(image.get())) {
+            return Optional.of(new HostProblem(
+                    member.unit() + " would start the image " + image.get() + ", which is not on the host",
+                    "pull it first: " + container.orElseThrow().current().engine() + " pull " + image.get()));
+        }
+        return member.installed().isPresent()
+                ? Optional.empty()
+                : Optional.of(new HostProblem(
+                        image.get() + " is no longer the image that is running, and its etcd version is unknown",
+                        "name the image by a tag with the full version"));
     }
 }

@@ -8,8 +8,8 @@ import dev.rappel.engine.module.StepRunner;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.value.Value;
 import dev.rappel.modules.ScriptFactory;
-import dev.rappel.modules.etcd.cluster.EtcdContainer;
-import dev.rappel.modules.etcd.cluster.EtcdProcessScript;
+import dev.rappel.modules.etcd.probe.EtcdContainer;
+import dev.rappel.modules.etcd.probe.ProbeScripts;
 import dev.rappel.modules.systemd.DependentUnits;
 import dev.rappel.modules.systemd.UnreadUnitFiles;
 import java.time.Duration;
@@ -23,7 +23,7 @@ public final class MemberScripts {
 
     /** The shell functions that find a static pod's process, manifest and images. */
     public static final String POD_FUNCTIONS =
-            EtcdProcessScript.SCRIPT + MemberDiscovery.text("pod.sh") + MemberDiscovery.text("pod-images.sh");
+            ProbeScripts.FUNCTIONS + ProbeScripts.POD_IMAGE_FUNCTIONS + MemberDiscovery.text("pod-steps.sh");
 
     /** The shell functions that create and check a member's directories. */
     public static final String DIRECTORY_FUNCTIONS = MemberDiscovery.text("directories.sh");
@@ -51,11 +51,11 @@ public final class MemberScripts {
     }
 
     /** Returns a step that first records the member's container, by which discovery finds it while it is down. */
-    static Step notingContainer(DiscoveredMember member, Step step) {
+    static Step notingContainer(Member member, Step step) {
         EtcdContainer container = member.container().orElseThrow().current();
         Script script = ((Step.Run) step).script();
         return new Step.Run(Script.of(
-                EtcdProcessScript.CONTAINERS + MemberDiscovery.text("container-note.sh") + script.text(),
+                ProbeScripts.CONTAINER_FUNCTIONS + MemberDiscovery.text("container-note.sh") + script.text(),
                 script.deadline(),
                 Stream.concat(
                                 Stream.of(member.unit(), container.engine(), container.name())

@@ -20,15 +20,15 @@ public record MemberTimeouts(Duration stop, Duration start) {
      * Returns the given deadline for both, or else the longer of the default and the unit's
      * timeout.
      */
-    public static MemberTimeouts of(DiscoveredMember member, Optional<Duration> deadline) {
+    public static MemberTimeouts of(Member member, Optional<Duration> deadline) {
         return new MemberTimeouts(
-                deadline.orElseGet(() -> fromUnit(member.property("TimeoutStopUSec"))),
+                deadline.orElseGet(() -> fromUnit(member.serviceSettings().stopTimeout())),
                 deadline.orElseGet(() -> toStart(member)));
     }
 
     /** Returns the start timeout that applies when no deadline is given. */
-    public static Duration toStart(DiscoveredMember member) {
-        return fromUnit(member.property("TimeoutStartUSec"));
+    public static Duration toStart(Member member) {
+        return fromUnit(member.serviceSettings().startTimeout());
     }
 
     private static Duration fromUnit(String property) {

@@ -1,7 +1,7 @@
 package dev.rappel.modules.etcd.host.member;
 
-import dev.rappel.modules.etcd.cluster.ProcessOptionsReader;
 import dev.rappel.modules.etcd.config.ConfigSetting;
+import dev.rappel.modules.etcd.config.EtcdOptions;
 import dev.rappel.modules.etcd.config.FileValueCheck;
 import dev.rappel.modules.etcd.config.MemberConfig;
 import dev.rappel.modules.etcd.config.OptionValueCheck;
@@ -326,7 +326,7 @@ public record OptionConflicts(MemberConfig config) {
     }
 
     private boolean isOn(String name) {
-        return given(name).filter(s -> ProcessOptionsReader.isOn(s.value())).isPresent();
+        return given(name).filter(s -> EtcdOptions.isOn(s.value())).isPresent();
     }
 
     /**

@@ -18,16 +18,13 @@ public record PackagedBinary(String path, String name, boolean held, String mana
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
     /** Returns the member's binaries that belong to a package. */
-    public static List<PackagedBinary> on(HostAccess host, DiscoveredMember member)
-            throws Failure, InterruptedException {
+    public static List<PackagedBinary> on(HostAccess host, Member member) throws Failure, InterruptedException {
         return parse(owners(member).output(host));
     }
 
-    private static SafetyQuery owners(DiscoveredMember member) {
-        String[] paths = member.binaries().values().stream()
-                .map(DiscoveredMember.Binary::path)
-                .sorted()
-                .toArray(String[]::new);
+    private static SafetyQuery owners(Member member) {
+        String[] paths =
+                member.binaries().values().stream().map(Binary::path).sorted().toArray(String[]::new);
         return SafetyQuery.of(
                 "whether a package owns the etcd binaries", MemberDiscovery.text("packages.sh"), TIMEOUT, paths);
     }

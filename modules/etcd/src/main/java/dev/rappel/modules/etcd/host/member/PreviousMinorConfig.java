@@ -5,8 +5,6 @@ import dev.rappel.modules.etcd.config.ConfigTranslation;
 import dev.rappel.modules.etcd.config.ContainerDefinition;
 import dev.rappel.modules.etcd.config.ImageEdit;
 import dev.rappel.modules.etcd.config.ParsedPodManifest;
-import dev.rappel.modules.etcd.host.member.DiscoveredMember.FoundText;
-import dev.rappel.modules.etcd.host.member.DiscoveredMember.TranslatedFile;
 import dev.rappel.modules.etcd.version.MinorVersion;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -33,7 +31,7 @@ public record PreviousMinorConfig(List<TranslatedFile> files) {
      * @param from the current minor version
      * @param to the previous minor version
      */
-    public static Optional<PreviousMinorConfig> of(DiscoveredMember member, MinorVersion from, MinorVersion to) {
+    public static Optional<PreviousMinorConfig> of(Member member, MinorVersion from, MinorVersion to) {
         List<TranslatedFile> all = written(member, from, to);
         List<TranslatedFile> files = new ArrayList<>();
         for (TranslatedFile kept : all) {
@@ -57,8 +55,8 @@ public record PreviousMinorConfig(List<TranslatedFile> files) {
     }
 
     /** Returns the files written by the translation from {@code to} to {@code from}. */
-    public static List<TranslatedFile> written(DiscoveredMember member, MinorVersion from, MinorVersion to) {
-        return of(member.past(), to).stream()
+    public static List<TranslatedFile> written(Member member, MinorVersion from, MinorVersion to) {
+        return of(member.translatedFiles(), to).stream()
                 .filter(p -> p.to().filter(next -> !next.equals(from)).isEmpty())
                 .toList();
     }
@@ -68,12 +66,12 @@ public record PreviousMinorConfig(List<TranslatedFile> files) {
     }
 
     /** Whether a translation from this minor version was started and has not been rolled back. */
-    public static boolean isUnderWay(DiscoveredMember member, MinorVersion from) {
-        return of(member.past(), from).stream().anyMatch(p -> isAsWritten(member, p));
+    public static boolean isUnderWay(Member member, MinorVersion from) {
+        return of(member.translatedFiles(), from).stream().anyMatch(p -> isAsWritten(member, p));
     }
 
     /** Keeps the current image in a restored file that names it, because other tasks manage it. */
-    private static TranslatedFile withCurrentImage(DiscoveredMember member, TranslatedFile past) {
+    private static TranslatedFile withCurrentImage(Member member, TranslatedFile past) {
         Optional<String> before = past.before()
                 .map(text -> text(member, past.path())
                         .map(now -> withImageOf(member, past.path(), text, now))
@@ -81,7 +79,7 @@ public record PreviousMinorConfig(List<TranslatedFile> files) {
         return new TranslatedFile(past.minor(), past.to(), past.path(), past.sha256(), before, past.lost());
     }
 
-    private static boolean isAsWritten(DiscoveredMember member, TranslatedFile past) {
+    private static boolean isAsWritten(Member member, TranslatedFile past) {
         return text(member, past.path())
                 .map(now -> past.before()
                         .map(text -> withImageOf(member, past.path(), now, text))
@@ -92,7 +90,7 @@ public record PreviousMinorConfig(List<TranslatedFile> files) {
     }
 
     /** Returns one text of a file with the image that another text of it selects, if the file names the image. */
-    private static String withImageOf(DiscoveredMember member, String path, String text, String other) {
+    private static String withImageOf(Member member, String path, String text, String other) {
         if (member.manifest().filter(manifest -> manifest.path().equals(path)).isPresent()) {
             return ParsedPodManifest.of(path, other)
                     .imageName()
@@ -107,22 +105,24 @@ public record PreviousMinorConfig(List<TranslatedFile> files) {
                 .orElse(text);
     }
 
-    private static Optional<String> text(DiscoveredMember member, String path) {
-        return ConfigFileInstaller.found(member, path).map(FoundText::text);
+    private static Optional<String> text(Member member, String path) {
+        return ConfigFileInstaller.found(member, path).map(MemberFile::text);
     }
 
     /** Returns the member as it will be once the files are restored. */
-    public DiscoveredMember restored(DiscoveredMember member) {
-        List<FoundText> texts = new ArrayList<>();
-        for (FoundText text : member.texts()) {
+    public Member restored(Member member) {
+        List<MemberFile> texts = new ArrayList<>();
+        for (MemberFile text : member.files()) {
             Optional<TranslatedFile> past =
                     files.stream().filter(p -> p.path().equals(text.path())).findFirst();
             if (past.isEmpty()) {
                 texts.add(text);
             } else {
-                past.get().before().ifPresent(t -> texts.add(text.with(t, member.clock())));
+                past.get()
+                        .before()
+                        .ifPresent(t -> texts.add(text.with(t, member.host().clock())));
             }
         }
-        return member.withTexts(texts);
+        return member.withFiles(texts);
     }
 }

@@ -19,7 +19,7 @@ public record StandaloneContainer(String engine, String container) implements Su
     private static final Duration MARGIN = Duration.ofSeconds(60);
 
     @Override
-    public Optional<HostProblem> refusal(DiscoveredMember member) {
+    public Optional<HostProblem> refusal(Member member) {
         return member.container().orElseThrow().current().autoRemove()
                 ? Optional.of(new HostProblem(
                         "the container " + container + " is removed when it stops, and no unit would create it again",
@@ -28,43 +28,43 @@ public record StandaloneContainer(String engine, String container) implements Su
     }
 
     @Override
-    public Optional<HostProblem> versionRefusal(DiscoveredMember member) {
+    public Optional<HostProblem> versionRefusal(Member member) {
         return VersionOwner.ofContainer(member, member.container().orElseThrow());
     }
 
     @Override
-    public Disruption.Target target(DiscoveredMember member) {
+    public Disruption.Target target(Member member) {
         return new Disruption.Container(container);
     }
 
     @Override
-    public Step start(DiscoveredMember member, MemberTimeouts timeouts) {
+    public Step start(Member member, MemberTimeouts timeouts) {
         return control(member, timeouts, member.process().isPresent() ? "restart" : "start");
     }
 
     @Override
-    public Step startRestored(DiscoveredMember member, MemberTimeouts timeouts) {
+    public Step startRestored(Member member, MemberTimeouts timeouts) {
         return control(member, timeouts, "restart");
     }
 
     @Override
-    public Step stop(DiscoveredMember member, MemberTimeouts timeouts) {
+    public Step stop(Member member, MemberTimeouts timeouts) {
         return control(member, timeouts, "stop");
     }
 
     @Override
-    public Step disable(DiscoveredMember member, MemberTimeouts timeouts) {
+    public Step disable(Member member, MemberTimeouts timeouts) {
         return control(member, timeouts, "disable");
     }
 
     @Override
-    public Undo.Steps undoStart(DiscoveredMember member, MemberTimeouts timeouts) {
+    public Undo.Steps undoStart(Member member, MemberTimeouts timeouts) {
         return new Undo.Steps(
                 List.of(stop(member, timeouts)),
                 member.process().isPresent() ? List.of(startRestored(member, timeouts)) : List.of());
     }
 
-    private Step control(DiscoveredMember member, MemberTimeouts timeouts, String action) {
+    private Step control(Member member, MemberTimeouts timeouts, String action) {
         String seconds = Long.toString(Math.max(1, timeouts.stop().toSeconds()));
         return MemberScripts.notingContainer(
                 member,
@@ -103,7 +103,7 @@ public record StandaloneContainer(String engine, String container) implements Su
     }
 
     @Override
-    public List<Step> beforeEdit(DiscoveredMember member) {
+    public List<Step> beforeEdit(Member member) {
         return List.of();
     }
 }

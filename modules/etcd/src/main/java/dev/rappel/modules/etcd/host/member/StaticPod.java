@@ -10,7 +10,8 @@ import dev.rappel.engine.text.Failure;
 import dev.rappel.modules.BestEffortQuery;
 import dev.rappel.modules.ScriptFactory;
 import dev.rappel.modules.etcd.cluster.JournalExplainer;
-import dev.rappel.modules.etcd.cluster.OtherEtcdInstances;
+import dev.rappel.modules.etcd.probe.Deployment;
+import dev.rappel.modules.etcd.probe.OtherEtcdInstances;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -24,29 +25,29 @@ public final class StaticPod implements Supervisor {
     private static final Duration MARGIN = Duration.ofSeconds(60);
 
     @Override
-    public Optional<HostProblem> refusal(DiscoveredMember member) {
-        if (!member.property("Kubelet").equals("active")) {
+    public Optional<HostProblem> refusal(Member member) {
+        Deployment.Pod pod = pod(member);
+        if (!pod.node().kubeletRuns()) {
             return Optional.of(new HostProblem(
-                    "kubelet is not running, so it cannot start the member from " + member.property("Manifest"),
+                    "kubelet is not running, so it cannot start the member from " + pod.manifest(),
                     "start it: systemctl start kubelet"));
         }
-        if (!member.property("Owner").isEmpty()) {
-            OtherEtcdInstances other = OtherEtcdInstances.parse("managed " + member.property("Owner"));
+        if (pod.node().distribution().isPresent()) {
+            OtherEtcdInstances other =
+                    OtherEtcdInstances.managedBy(pod.node().distribution().get());
             return Optional.of(new HostProblem(other.why("etcd", false), other.help()));
         }
-        String otherManifests = member.property("Rivals");
-        return otherManifests.isEmpty()
+        List<String> extra = pod.node().extraManifests();
+        return extra.isEmpty()
                 ? Optional.empty()
                 : Optional.of(new HostProblem(
-                        "the kubelet has several etcd manifests: "
-                                + member.property("Manifest")
-                                + " and "
-                                + otherManifests.replace(" ", " and "),
+                        "the kubelet has several etcd manifests: " + pod.manifest() + " and "
+                                + String.join(" and ", extra),
                         "move the extra manifests out of the manifest directory"));
     }
 
     @Override
-    public Optional<HostProblem> versionRefusal(DiscoveredMember member) {
+    public Optional<HostProblem> versionRefusal(Member member) {
         return refusal(member);
     }
 
@@ -54,19 +55,17 @@ public final class StaticPod implements Supervisor {
      * Whether the host's Kubernetes API server is running; empty if the host has none. A kubeadm API server uses only
      * the local etcd member, and fails while that member is down.
      */
-    static Optional<Boolean> hasApiServer(DiscoveredMember member) {
-        return Optional.of(member.property("ApiServer"))
-                .filter(state -> state.equals("runs") || state.equals("down"))
-                .map("runs"::equals);
+    static Optional<Boolean> hasApiServer(Member member) {
+        return member.pod().flatMap(pod -> pod.node().apiServerRuns());
     }
 
     @Override
-    public Disruption.Target target(DiscoveredMember member) {
+    public Disruption.Target target(Member member) {
         return new Disruption.Container("etcd");
     }
 
     @Override
-    public Step start(DiscoveredMember member, MemberTimeouts timeouts) {
+    public Step start(Member member, MemberTimeouts timeouts) {
         return MemberScripts.pod(
                 "pod-start.sh",
                 timeouts.total().plus(MARGIN),
@@ -76,21 +75,21 @@ public final class StaticPod implements Supervisor {
     }
 
     @Override
-    public Step startRestored(DiscoveredMember member, MemberTimeouts timeouts) {
+    public Step startRestored(Member member, MemberTimeouts timeouts) {
         return start(member, timeouts);
     }
 
     @Override
-    public Step stop(DiscoveredMember member, MemberTimeouts timeouts) {
+    public Step stop(Member member, MemberTimeouts timeouts) {
         return park(member, timeouts, "stop");
     }
 
     @Override
-    public Step disable(DiscoveredMember member, MemberTimeouts timeouts) {
+    public Step disable(Member member, MemberTimeouts timeouts) {
         return park(member, timeouts, "disable");
     }
 
-    private static Step park(DiscoveredMember member, MemberTimeouts timeouts, String action) {
+    private static Step park(Member member, MemberTimeouts timeouts, String action) {
         return MemberScripts.pod(
                 "pod-stop.sh",
                 timeouts.stop().plus(MARGIN),
@@ -100,18 +99,13 @@ public final class StaticPod implements Supervisor {
                 member.hostPath("data-dir").orElse(""));
     }
 
-    /** Whether the manifest has been moved out of the kubelet's sight, to stop the member. */
-    private static boolean isParked(DiscoveredMember member) {
-        return !member.property("Parked").isEmpty();
-    }
-
     /**
      * Returns the rollback steps. A member that was stopped stays stopped. Any other needs no stop step, because the
      * kubelet stops the pod when the previous manifest is restored.
      */
     @Override
-    public Undo.Steps undoStart(DiscoveredMember member, MemberTimeouts timeouts) {
-        return isParked(member) && member.process().isEmpty()
+    public Undo.Steps undoStart(Member member, MemberTimeouts timeouts) {
+        return pod(member).parked() && member.process().isEmpty()
                 ? new Undo.Steps(List.of(member.startsWithHost() ? stop(member, timeouts) : disable(member, timeouts)))
                 : new Undo.Steps(List.of(), List.of(start(member, timeouts)));
     }
@@ -147,7 +141,11 @@ public final class StaticPod implements Supervisor {
     }
 
     @Override
-    public List<Step> beforeEdit(DiscoveredMember member) {
-        return List.of(MemberScripts.pod("draft.sh", MARGIN, member.property("Manifest")));
+    public List<Step> beforeEdit(Member member) {
+        return List.of(MemberScripts.pod("draft.sh", MARGIN, pod(member).manifest()));
+    }
+
+    private static Deployment.Pod pod(Member member) {
+        return member.pod().orElseThrow();
     }
 }

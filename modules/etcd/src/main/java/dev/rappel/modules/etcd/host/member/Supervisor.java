@@ -19,38 +19,38 @@ public sealed interface Supervisor permits SystemdUnit, StaticPod, StandaloneCon
     Supervisor CONTAINER_UNIT = new ContainerUnit();
 
     /** Returns why this supervisor cannot manage the member now. */
-    Optional<HostProblem> refusal(DiscoveredMember member);
+    Optional<HostProblem> refusal(Member member);
 
     /** Returns why the member's version cannot be changed, which includes every {@link #refusal}. */
-    Optional<HostProblem> versionRefusal(DiscoveredMember member);
+    Optional<HostProblem> versionRefusal(Member member);
 
     /** Returns the unit or container that stopping the member disrupts. */
-    Disruption.Target target(DiscoveredMember member);
+    Disruption.Target target(Member member);
 
     /**
      * Returns a step that starts or restarts the member with the files on disk, and waits for it to
      * start.
      */
-    Step start(DiscoveredMember member, MemberTimeouts timeouts);
+    Step start(Member member, MemberTimeouts timeouts);
 
     /** Like {@link #start}, at the end of a rollback. It replaces any process, because a boot may have started one meanwhile. */
-    Step startRestored(DiscoveredMember member, MemberTimeouts timeouts);
+    Step startRestored(Member member, MemberTimeouts timeouts);
 
     /** Returns a step that stops the member until it is started or its host reboots, and waits for it to exit. */
-    Step stop(DiscoveredMember member, MemberTimeouts timeouts);
+    Step stop(Member member, MemberTimeouts timeouts);
 
     /** Returns a step that stops the member, and keeps it from starting with its host. */
-    Step disable(DiscoveredMember member, MemberTimeouts timeouts);
+    Step disable(Member member, MemberTimeouts timeouts);
 
     /**
      * Returns the rollback steps that restart the member once its binary and files are restored.
      */
-    Undo.Steps undoStart(DiscoveredMember member, MemberTimeouts timeouts);
+    Undo.Steps undoStart(Member member, MemberTimeouts timeouts);
 
     /**
      * Returns a step that fails with the member's last log lines if it has exited.
      *
-     * @param name the member's {@link DiscoveredMember#unit}
+     * @param name the member's {@link Member#unit}
      */
     Step watch(String name);
 
@@ -74,5 +74,5 @@ public sealed interface Supervisor permits SystemdUnit, StaticPod, StandaloneCon
     String log(String name);
 
     /** Returns the steps to run before the configuration is edited. */
-    List<Step> beforeEdit(DiscoveredMember member);
+    List<Step> beforeEdit(Member member);
 }

@@ -13,6 +13,7 @@ import dev.rappel.engine.value.VersionNumber;
 import dev.rappel.modules.BestEffortQuery;
 import dev.rappel.modules.ScriptFactory;
 import dev.rappel.modules.etcd.cluster.JournalExplainer;
+import dev.rappel.modules.etcd.probe.Deployment;
 import dev.rappel.modules.systemd.DependentUnits;
 import java.time.Duration;
 import java.util.List;
@@ -24,21 +25,21 @@ public sealed class SystemdUnit implements Supervisor permits ContainerUnit {
     private static final Duration MARGIN = Duration.ofSeconds(60);
 
     /** Refuses a static pod or a container for a job that only a unit with its own binary supports. */
-    public static void requireUnlessAbsent(DiscoveredMember member, String job) throws Failure {
+    public static void requireUnlessAbsent(Member member, String job) throws Failure {
         MemberContainer.requireNone(member, job);
-        if (member.isPod()) {
+        if (member.deployment() instanceof Deployment.Pod) {
             throw Failure.of(Failure.Kind.REFUSED, job + " is not supported for a static pod")
-                    .why("the kubelet runs the member on " + member.node())
+                    .why("the kubelet runs the member on " + member.host().node())
                     .help("use kubeadm");
         }
     }
 
     @Override
-    public Optional<HostProblem> refusal(DiscoveredMember member) {
-        if (!member.isUnit()) {
+    public Optional<HostProblem> refusal(Member member) {
+        if (!member.isDeployed()) {
             return Optional.of(VersionChangeCheck.noUnit(member));
         }
-        if (member.property("UnitFileState").equals("masked")) {
+        if (member.deployment().state().enablement() == Deployment.Enablement.MASKED) {
             return Optional.of(
                     new HostProblem(member.unit() + " is masked", "run `systemctl unmask " + member.unit() + "`"));
         }
@@ -46,9 +47,10 @@ public sealed class SystemdUnit implements Supervisor permits ContainerUnit {
     }
 
     @Override
-    public Optional<HostProblem> versionRefusal(DiscoveredMember member) {
+    public Optional<HostProblem> versionRefusal(Member member) {
         // The unit of k0s has an etcd binary, but unpacks it again at each start.
-        return member.otherInstances()
+        return member.host()
+                .otherInstances()
                 .managed()
                 .or(() -> Optional.of("k0s").filter(member.unit()::startsWith))
                 .map(owner -> VersionOwner.refusal(owner, "upgrade " + owner + " itself: it manages its own etcd"))
@@ -56,27 +58,27 @@ public sealed class SystemdUnit implements Supervisor permits ContainerUnit {
     }
 
     @Override
-    public Disruption.Target target(DiscoveredMember member) {
+    public Disruption.Target target(Member member) {
         return new Disruption.Unit(member.unit());
     }
 
     @Override
-    public Step start(DiscoveredMember member, MemberTimeouts timeouts) {
+    public Step start(Member member, MemberTimeouts timeouts) {
         return control(member, timeouts, member.process().isPresent() ? "restart" : "start");
     }
 
     @Override
-    public Step startRestored(DiscoveredMember member, MemberTimeouts timeouts) {
+    public Step startRestored(Member member, MemberTimeouts timeouts) {
         return control(member, timeouts, "back");
     }
 
     @Override
-    public Step stop(DiscoveredMember member, MemberTimeouts timeouts) {
+    public Step stop(Member member, MemberTimeouts timeouts) {
         return control(member, timeouts, "stop");
     }
 
     @Override
-    public Step disable(DiscoveredMember member, MemberTimeouts timeouts) {
+    public Step disable(Member member, MemberTimeouts timeouts) {
         return new Step.Run(Script.of(
                 ShellResource.library("durable-units.sh") + "systemctl disable --now -- \"$1\" && flush_unit_links",
                 timeouts.stop().plus(MARGIN),
@@ -84,14 +86,14 @@ public sealed class SystemdUnit implements Supervisor permits ContainerUnit {
     }
 
     @Override
-    public Undo.Steps undoStart(DiscoveredMember member, MemberTimeouts timeouts) {
+    public Undo.Steps undoStart(Member member, MemberTimeouts timeouts) {
         // A member that was stopped before stays stopped.
         return new Undo.Steps(
                 List.of(control(member, timeouts, "stop")),
                 member.process().isPresent() ? List.of(startRestored(member, timeouts)) : List.of());
     }
 
-    Step control(DiscoveredMember member, MemberTimeouts timeouts, String action) {
+    Step control(Member member, MemberTimeouts timeouts, String action) {
         return MemberScripts.start(
                 timeouts.total().plus(MARGIN),
                 member.unit(),
@@ -135,7 +137,7 @@ public sealed class SystemdUnit implements Supervisor permits ContainerUnit {
     }
 
     @Override
-    public List<Step> beforeEdit(DiscoveredMember member) {
+    public List<Step> beforeEdit(Member member) {
         return List.of();
     }
 }

@@ -5,7 +5,6 @@ import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.value.VersionNumber;
 import dev.rappel.modules.SafetyQuery;
 import dev.rappel.modules.etcd.config.MemberConfig;
-import dev.rappel.modules.etcd.host.member.DiscoveredMember.DataDirectory;
 import dev.rappel.modules.etcd.version.EtcdVersions;
 import dev.rappel.modules.etcd.version.MinorVersion;
 import java.nio.charset.StandardCharsets;
@@ -44,7 +43,7 @@ public final class UnreadableWalEntries {
      * Whether this version would crash at startup on the WAL of a member that runs, or last ran, an
      * older one.
      */
-    public static boolean wouldCrash(HostAccess host, DiscoveredMember member, VersionNumber version)
+    public static boolean wouldCrash(HostAccess host, Member member, VersionNumber version)
             throws Failure, InterruptedException {
         Optional<MinorVersion> now =
                 member.runningVersion().or(member::installed).map(MinorVersion::of);
@@ -61,7 +60,7 @@ public final class UnreadableWalEntries {
      * @param request a {@code grep -E} pattern for the method and path, separated by {@code \032}
      *     and the path's length
      */
-    static boolean isInLog(HostAccess host, DiscoveredMember member, MinorVersion now, String request)
+    static boolean isInLog(HostAccess host, Member member, MinorVersion now, String request)
             throws Failure, InterruptedException {
         MemberConfig config = member.config(now);
         Optional<DataDirectory> data = data(member, config);
@@ -77,7 +76,7 @@ public final class UnreadableWalEntries {
     }
 
     /** Returns the data directory in use, or else the configured one. */
-    static Optional<DataDirectory> data(DiscoveredMember member, MemberConfig config) {
+    static Optional<DataDirectory> data(Member member, MemberConfig config) {
         return member.data().stream().filter(DataDirectory::isOpen).findFirst().or(() -> member.dataDirectory(config));
     }
 

@@ -3,7 +3,6 @@ package dev.rappel.modules.etcd.host.member;
 import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.modules.SafetyQuery;
-import dev.rappel.modules.etcd.host.member.DiscoveredMember.DataDirectory;
 import dev.rappel.modules.etcd.version.EtcdVersions;
 import dev.rappel.modules.etcd.version.MinorVersion;
 import java.time.Duration;
@@ -49,7 +48,7 @@ public final class V2KeysCheck {
      * Returns the size of the v2 data in a running member's newest raft snapshot, which holds little else. It is 0 if
      * the keys are only in the WAL, and empty if there are none.
      */
-    public static OptionalLong size(HostAccess host, DiscoveredMember member) throws Failure, InterruptedException {
+    public static OptionalLong size(HostAccess host, Member member) throws Failure, InterruptedException {
         Optional<MinorVersion> running = member.runningMinor().filter(EtcdVersions.V2_STORE::includes);
         if (running.isEmpty()) {
             return OptionalLong.empty();

@@ -1,14 +1,16 @@
 package dev.rappel.modules.etcd.host.member;
 
-import dev.rappel.modules.etcd.cluster.OtherEtcdInstances;
 import dev.rappel.modules.etcd.config.ConfigTranslation;
 import dev.rappel.modules.etcd.config.ConfigTranslator;
 import dev.rappel.modules.etcd.config.MemberConfig;
 import dev.rappel.modules.etcd.config.UnsupportedVersion;
+import dev.rappel.modules.etcd.host.member.Installation.Binaries.Directories;
+import dev.rappel.modules.etcd.probe.OtherEtcdInstances;
 import dev.rappel.modules.etcd.version.EtcdVersions;
 import dev.rappel.modules.etcd.version.MinorVersion;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -30,14 +32,13 @@ public final class VersionChangeCheck {
      * @param freeSpaceFactor the free space required in the data directory, as a multiple of the
      *     database size
      */
-    public static List<HostProblem> of(
-            DiscoveredMember member, MinorVersion from, MinorVersion to, double freeSpaceFactor) {
+    public static List<HostProblem> of(Member member, MinorVersion from, MinorVersion to, double freeSpaceFactor) {
         List<HostProblem> found = new ArrayList<>();
         Optional<HostProblem> unusable = member.supervisor().versionRefusal(member);
         if (unusable.isPresent()) {
             return List.of(unusable.get());
         }
-        if (!member.isRoot()) {
+        if (!member.host().isRoot()) {
             found.add(new HostProblem("only root can read the member's state", "add `become: true` to the play"));
         }
         Optional<UnsupportedVersion> unsupported =
@@ -53,7 +54,7 @@ public final class VersionChangeCheck {
                             .formatted(EtcdVersions.OLDEST, EtcdVersions.NEWEST)));
             return found;
         }
-        if (!member.binaries().containsKey("etcd")) {
+        if (member.etcd().isEmpty()) {
             found.add(missingBinary(member));
         }
         readOnlyDirectory(member).ifPresent(found::add);
@@ -77,8 +78,8 @@ public final class VersionChangeCheck {
      * Returns the option problems that would block a later step of the version change. Translates the configuration
      * one minor version at a time, and stops when the result can no longer be predicted.
      */
-    public static List<HostProblem> ofLaterSteps(DiscoveredMember member, MinorVersion first, MinorVersion target) {
-        DiscoveredMember predicted = member;
+    public static List<HostProblem> ofLaterSteps(Member member, MinorVersion first, MinorVersion target) {
+        Member predicted = member;
         for (MinorVersion from = first; !from.equals(target); from = from.towards(target)) {
             MinorVersion to = from.towards(target);
             if (!ConfigTranslator.supports(from, to) || member.isKeptFor(to, from)) {
@@ -107,7 +108,7 @@ public final class VersionChangeCheck {
     }
 
     /** Returns what the restart would refuse once the target version is installed. */
-    private static List<HostProblem> afterTranslation(DiscoveredMember translated, MinorVersion to) {
+    private static List<HostProblem> afterTranslation(Member translated, MinorVersion to) {
         return OptionConflicts.rejectedBy(to, translated.config(to))
                 .map(problem -> new HostProblem("with etcd " + to + ", " + problem.what(), problem.help()))
                 .toList();
@@ -118,15 +119,15 @@ public final class VersionChangeCheck {
     }
 
     /** Reports that the unit does not exist, and how etcd runs on the host instead. */
-    public static HostProblem noUnit(DiscoveredMember member) {
-        OtherEtcdInstances other = member.otherInstances();
+    public static HostProblem noUnit(Member member) {
+        OtherEtcdInstances other = member.host().otherInstances();
         return new HostProblem(other.why(member.unit(), false), other.help());
     }
 
     /** Reports that the unit starts no etcd binary that could be replaced. */
-    public static HostProblem missingBinary(DiscoveredMember member) {
-        OtherEtcdInstances other = member.otherInstances();
-        return member.property(DiscoveredMember.ELSEWHERE).isEmpty()
+    public static HostProblem missingBinary(Member member) {
+        OtherEtcdInstances other = member.host().otherInstances();
+        return !other.anyOnHost() && other.servers().isEmpty()
                 ? new HostProblem(
                         member.unit() + " does not start an etcd binary installed on this host",
                         "point ExecStart at the etcd binary, or at a `docker run` or `podman run` of it")
@@ -134,16 +135,18 @@ public final class VersionChangeCheck {
     }
 
     /** Reports an install directory that is not writable. */
-    public static Optional<HostProblem> readOnlyDirectory(DiscoveredMember member) {
-        return member.readOnlyDirectory()
+    public static Optional<HostProblem> readOnlyDirectory(Member member) {
+        return directories(member)
+                .flatMap(Directories::readOnly)
                 .map(directory -> new HostProblem(
                         "cannot write to " + directory + ", where etcd is installed",
                         "make the directory writable: check for a read-only mount or restrictive file attributes"));
     }
 
     /** Reports a staging directory that is mounted noexec. */
-    public static Optional<HostProblem> noexecDirectory(DiscoveredMember member) {
-        return member.noexecDirectory()
+    public static Optional<HostProblem> noexecDirectory(Member member) {
+        return directories(member)
+                .flatMap(Directories::noexec)
                 .map(directory -> new HostProblem(
                         "cannot run binaries from "
                                 + directory
@@ -156,7 +159,7 @@ public final class VersionChangeCheck {
      * Returns a problem if the only running Kubernetes API server depends on this member. Returns empty if another
      * API server is running, or if no other host has one.
      */
-    public static Optional<HostProblem> lastApiServer(DiscoveredMember member, List<DiscoveredMember> others) {
+    public static Optional<HostProblem> lastApiServer(Member member, List<Member> others) {
         boolean runs = StaticPod.hasApiServer(member).orElse(false);
         List<Boolean> rest = others.stream()
                 .flatMap(other -> StaticPod.hasApiServer(other).stream())
@@ -169,8 +172,8 @@ public final class VersionChangeCheck {
     }
 
     private static void checkDataSpace(
-            DiscoveredMember member, MemberConfig config, double freeSpaceFactor, List<HostProblem> found) {
-        Optional<DiscoveredMember.DataDirectory> data = member.dataDirectory(config);
+            Member member, MemberConfig config, double freeSpaceFactor, List<HostProblem> found) {
+        Optional<DataDirectory> data = member.dataDirectory(config);
         if (data.isEmpty() && config.parseError().isEmpty()) {
             found.add(new HostProblem(
                     "the member's data directory " + config.value("data-dir").orElse("(not configured)")
@@ -186,15 +189,14 @@ public final class VersionChangeCheck {
     }
 
     /** Whether the binaries of this minor version are already staged or installed. */
-    private static boolean isReady(DiscoveredMember member, MinorVersion minor) {
+    private static boolean isReady(Member member, MinorVersion minor) {
         return member.installedMinor().filter(minor::equals).isPresent()
-                || member.staged().entrySet().stream()
+                || member.installation().staged().entrySet().stream()
                         .filter(staged -> staged.getValue().containsKey("etcd"))
                         .anyMatch(staged -> MinorVersion.parse(staged.getKey()).equals(Optional.of(minor)));
     }
 
-    private static void checkBinarySpace(
-            DiscoveredMember member, MinorVersion from, MinorVersion to, List<HostProblem> found) {
+    private static void checkBinarySpace(Member member, MinorVersion from, MinorVersion to, List<HostProblem> found) {
         // In a patch update the target release is unknown here, so assume an upload.
         boolean uploads = from.equals(to) || !isReady(member, to);
         Optional<String> installDirectory = Optional.ofNullable(
@@ -202,13 +204,17 @@ public final class VersionChangeCheck {
                 .filter(etcd -> !etcd.isOf(to))
                 .map(etcd -> etcd.path().replaceFirst("/[^/]*$", ""));
         long needed = uploads ? BINARY_BYTES : INSTALL_BYTES;
-        member.freeBytes().forEach((directory, bytes) -> {
+        directories(member).map(Directories::freeBytes).orElse(Map.of()).forEach((directory, bytes) -> {
             if (bytes < needed && (uploads || installDirectory.equals(Optional.of(directory)))) {
                 found.add(new HostProblem(
                         "only %s free at %s, where binaries are staged or installed".formatted(mib(bytes), directory),
                         "free " + mib(needed)));
             }
         });
+    }
+
+    private static Optional<Directories> directories(Member member) {
+        return member.hostInstallation().map(Installation.Binaries::directories);
     }
 
     private static String mib(long bytes) {

@@ -1,7 +1,7 @@
 package dev.rappel.modules.etcd.host.member;
 
-import dev.rappel.modules.etcd.cluster.EtcdContainer;
 import dev.rappel.modules.etcd.config.ImageEdit;
+import dev.rappel.modules.etcd.probe.EtcdContainer;
 import java.util.Optional;
 
 /** Names who changes a member's version where Rappel does not. */
@@ -9,7 +9,7 @@ final class VersionOwner {
     private VersionOwner() {}
 
     /** Returns why the image of a container cannot be changed. */
-    static Optional<HostProblem> ofContainer(DiscoveredMember member, MemberContainer container) {
+    static Optional<HostProblem> ofContainer(Member member, MemberContainer container) {
         EtcdContainer current = container.current();
         if (container.next().isPresent()) {
             return ContainerDataCheck.ofEdit(member)
@@ -49,7 +49,7 @@ final class VersionOwner {
     }
 
     /** Tries an edit, with a tag that keeps the form of the current one. */
-    private static Optional<HostProblem> uneditable(DiscoveredMember member, String image) {
+    private static Optional<HostProblem> uneditable(Member member, String image) {
         String other = ImageName.withVersion(image, "0.0.0", "v%s");
         return ImageEdit.of(member.sources(), other).isPresent()
                 ? Optional.empty()

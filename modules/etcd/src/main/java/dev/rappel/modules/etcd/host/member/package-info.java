@@ -4,7 +4,8 @@
  * <p>{@code MemberDiscovery} discovers a host's member in one round trip, however it is run. Modules change a member
  * only through its {@code Supervisor}: {@code SystemdUnit} for a unit, {@code StaticPod} for a kubelet,
  * {@code ContainerUnit} and {@code StandaloneContainer} for Docker and Podman. Supporting another way to run etcd takes
- * three things: detection in {@code discover.sh}, a {@code Supervisor}, and a {@code VersionReplacement} that installs
+ * three things: detection in {@code deployment.sh} with a {@code Deployment},
+ * a {@code Supervisor}, and a {@code VersionReplacement} that installs
  * another version.
  *
  * <p>A member in a container has two descriptions. {@code EtcdContainer} is the one that runs, as {@code containers.sh}

@@ -21,12 +21,13 @@ import dev.rappel.modules.etcd.host.binary.BinaryModule;
 import dev.rappel.modules.etcd.host.member.BinaryVersionCache;
 import dev.rappel.modules.etcd.host.member.CheckedTranslation;
 import dev.rappel.modules.etcd.host.member.ConfigFileInstaller;
-import dev.rappel.modules.etcd.host.member.DiscoveredMember;
-import dev.rappel.modules.etcd.host.member.DiscoveredMember.FoundText;
 import dev.rappel.modules.etcd.host.member.HostProblem;
+import dev.rappel.modules.etcd.host.member.Member;
 import dev.rappel.modules.etcd.host.member.MemberDiscovery;
+import dev.rappel.modules.etcd.host.member.MemberFile;
 import dev.rappel.modules.etcd.host.member.MemberScripts;
 import dev.rappel.modules.etcd.host.member.PreviousMinorConfig;
+import dev.rappel.modules.etcd.host.member.TranslatedFile;
 import dev.rappel.modules.etcd.host.start.PlannedConfigFiles;
 import dev.rappel.modules.etcd.version.EtcdVersions;
 import dev.rappel.modules.etcd.version.MinorVersion;
@@ -40,7 +41,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /** Translates a member's configuration for an adjacent minor version. */
-public final class ConfigTranslationModule implements Module<ConfigTranslationArguments, DiscoveredMember> {
+public final class ConfigTranslationModule implements Module<ConfigTranslationArguments, Member> {
     public static final ModuleSpec<ConfigTranslationArguments> SPEC = ModuleSpec.of(
                     "etcd.config", ConfigTranslationArguments.class, """
                     Translates the member's configuration for another minor version: unit, drop-ins, \
@@ -70,7 +71,7 @@ public final class ConfigTranslationModule implements Module<ConfigTranslationAr
     }
 
     @Override
-    public ObservationMethod<DiscoveredMember> observe(ModuleCall<ConfigTranslationArguments> call) {
+    public ObservationMethod<Member> observe(ModuleCall<ConfigTranslationArguments> call) {
         String unit = call.args().unit();
         return new ObservationMethod.Scripted<>(discovery.query(unit), reply -> discovery.answer(unit, reply));
     }
@@ -80,14 +81,13 @@ public final class ConfigTranslationModule implements Module<ConfigTranslationAr
      * are partly read from its process.
      */
     @Override
-    public DiscoveredMember predict(
-            DiscoveredMember observed, ModuleCall<ConfigTranslationArguments> call, List<Act> earlier) {
-        DiscoveredMember edited = PlannedConfigFiles.afterAll(observed, earlier);
+    public Member predict(Member observed, ModuleCall<ConfigTranslationArguments> call, List<Act> earlier) {
+        Member edited = PlannedConfigFiles.afterAll(observed, earlier);
         return PlannedUnitState.runsAfter(earlier, observed.unit()).orElse(true) ? edited : edited.stopped();
     }
 
     @Override
-    public Change<DiscoveredMember> diff(DiscoveredMember member, ModuleCall<ConfigTranslationArguments> call) {
+    public Change<Member> diff(Member member, ModuleCall<ConfigTranslationArguments> call) {
         Optional<HostProblem> refusal = member.supervisor().versionRefusal(member);
         if (refusal.isPresent()) {
             return refusal.get().blocked();
@@ -136,12 +136,12 @@ public final class ConfigTranslationModule implements Module<ConfigTranslationAr
         return new Change.Some<>(acts, ConfigFileInstaller.promised(member, translation), Set.of());
     }
 
-    private static Change<DiscoveredMember> restored(
-            DiscoveredMember member, PreviousMinorConfig before, MinorVersion from, MinorVersion to) {
+    private static Change<Member> restored(
+            Member member, PreviousMinorConfig before, MinorVersion from, MinorVersion to) {
         List<Act> acts = new ArrayList<>();
-        for (DiscoveredMember.TranslatedFile past : before.files()) {
-            Optional<FoundText> now = ConfigFileInstaller.found(member, past.path());
-            String text = now.map(FoundText::text).orElse("");
+        for (TranslatedFile past : before.files()) {
+            Optional<MemberFile> now = ConfigFileInstaller.found(member, past.path());
+            String text = now.map(MemberFile::text).orElse("");
             boolean existedBefore = past.before().isPresent();
             acts.add(new Act(
                     existedBefore ? Act.Kind.CHANGE : Act.Kind.REMOVE,
@@ -156,14 +156,13 @@ public final class ConfigTranslationModule implements Module<ConfigTranslationAr
         return acts.isEmpty() ? new Change.None<>() : new Change.Some<>(acts, before.restored(member), Set.of());
     }
 
-    private static List<Step> remove(DiscoveredMember member, String path) {
+    private static List<Step> remove(Member member, String path) {
         List<Step> steps = new ArrayList<>(ConfigFileInstaller.beforeChange(member, path));
         steps.add(MemberScripts.run("gone.sh", TIMEOUT, path));
         return steps;
     }
 
-    private static List<Step> putBack(
-            DiscoveredMember member, DiscoveredMember.TranslatedFile past, String text, MinorVersion from) {
+    private static List<Step> putBack(Member member, TranslatedFile past, String text, MinorVersion from) {
         List<Step> steps = new ArrayList<>(ConfigFileInstaller.beforeChange(member, past.path()));
         steps.add(backUp(past.path(), from));
         steps.add(ConfigFileInstaller.put(past.path(), text, ConfigFileInstaller.found(member, past.path())));
@@ -173,7 +172,7 @@ public final class ConfigTranslationModule implements Module<ConfigTranslationAr
 
     /** Returns the steps that back up a file and record its translation, for a rollback. */
     private static List<Step> backupSteps(
-            DiscoveredMember member, FileChange file, MinorVersion from, MinorVersion to, boolean begun) {
+            Member member, FileChange file, MinorVersion from, MinorVersion to, boolean begun) {
         String notes = NOTES + member.unit() + "." + from;
         String sum = Sha256.of(file.after().getBytes(StandardCharsets.UTF_8));
         Step note =
@@ -203,15 +202,12 @@ public final class ConfigTranslationModule implements Module<ConfigTranslationAr
     }
 
     @Override
-    public Undo undo(
-            DiscoveredMember before,
-            ModuleCall<ConfigTranslationArguments> call,
-            Change.Some<DiscoveredMember> change) {
+    public Undo undo(Member before, ModuleCall<ConfigTranslationArguments> call, Change.Some<Member> change) {
         return ConfigFileInstaller.undo(before, change.acts());
     }
 
     @Override
-    public Value.MapValue result(DiscoveredMember member, ModuleCall<ConfigTranslationArguments> call) {
+    public Value.MapValue result(Member member, ModuleCall<ConfigTranslationArguments> call) {
         String file = from(member, call)
                 .filter(m -> ConfigTranslator.supports(m, m))
                 .flatMap(m -> member.config(m).configFile())
@@ -219,7 +215,7 @@ public final class ConfigTranslationModule implements Module<ConfigTranslationAr
         return new ResultBuilder().put("config_file", file).fields();
     }
 
-    private static Optional<MinorVersion> from(DiscoveredMember member, ModuleCall<ConfigTranslationArguments> call) {
+    private static Optional<MinorVersion> from(Member member, ModuleCall<ConfigTranslationArguments> call) {
         return call.args().from().or(member::installed).map(MinorVersion::of);
     }
 
@@ -228,15 +224,15 @@ public final class ConfigTranslationModule implements Module<ConfigTranslationAr
      * restored, and may lack some of the original options.
      */
     @Override
-    public Optional<Message> message(DiscoveredMember member, ModuleCall<ConfigTranslationArguments> call) {
+    public Optional<Message> message(Member member, ModuleCall<ConfigTranslationArguments> call) {
         MinorVersion to = MinorVersion.of(call.args().to());
         Optional<MinorVersion> from = from(member, call);
         if (from.isEmpty() || PreviousMinorConfig.of(member, from.get(), to).isPresent()) {
             return Optional.empty();
         }
-        List<DiscoveredMember.TranslatedFile> written = PreviousMinorConfig.written(member, from.get(), to);
+        List<TranslatedFile> written = PreviousMinorConfig.written(member, from.get(), to);
         List<String> lost = written.stream()
-                .filter(DiscoveredMember.TranslatedFile::lost)
+                .filter(TranslatedFile::lost)
                 .map(p -> backupPath(p.path(), to))
                 .toList();
         if (!lost.isEmpty()) {
@@ -249,7 +245,7 @@ public final class ConfigTranslationModule implements Module<ConfigTranslationAr
         List<String> kept = written.stream()
                 .filter(p -> p.before().isPresent())
                 .filter(p -> !ConfigFileInstaller.found(member, p.path())
-                        .map(FoundText::text)
+                        .map(MemberFile::text)
                         .equals(p.before()))
                 .map(p -> backupPath(p.path(), to))
                 .toList();

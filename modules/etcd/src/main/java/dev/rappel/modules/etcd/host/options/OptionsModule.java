@@ -20,9 +20,9 @@ import dev.rappel.modules.etcd.config.OptionResourceCosts;
 import dev.rappel.modules.etcd.config.OptionSetter;
 import dev.rappel.modules.etcd.host.member.BinaryVersionCache;
 import dev.rappel.modules.etcd.host.member.ConfigFileInstaller;
-import dev.rappel.modules.etcd.host.member.DiscoveredMember;
-import dev.rappel.modules.etcd.host.member.DiscoveredMember.DataDirectory;
+import dev.rappel.modules.etcd.host.member.DataDirectory;
 import dev.rappel.modules.etcd.host.member.HostProblem;
+import dev.rappel.modules.etcd.host.member.Member;
 import dev.rappel.modules.etcd.host.member.MemberDiscovery;
 import dev.rappel.modules.etcd.host.member.VersionChangeCheck;
 import dev.rappel.modules.etcd.host.peer.PeerUrlCheck;
@@ -33,7 +33,6 @@ import dev.rappel.modules.etcd.version.MinorVersion;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -48,20 +47,16 @@ public final class OptionsModule implements ResultlessModule<OptionsArguments, O
      * @param lifted what may still shrink the database
      */
     record State(
-            DiscoveredMember member,
+            Member member,
             Optional<ListedMember> listed,
             Optional<String> rejection,
             Optional<HostProblem> denial,
             Change.Lifted lifted) {
-        State(
-                DiscoveredMember member,
-                Optional<ListedMember> listed,
-                Optional<String> rejection,
-                Optional<HostProblem> denial) {
+        State(Member member, Optional<ListedMember> listed, Optional<String> rejection, Optional<HostProblem> denial) {
             this(member, listed, rejection, denial, Change.Lifted.BY_ACTS);
         }
 
-        State with(DiscoveredMember other) {
+        State with(Member other) {
             return new State(other, listed, rejection, denial, lifted);
         }
     }
@@ -73,7 +68,7 @@ public final class OptionsModule implements ResultlessModule<OptionsArguments, O
     @FunctionalInterface
     public interface PeerCheck {
         Optional<HostProblem> denial(
-                HostAccess host, DiscoveredMember member, MemberAccessByHost connections, List<String> peerUrls)
+                HostAccess host, Member member, MemberAccessByHost connections, List<String> peerUrls)
                 throws Failure, InterruptedException;
     }
 
@@ -110,7 +105,7 @@ public final class OptionsModule implements ResultlessModule<OptionsArguments, O
     }
 
     private State observe(HostAccess host, ModuleCall<OptionsArguments> call) throws Failure, InterruptedException {
-        DiscoveredMember member = discovery.on(host, call.args().access().unit());
+        Member member = discovery.on(host, call.args().access().unit());
         Map<String, String> options = call.args().options();
         Optional<MinorVersion> minor = member.supportedMinor();
         Optional<ConfigTranslation> translation = minor.map(m -> OptionSetter.set(member.config(m), m, options, ""))
@@ -132,10 +127,7 @@ public final class OptionsModule implements ResultlessModule<OptionsArguments, O
                 options.containsKey(PeerUrlCheck.OPTION)
                         ? PeerUrlCheck.listed(host, connections, call.args().wantedPeerUrls())
                         : Optional.empty(),
-                BinaryTrial.rejection(
-                        host,
-                        Objects.requireNonNull(member.binaries().get("etcd")).path(),
-                        flags),
+                BinaryTrial.rejection(host, member.etcd().orElseThrow().location(), flags),
                 peerCheck.denial(host, member, connections, call.args().wantedPeerUrls()));
     }
 
@@ -151,7 +143,7 @@ public final class OptionsModule implements ResultlessModule<OptionsArguments, O
 
     @Override
     public Change<State> diff(State state, ModuleCall<OptionsArguments> call) {
-        DiscoveredMember member = state.member();
+        Member member = state.member();
         Optional<HostProblem> refusal = member.supervisor().refusal(member);
         if (refusal.isPresent()) {
             return refusal.get().blocked();
@@ -196,7 +188,7 @@ public final class OptionsModule implements ResultlessModule<OptionsArguments, O
                     "choose a larger quota-backend-bytes, or shrink the database first: etcd-defrag.yml",
                     state.lifted());
         }
-        DiscoveredMember predicted = ConfigFileInstaller.promised(member, translation);
+        Member predicted = ConfigFileInstaller.promised(member, translation);
         Optional<HostProblem> moved = state.listed()
                 .flatMap(listed -> PeerUrlCheck.problem(
                         listed,
@@ -209,7 +201,7 @@ public final class OptionsModule implements ResultlessModule<OptionsArguments, O
         List<Act> acts = new ArrayList<>();
         acts.add(ConfigFileInstaller.check(
                 member.installed().orElseThrow().written(),
-                Objects.requireNonNull(member.binaries().get("etcd")).path(),
+                member.etcd().orElseThrow().location(),
                 translation));
         for (FileChange file : translation.files()) {
             acts.add(ConfigFileInstaller.write(member, translation, file, List.of())

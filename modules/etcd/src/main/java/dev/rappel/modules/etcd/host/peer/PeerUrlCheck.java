@@ -5,11 +5,10 @@ import dev.rappel.engine.text.Failure;
 import dev.rappel.modules.Failures;
 import dev.rappel.modules.etcd.cluster.MemberAccessByHost;
 import dev.rappel.modules.etcd.cluster.MemberConnector;
-import dev.rappel.modules.etcd.cluster.ProcessOptionsReader;
 import dev.rappel.modules.etcd.config.ConfigSetting;
 import dev.rappel.modules.etcd.config.MemberConfig;
-import dev.rappel.modules.etcd.host.member.DiscoveredMember;
 import dev.rappel.modules.etcd.host.member.HostProblem;
+import dev.rappel.modules.etcd.host.member.Member;
 import dev.rappel.modules.etcd.rpc.Endpoint;
 import dev.rappel.modules.etcd.rpc.EtcdClient;
 import dev.rappel.modules.etcd.rpc.ListedMember;
@@ -55,12 +54,11 @@ public final class PeerUrlCheck {
     }
 
     /** Returns the peer listeners of the running process if they differ from those of this configuration. */
-    public static Optional<String> replacedListenUrls(DiscoveredMember member, MemberConfig config) {
+    public static Optional<String> replacedListenUrls(Member member, MemberConfig config) {
         return member.process()
                 .filter(_ ->
                         config.configFile().isEmpty() && config.parseError().isEmpty())
-                .map(process -> ProcessOptionsReader.of(process.command(), process.environment())
-                        .getOrDefault(OPTION, DEFAULT))
+                .map(process -> process.options().getOrDefault(OPTION, DEFAULT))
                 .filter(urls -> !urls.equals(listenUrls(config)));
     }
 

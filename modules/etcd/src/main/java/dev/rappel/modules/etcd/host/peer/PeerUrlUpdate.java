@@ -12,8 +12,8 @@ import dev.rappel.modules.etcd.cluster.ClusterSurvey;
 import dev.rappel.modules.etcd.cluster.MemberAccessByHost;
 import dev.rappel.modules.etcd.cluster.MemberConnector;
 import dev.rappel.modules.etcd.cluster.Poller;
-import dev.rappel.modules.etcd.host.member.DiscoveredMember;
 import dev.rappel.modules.etcd.host.member.HostProblem;
+import dev.rappel.modules.etcd.host.member.Member;
 import dev.rappel.modules.etcd.host.member.MemberDiscovery;
 import dev.rappel.modules.etcd.rpc.Endpoint;
 import dev.rappel.modules.etcd.rpc.EtcdClient;
@@ -35,8 +35,7 @@ import java.util.stream.Stream;
  *
  * @param wanted empty to leave the list alone
  */
-public record PeerUrlUpdate(
-        HostAccess host, MemberAccessByHost connections, DiscoveredMember member, List<String> wanted) {
+public record PeerUrlUpdate(HostAccess host, MemberAccessByHost connections, Member member, List<String> wanted) {
     /** A member that has fallen far behind needs a snapshot, which the leader sends only to its listed URL. */
     private static final Duration CATCH_UP_TIME = Duration.ofSeconds(10);
 
@@ -47,7 +46,7 @@ public record PeerUrlUpdate(
             "include the hosts of all members, and check them with etcd-health.yml");
 
     /** Returns the list's entry for a host's member. One that is down is identified by its name. */
-    public static Optional<ListedMember> entry(ClusterState cluster, String host, DiscoveredMember member) {
+    public static Optional<ListedMember> entry(ClusterState cluster, String host, Member member) {
         Optional<Long> id = cluster.on(host).map(answered -> answered.status().id());
         List<ListedMember> candidates = cluster.listed().stream()
                 .filter(listed -> id.map(known -> known == listed.id())
@@ -131,7 +130,7 @@ public record PeerUrlUpdate(
     }
 
     /** Files that already listen on HTTPS are written only after the member has been restarted with the CA. */
-    private static boolean runsWithPeerCa(DiscoveredMember peer) {
+    private static boolean runsWithPeerCa(Member peer) {
         return peer.option("peer-trusted-ca-file").isPresent()
                 && (!peer.runsOldConfig()
                         || peer.option("listen-peer-urls").orElse("").contains("https://"));

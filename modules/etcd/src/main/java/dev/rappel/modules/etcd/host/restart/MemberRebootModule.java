@@ -16,7 +16,7 @@ import dev.rappel.engine.value.Value;
 import dev.rappel.modules.DelegatedCalls;
 import dev.rappel.modules.DisruptingModule;
 import dev.rappel.modules.etcd.host.member.BinaryVersionCache;
-import dev.rappel.modules.etcd.host.member.DiscoveredMember;
+import dev.rappel.modules.etcd.host.member.Member;
 import dev.rappel.modules.etcd.host.member.PlannedMemberStart;
 import dev.rappel.modules.etcd.leadership.LeadershipTransfer;
 import dev.rappel.modules.etcd.rpc.MemberAlarm;
@@ -109,7 +109,7 @@ public final class MemberRebootModule implements DisruptingModule<MemberRebootAr
 
     private Change<State> diff(State state, ModuleCall<MemberRebootArguments> call, Change.Some<BootState> some) {
 
-        DiscoveredMember member = state.member().member();
+        Member member = state.member().member();
         return switch (start.diff(state.member(), member(call))) {
             case Change.Blocked<RestartNeed>(String why, String help, Change.Lifted lifted) ->
                 new Change.Blocked<>(why, help, lifted);

@@ -33,15 +33,15 @@ import dev.rappel.modules.etcd.cluster.ClusterSurvey;
 import dev.rappel.modules.etcd.cluster.JournalExplainer;
 import dev.rappel.modules.etcd.cluster.MemberAccessByHost;
 import dev.rappel.modules.etcd.cluster.MemberConnector;
-import dev.rappel.modules.etcd.cluster.OtherEtcdInstances;
+import dev.rappel.modules.etcd.host.member.Artifact;
 import dev.rappel.modules.etcd.host.member.BinaryVersionCache;
-import dev.rappel.modules.etcd.host.member.DiscoveredMember;
+import dev.rappel.modules.etcd.host.member.EtcdProcess;
 import dev.rappel.modules.etcd.host.member.HostProblem;
+import dev.rappel.modules.etcd.host.member.Member;
 import dev.rappel.modules.etcd.host.member.MemberDiscovery;
 import dev.rappel.modules.etcd.host.member.MemberScripts;
 import dev.rappel.modules.etcd.host.member.MemberTimeouts;
 import dev.rappel.modules.etcd.host.member.PlannedMemberStart;
-import dev.rappel.modules.etcd.host.member.Supervisor;
 import dev.rappel.modules.etcd.host.options.KeepsStartConditions;
 import dev.rappel.modules.etcd.host.options.OptionsModule;
 import dev.rappel.modules.etcd.host.peer.PeerConnections;
@@ -52,6 +52,8 @@ import dev.rappel.modules.etcd.host.start.StartChecks;
 import dev.rappel.modules.etcd.host.start.StartFindings;
 import dev.rappel.modules.etcd.host.start.Waivers;
 import dev.rappel.modules.etcd.leadership.LeadershipTransfer;
+import dev.rappel.modules.etcd.probe.Deployment;
+import dev.rappel.modules.etcd.probe.OtherEtcdInstances;
 import dev.rappel.modules.etcd.rpc.EtcdClient;
 import dev.rappel.modules.etcd.rpc.EtcdError;
 import dev.rappel.modules.etcd.rpc.MemberAlarm;
@@ -117,7 +119,7 @@ public final class MemberRestartModule implements DisruptingModule<MemberRestart
     }
 
     RestartNeed inspect(HostAccess host, ModuleCall<MemberRestartArguments> call) throws Failure, InterruptedException {
-        DiscoveredMember member = discovery.on(host, call.args().access().unit());
+        Member member = discovery.on(host, call.args().access().unit());
         List<String> peerUrls = call.args().wantedPeerUrls();
         RestartNeed state = RestartNeed.of(member);
         // A run that was killed between the restart and the update repeats both, so that one guard check covers them.
@@ -125,7 +127,7 @@ public final class MemberRestartModule implements DisruptingModule<MemberRestart
             state = new RestartNeed(member, false, true);
         }
         if (call.args().readOnly()) {
-            return state.isFresh() || !member.isUnit()
+            return state.isFresh() || !member.isDeployed()
                     ? state
                     : state.withHindrance(
                             check(host, member, call).blocker(call.args().waivers()));
@@ -137,8 +139,7 @@ public final class MemberRestartModule implements DisruptingModule<MemberRestart
     }
 
     /** Makes the start checks where no act of this module follows. The service guard makes them before its acts. */
-    private static StartFindings check(
-            HostAccess host, DiscoveredMember member, ModuleCall<MemberRestartArguments> call)
+    private static StartFindings check(HostAccess host, Member member, ModuleCall<MemberRestartArguments> call)
             throws Failure, InterruptedException {
         return StartChecks.run(
                 host,
@@ -150,7 +151,7 @@ public final class MemberRestartModule implements DisruptingModule<MemberRestart
 
     /** Returns why the guards would deny the restart, apart from the quorum, which the plan asks them about. */
     public static Optional<HostProblem> plannedDenial(
-            HostAccess host, DiscoveredMember member, MemberAccessByHost connections, List<String> peerUrls)
+            HostAccess host, Member member, MemberAccessByHost connections, List<String> peerUrls)
             throws Failure, InterruptedException {
         // In a run the guards make these queries, right before the restart.
         if (!host.isPlanning() || member.process().isEmpty()) {
@@ -176,7 +177,7 @@ public final class MemberRestartModule implements DisruptingModule<MemberRestart
     /** Predicts whether the member needs a restart once earlier tasks have changed its binary or configuration. */
     @Override
     public RestartNeed predict(RestartNeed observed, ModuleCall<MemberRestartArguments> call, List<Act> earlier) {
-        DiscoveredMember member = observed.member();
+        Member member = observed.member();
         String dropIns = "/etc/systemd/system/" + member.unit() + ".d/";
         boolean restarted = false;
         boolean stopped = false;
@@ -195,11 +196,14 @@ public final class MemberRestartModule implements DisruptingModule<MemberRestart
                 binaryChanged = false;
                 config = false;
             }
-            DiscoveredMember.Binary etcd = member.binaries().get("etcd");
-            binaryChanged |= etcd != null && etcd.path().equals(subject);
+
+            binaryChanged |= member.etcd()
+                    .map(Artifact::location)
+                    .filter(subject::equals)
+                    .isPresent();
 
             config |= subject.startsWith(dropIns)
-                    || member.texts().stream().anyMatch(t -> t.path().equals(subject));
+                    || member.files().stream().anyMatch(t -> t.path().equals(subject));
         }
         Optional<RestartNeed.Denial> denial = observed.denial()
                 .or(() -> earlier.stream()
@@ -224,7 +228,7 @@ public final class MemberRestartModule implements DisruptingModule<MemberRestart
 
     @Override
     public Change<RestartNeed> diff(RestartNeed state, ModuleCall<MemberRestartArguments> call) {
-        DiscoveredMember member = state.member();
+        Member member = state.member();
         Optional<HostProblem> refusal = member.supervisor().refusal(member);
         if (refusal.isPresent()) {
             return refusal.get().blocked();
@@ -240,8 +244,8 @@ public final class MemberRestartModule implements DisruptingModule<MemberRestart
                     denial.problem().what(), denial.problem().help(), denial.lifted());
         }
         boolean runs = state.started() || member.process().isPresent();
-        if (!runs && member.property("ActiveState").equals("active")) {
-            OtherEtcdInstances other = member.otherInstances();
+        if (!runs && member.activity().isActive()) {
+            OtherEtcdInstances other = member.host().otherInstances();
             return new Change.Blocked<>(other.why(member.unit(), true), other.help());
         }
         Disruption.Target target = member.supervisor().target(member);
@@ -263,9 +267,8 @@ public final class MemberRestartModule implements DisruptingModule<MemberRestart
                 List.of(act), new RestartNeed(member, false, false), Set.of("pid", "version", "fresh"));
     }
 
-    static String dependents(DiscoveredMember member) {
-        return DependentUnits.describe(
-                member.property(DiscoveredMember.DEPENDENTS).lines().toList());
+    static String dependents(Member member) {
+        return DependentUnits.describe(member.dependents());
     }
 
     private static String reason(RestartNeed state) {
@@ -480,12 +483,7 @@ public final class MemberRestartModule implements DisruptingModule<MemberRestart
                                 .filter(_ -> !state.isFresh())
                                 .map(HostProblem::toString)
                                 .orElse(""))
-                .put(
-                        "pid",
-                        state.member()
-                                .process()
-                                .map(DiscoveredMember.RunningMember::pid)
-                                .orElse(0L))
+                .put("pid", state.member().process().map(EtcdProcess::pid).orElse(0L))
                 .fields();
     }
 
@@ -495,7 +493,7 @@ public final class MemberRestartModule implements DisruptingModule<MemberRestart
      */
     @Override
     public Duration settlingTime(RestartNeed state, ModuleCall<MemberRestartArguments> call) {
-        DiscoveredMember member = state.member();
+        Member member = state.member();
         return member.isStarting()
                 ? MemberTimeouts.of(member, call.args().deadline()).start()
                 : Duration.ZERO;
@@ -510,18 +508,18 @@ public final class MemberRestartModule implements DisruptingModule<MemberRestart
     /** The unit shows a crash only if it has a main process, which a pod or a detached container does not give it. */
     @Override
     public Optional<ServiceInstance> service(RestartNeed state, ModuleCall<MemberRestartArguments> call) {
-        DiscoveredMember member = state.member();
-        ServiceInstance unit = ServiceInstance.ofUnit(member.unit(), member::property);
-        boolean inUnit = member.supervisor().equals(Supervisor.UNIT)
-                || member.supervisor().equals(Supervisor.CONTAINER_UNIT);
-        return process(state, call)
-                .map(process -> inUnit && unit.needsProcess() ? unit : ServiceInstance.ofProcess(process));
+        Optional<ServiceInstance> unit = state.member()
+                .deployment()
+                .unit()
+                .map(Deployment.Unit::instance)
+                .filter(ServiceInstance::needsProcess);
+        return process(state, call).map(process -> unit.orElseGet(() -> ServiceInstance.ofProcess(process)));
     }
 
     /** With {@code read_only}, lists the changed files or warns about a wrapper script. */
     @Override
     public Optional<Message> message(RestartNeed state, ModuleCall<MemberRestartArguments> call) {
-        DiscoveredMember member = state.member();
+        Member member = state.member();
         List<String> newer = member.newer();
         Optional<String> script = member.opaqueScript();
         if (!call.args().readOnly() || member.process().isEmpty()) {

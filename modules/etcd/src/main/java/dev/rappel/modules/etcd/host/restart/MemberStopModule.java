@@ -16,14 +16,15 @@ import dev.rappel.modules.DisruptingModule;
 import dev.rappel.modules.Outputs;
 import dev.rappel.modules.ResultBuilder;
 import dev.rappel.modules.etcd.cluster.JournalExplainer;
-import dev.rappel.modules.etcd.cluster.OtherEtcdInstances;
 import dev.rappel.modules.etcd.host.member.BinaryVersionCache;
-import dev.rappel.modules.etcd.host.member.DiscoveredMember;
 import dev.rappel.modules.etcd.host.member.HostProblem;
+import dev.rappel.modules.etcd.host.member.Member;
 import dev.rappel.modules.etcd.host.member.MemberDiscovery;
 import dev.rappel.modules.etcd.host.member.MemberScripts;
 import dev.rappel.modules.etcd.host.member.MemberTimeouts;
 import dev.rappel.modules.etcd.host.member.VersionChangeCheck;
+import dev.rappel.modules.etcd.probe.Activity;
+import dev.rappel.modules.etcd.probe.OtherEtcdInstances;
 import dev.rappel.modules.systemd.PlannedUnitState;
 import java.time.Duration;
 import java.util.List;
@@ -38,7 +39,7 @@ public final class MemberStopModule implements DisruptingModule<MemberStopArgume
      *
      * @param running whether its unit is up, starting or still stopping, now or after earlier tasks
      */
-    public record State(DiscoveredMember member, boolean running) {}
+    public record State(Member member, boolean running) {}
 
     public static final ModuleSpec<MemberStopArguments> SPEC = ModuleSpec.of(
                     "etcd.stop", MemberStopArguments.class, """
@@ -72,14 +73,13 @@ public final class MemberStopModule implements DisruptingModule<MemberStopArgume
         return new ObservationMethod.Scripted<>(discovery.query(unit), reply -> state(discovery.answer(unit, reply)));
     }
 
-    static State state(DiscoveredMember member) {
-        return new State(
-                member, member.isStarting() || !member.property("ActiveState").matches("inactive|failed"));
+    static State state(Member member) {
+        return new State(member, member.isStarting() || !member.activity().isDown());
     }
 
     @Override
     public State predict(State observed, ModuleCall<MemberStopArguments> call, List<Act> earlier) {
-        DiscoveredMember member = observed.member();
+        Member member = observed.member();
         return PlannedUnitState.runsAfter(earlier, member.unit())
                 .map(running -> new State(member, running))
                 .orElse(observed);
@@ -87,19 +87,19 @@ public final class MemberStopModule implements DisruptingModule<MemberStopArgume
 
     @Override
     public Change<State> diff(State state, ModuleCall<MemberStopArguments> call) {
-        DiscoveredMember member = state.member();
-        if (!member.isUnit()) {
+        Member member = state.member();
+        if (!member.isDeployed()) {
             return VersionChangeCheck.noUnit(member).blocked();
         }
         if (!state.running()) {
             return new Change.None<>();
         }
         Optional<HostProblem> refusal = member.supervisor().refusal(member);
-        if ((member.isPod() || member.container().isPresent()) && refusal.isPresent()) {
+        if (member.isContained() && refusal.isPresent()) {
             return refusal.get().blocked();
         }
-        if (member.process().isEmpty() && member.property("ActiveState").equals("active")) {
-            OtherEtcdInstances other = member.otherInstances();
+        if (member.process().isEmpty() && member.activity().isActive()) {
+            OtherEtcdInstances other = member.host().otherInstances();
             return new Change.Blocked<>(other.why(member.unit(), true), other.help());
         }
         return new Change.Some<>(
@@ -107,7 +107,7 @@ public final class MemberStopModule implements DisruptingModule<MemberStopArgume
     }
 
     /** Returns the act that stops a running member until something starts it. */
-    static Act stop(DiscoveredMember member, Optional<Duration> deadline) {
+    static Act stop(Member member, Optional<Duration> deadline) {
         Step stop = member.supervisor().stop(member, MemberTimeouts.of(member, deadline));
         return Act.quiet(
                         Act.Kind.INTERRUPT, member.displayName(), "stop" + MemberRestartModule.dependents(member), stop)
@@ -118,7 +118,7 @@ public final class MemberStopModule implements DisruptingModule<MemberStopArgume
                         new PlannedUnitState(member.unit(), false)));
     }
 
-    private static MemberTimeouts timeouts(DiscoveredMember member, ModuleCall<MemberStopArguments> call) {
+    private static MemberTimeouts timeouts(Member member, ModuleCall<MemberStopArguments> call) {
         return MemberTimeouts.of(member, call.args().deadline());
     }
 
@@ -132,16 +132,14 @@ public final class MemberStopModule implements DisruptingModule<MemberStopArgume
 
     @Override
     public Duration settlingTime(State state, ModuleCall<MemberStopArguments> call) {
-        DiscoveredMember member = state.member();
-        return member.property("ActiveState").equals("deactivating")
-                ? timeouts(member, call).stop()
-                : Duration.ZERO;
+        Member member = state.member();
+        return member.activity() == Activity.STOPPING ? timeouts(member, call).stop() : Duration.ZERO;
     }
 
     /** Stops whatever a later task started, then starts the member from the restored files. */
     @Override
     public Undo undo(State before, ModuleCall<MemberStopArguments> call, Change.Some<State> change) {
-        DiscoveredMember member = before.member();
+        Member member = before.member();
         return member.supervisor().undoStart(member, timeouts(member, call));
     }
 

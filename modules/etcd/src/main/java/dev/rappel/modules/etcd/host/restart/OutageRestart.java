@@ -9,7 +9,7 @@ import dev.rappel.engine.module.ScriptResult;
 import dev.rappel.engine.module.Step;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.modules.etcd.cluster.JournalExplainer;
-import dev.rappel.modules.etcd.host.member.DiscoveredMember;
+import dev.rappel.modules.etcd.host.member.Member;
 import dev.rappel.modules.etcd.host.member.MemberScripts;
 import dev.rappel.modules.etcd.host.member.MemberTimeouts;
 import dev.rappel.modules.systemd.PlannedUnitState;
@@ -24,7 +24,7 @@ import java.util.Optional;
 public final class OutageRestart {
     private OutageRestart() {}
 
-    public static Act act(DiscoveredMember member, Optional<Duration> deadline, String description) {
+    public static Act act(Member member, Optional<Duration> deadline, String description) {
         return Act.quiet(
                         Act.Kind.INTERRUPT,
                         member.unit(),

@@ -2,8 +2,8 @@ package dev.rappel.modules.etcd.host.restart;
 
 import dev.rappel.engine.module.Act;
 import dev.rappel.engine.module.Change;
-import dev.rappel.modules.etcd.host.member.DiscoveredMember;
 import dev.rappel.modules.etcd.host.member.HostProblem;
+import dev.rappel.modules.etcd.host.member.Member;
 import dev.rappel.modules.etcd.host.options.KeepsStartConditions;
 import java.util.List;
 import java.util.Optional;
@@ -20,7 +20,7 @@ import java.util.Optional;
  * @param denial why the guards would deny the restart in the present state of the cluster
  */
 public record RestartNeed(
-        DiscoveredMember member,
+        Member member,
         boolean oldBinary,
         boolean oldConfig,
         Optional<HostProblem> hindrance,
@@ -39,11 +39,11 @@ public record RestartNeed(
         }
     }
 
-    RestartNeed(DiscoveredMember member, boolean oldBinary, boolean oldConfig) {
+    RestartNeed(Member member, boolean oldBinary, boolean oldConfig) {
         this(member, oldBinary, oldConfig, Optional.empty(), false, Optional.empty());
     }
 
-    public static RestartNeed of(DiscoveredMember member) {
+    public static RestartNeed of(Member member) {
         return new RestartNeed(member, member.runsOldBinary(), member.runsOldConfig());
     }
 

@@ -15,7 +15,7 @@ import dev.rappel.modules.Outputs;
 import dev.rappel.modules.ResultBuilder;
 import dev.rappel.modules.etcd.auth.EmptyPasswords;
 import dev.rappel.modules.etcd.cluster.MemberAccessByHost;
-import dev.rappel.modules.etcd.host.member.DiscoveredMember;
+import dev.rappel.modules.etcd.host.member.Member;
 import dev.rappel.modules.etcd.host.member.MemberDiscovery;
 import dev.rappel.modules.etcd.host.member.MemberScripts;
 import java.util.List;
@@ -27,7 +27,7 @@ public record StopExposedModule(MemberDiscovery discovery)
         implements DisruptingModule<MemberStopArguments, StopExposedModule.State> {
 
     /** @param exposed the member, if it is running and has to stop */
-    record State(Optional<DiscoveredMember> exposed) {}
+    record State(Optional<Member> exposed) {}
 
     public static final ModuleSpec<MemberStopArguments> SPEC = ModuleSpec.of(
                     "etcd.stop_exposed", MemberStopArguments.class, """
@@ -72,17 +72,18 @@ public record StopExposedModule(MemberDiscovery discovery)
     @Override
     public Value.MapValue act(HostAccess host, ModuleCall<MemberStopArguments> call, Act act)
             throws Failure, InterruptedException {
-        DiscoveredMember member = discovery.on(host, call.args().access().unit());
+        Member member = discovery.on(host, call.args().access().unit());
         MemberScripts.all(host, act.subject() + " was not stopped", act.steps());
         host.reportOutcome("%s STOPPED on %s; when you are ready to set the passwords, start it there: %s"
                 .formatted(act.subject(), host.name(), startCommand(host, member)));
         return ModuleCall.nothing();
     }
 
-    private static String startCommand(HostAccess host, DiscoveredMember member) {
-        return member.isPod()
-                ? "run the task etcd.start on " + host.name()
-                : "systemctl start " + ShellWords.quote(member.unit());
+    private static String startCommand(HostAccess host, Member member) {
+        return member.deployment()
+                .unit()
+                .map(unit -> "systemctl start " + ShellWords.quote(unit.name()))
+                .orElse("run the task etcd.start on " + host.name());
     }
 
     @Override

@@ -3,8 +3,8 @@ package dev.rappel.modules.etcd.host.start;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.modules.SafetyQuery;
 import dev.rappel.modules.etcd.config.ConfigSetting;
-import dev.rappel.modules.etcd.host.member.ContainerImages;
 import dev.rappel.modules.etcd.host.member.HostProblem;
+import dev.rappel.modules.etcd.host.member.MemberContainer;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -31,9 +31,9 @@ final class BinaryRule implements StartRule {
                 .limit(1)
                 .map(why -> Fault.harm(new HostProblem(
                         start.config().executable() + " does not run: " + why,
-                        "install an etcd release for " + start.member().arch())));
+                        "install an etcd release for " + start.member().host().arch())));
         // The engine may be able to pull the image.
-        Optional<Fault> image = ContainerImages.ofNextStart(start.member())
+        Optional<Fault> image = MemberContainer.imageProblem(start.member())
                 .filter(_ -> !start.has(MemberStart.Trait.NEW_BINARY))
                 .map(Fault::risk);
         return Stream.concat(broken, image.stream()).toList();

@@ -3,8 +3,8 @@ package dev.rappel.modules.etcd.host.start;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.modules.SafetyQuery;
 import dev.rappel.modules.ScriptFactory;
-import dev.rappel.modules.etcd.host.member.DiscoveredMember;
 import dev.rappel.modules.etcd.host.member.HostProblem;
+import dev.rappel.modules.etcd.host.member.Member;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -18,11 +18,12 @@ final class DataMountRule implements StartRule {
 
     @Override
     public List<SafetyQuery> queries(MemberStart start) {
-        DiscoveredMember member = start.member();
+        Member member = start.member();
         // Only root can see which of the configured directories holds the database.
         Stream<String> data = member.data().stream()
-                .filter(dir ->
-                        dir.isOpen() || !member.isRoot() || (member.process().isEmpty() && dir.dbBytes() > 0))
+                .filter(dir -> dir.isOpen()
+                        || !member.host().isRoot()
+                        || (member.process().isEmpty() && dir.dbBytes() > 0))
                 .flatMap(dir -> Stream.of(dir.path(), dir.path() + "/member/snap", dir.path() + "/member/wal"));
         Optional<String> wal = start.option("wal-dir").map(member::locate);
         String[] directories = Stream.concat(data, wal.stream()).toArray(String[]::new);

@@ -3,7 +3,9 @@ package dev.rappel.modules.etcd.host.start;
 import dev.rappel.engine.module.Act;
 import dev.rappel.engine.module.Step;
 import dev.rappel.modules.etcd.config.ReferencedFiles;
-import dev.rappel.modules.etcd.host.member.DiscoveredMember;
+import dev.rappel.modules.etcd.host.member.Artifact;
+import dev.rappel.modules.etcd.host.member.EtcdProcess;
+import dev.rappel.modules.etcd.host.member.MemberFile;
 import dev.rappel.modules.file.path.FileEffect;
 import java.nio.file.Path;
 import java.util.List;
@@ -55,17 +57,16 @@ record FileImpact(Act act, MemberStart start) {
     boolean onBinary() {
         return overlaps(Stream.of(
                         Optional.of(start.config().executable()),
-                        Optional.ofNullable(start.member().binaries().get("etcd"))
-                                .map(DiscoveredMember.Binary::path),
-                        start.member().process().map(DiscoveredMember.RunningMember::exe))
+                        start.member().etcd().map(Artifact::location),
+                        start.member().process().map(EtcdProcess::exe))
                 .flatMap(Optional::stream));
     }
 
     boolean onOptions() {
         String unit = Pattern.quote(start.member().unit().replaceFirst("(@.*)?\\.service$", ""));
-        return overlaps(start.member().texts().stream()
-                        .filter(text -> text.role() != DiscoveredMember.Role.TRUSTED)
-                        .map(DiscoveredMember.FoundText::path))
+        return overlaps(start.member().files().stream()
+                        .filter(text -> text.role() != MemberFile.Role.TRUSTED)
+                        .map(MemberFile::path))
                 || overlaps(start.environmentFiles().stream())
                 || overlaps(start.config().configFile().stream())
                 || act.subject().matches(".*/systemd/system/" + unit + "(@.*)?\\.service(\\.d/.+\\.conf)?");

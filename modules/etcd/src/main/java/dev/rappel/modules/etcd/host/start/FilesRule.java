@@ -5,10 +5,12 @@ import dev.rappel.modules.SafetyQuery;
 import dev.rappel.modules.ScriptFactory;
 import dev.rappel.modules.etcd.config.ConfigSetting;
 import dev.rappel.modules.etcd.config.ReferencedFiles;
-import dev.rappel.modules.etcd.host.member.DiscoveredMember;
+import dev.rappel.modules.etcd.host.member.EtcdProcess;
 import dev.rappel.modules.etcd.host.member.HostProblem;
+import dev.rappel.modules.etcd.host.member.Member;
 import dev.rappel.modules.etcd.host.member.MemberDiscovery;
 import dev.rappel.modules.etcd.host.member.MemberScripts;
+import dev.rappel.modules.etcd.probe.Deployment;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -70,7 +72,7 @@ final class FilesRule implements StartRule {
     }
 
     private static List<SafetyQuery> ofOpenedFiles(MemberStart start) {
-        Optional<DiscoveredMember.RunningMember> process = start.member().process();
+        Optional<EtcdProcess> process = start.member().process();
         if (process.isEmpty()) {
             return asUnitUser(start);
         }
@@ -81,13 +83,13 @@ final class FilesRule implements StartRule {
     }
 
     /** @param all false to leave the certificates and the database to {@link #asUnitUser} */
-    private static List<SafetyQuery> asProcess(MemberStart start, DiscoveredMember.RunningMember process, boolean all) {
+    private static List<SafetyQuery> asProcess(MemberStart start, EtcdProcess process, boolean all) {
         // The directories above a mount's source do not restrict a container.
-        if (start.member().container().isPresent()) {
+        if (start.member().deployment() instanceof Deployment.Container) {
             return List.of();
         }
         List<String> files = new ArrayList<>(all ? TlsFiles.paths(start) : List.of());
-        if (!start.member().isPod()) {
+        if (!(start.member().deployment() instanceof Deployment.Pod)) {
             ReferencedFiles referenced = new ReferencedFiles(start.config(), process.workingDirectory());
             start.config().configFile().flatMap(referenced::absolute).ifPresent(files::add);
             files.addAll(referenced.tokenKeys());
@@ -185,12 +187,15 @@ final class FilesRule implements StartRule {
     /** Whether systemd has loaded the user that the unit's files name. Files are read as the loaded one. */
     private static boolean isAccountLoaded(MemberStart start) {
         return start.unit().value("DynamicUser").isPresent()
-                || start.unit().value("User").orElse("").equals(start.member().property("User"));
+                || start.unit()
+                        .value("User")
+                        .orElse("")
+                        .equals(start.member().serviceSettings().user());
     }
 
     /** Whether the next process may have another account than the present one. */
     private static boolean mayChangeUser(MemberStart start) {
-        DiscoveredMember member = start.member();
+        Member member = start.member();
         return !member.accountUnit().isEmpty()
                 && (!isAccountLoaded(start)
                         || start.config().source().unitFiles().stream()

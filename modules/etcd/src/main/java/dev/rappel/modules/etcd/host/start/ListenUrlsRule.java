@@ -3,8 +3,8 @@ package dev.rappel.modules.etcd.host.start;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.modules.KeywordLines;
 import dev.rappel.modules.SafetyQuery;
-import dev.rappel.modules.etcd.host.member.DiscoveredMember;
 import dev.rappel.modules.etcd.host.member.HostProblem;
+import dev.rappel.modules.etcd.host.member.Member;
 import dev.rappel.modules.etcd.host.member.MemberDiscovery;
 import java.util.List;
 import java.util.regex.Pattern;
@@ -17,7 +17,7 @@ final class ListenUrlsRule implements StartRule {
 
     @Override
     public List<SafetyQuery> queries(MemberStart start) {
-        DiscoveredMember member = start.member();
+        Member member = start.member();
         // The network of a stopped container is unknown.
         String owner =
                 member.process().map(process -> Long.toString(process.pid())).orElse(member.accountUnit());

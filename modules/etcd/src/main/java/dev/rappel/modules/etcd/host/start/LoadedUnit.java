@@ -3,8 +3,9 @@ package dev.rappel.modules.etcd.host.start;
 import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.modules.etcd.cluster.MemberAccessByHost;
-import dev.rappel.modules.etcd.host.member.DiscoveredMember;
 import dev.rappel.modules.etcd.host.member.HostProblem;
+import dev.rappel.modules.etcd.host.member.Member;
+import dev.rappel.modules.etcd.host.member.MemberFile;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Matcher;
@@ -23,17 +24,22 @@ public final class LoadedUnit {
     /** Returns the threats to the member's data in a start without a reload. */
     public static StartFindings check(HostAccess host, MemberStart start, MemberAccessByHost connections)
             throws Failure, InterruptedException {
-        DiscoveredMember member = start.member();
-        Matcher command = COMMAND.matcher(member.property("ExecStart"));
-        if (!member.property("NeedDaemonReload").equals("yes") || start.config().wrapper() || !command.find()) {
+        Member member = start.member();
+        Matcher command = COMMAND.matcher(member.serviceSettings().execStart());
+        if (!member.needsReload() || start.config().wrapper() || !command.find()) {
             return StartFindings.NONE;
         }
         String override = "[Service]\nExecStart=\nExecStart=%s\nEnvironment=\nEnvironment=%s\n"
-                .formatted(command.group(1), member.property("Environment"));
-        List<DiscoveredMember.FoundText> texts = new ArrayList<>(member.texts());
-        texts.add(new DiscoveredMember.FoundText(
-                DiscoveredMember.Role.UNIT, member.unit(), override, "", "", member.clock()));
-        DiscoveredMember loaded = member.withTexts(texts);
+                .formatted(command.group(1), member.serviceSettings().environment());
+        List<MemberFile> texts = new ArrayList<>(member.files());
+        texts.add(new MemberFile(
+                MemberFile.Role.UNIT,
+                member.unit(),
+                override,
+                "",
+                "",
+                member.host().clock()));
+        Member loaded = member.withFiles(texts);
         MemberStart unreloaded = start.withMember(
                 loaded, MemberStart.of(start.occasion(), loaded).config());
         // systemd shows arguments without their quotes, so a rejected option would prove nothing.

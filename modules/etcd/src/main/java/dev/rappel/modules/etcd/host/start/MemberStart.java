@@ -2,12 +2,15 @@ package dev.rappel.modules.etcd.host.start;
 
 import dev.rappel.engine.module.Act;
 import dev.rappel.engine.value.VersionNumber;
-import dev.rappel.modules.etcd.cluster.ProcessOptionsReader;
 import dev.rappel.modules.etcd.config.ConfigSetting;
 import dev.rappel.modules.etcd.config.ConfigTranslator;
+import dev.rappel.modules.etcd.config.EtcdOptions;
 import dev.rappel.modules.etcd.config.MemberConfig;
 import dev.rappel.modules.etcd.config.UnitSettings;
-import dev.rappel.modules.etcd.host.member.DiscoveredMember;
+import dev.rappel.modules.etcd.host.member.DataDirectory;
+import dev.rappel.modules.etcd.host.member.EtcdProcess;
+import dev.rappel.modules.etcd.host.member.Member;
+import dev.rappel.modules.etcd.probe.Deployment;
 import dev.rappel.modules.etcd.version.EtcdVersions;
 import dev.rappel.modules.etcd.version.MinorVersion;
 import java.util.Comparator;
@@ -29,7 +32,7 @@ import java.util.stream.Stream;
  */
 public record MemberStart(
         Occasion occasion,
-        DiscoveredMember member,
+        Member member,
         MemberConfig config,
         Optional<VersionNumber> version,
         Set<Trait> traits,
@@ -66,23 +69,23 @@ public record MemberStart(
     public record Directories(String data, String wal) {}
 
     /** Describes a start with the files that the member has. */
-    public static MemberStart of(Occasion occasion, DiscoveredMember member) {
+    public static MemberStart of(Occasion occasion, Member member) {
         return of(occasion, member, member.installed());
     }
 
-    static MemberStart of(Occasion occasion, DiscoveredMember member, Optional<VersionNumber> version) {
+    static MemberStart of(Occasion occasion, Member member, Optional<VersionNumber> version) {
         MinorVersion minor =
                 version.map(MinorVersion::of).or(member::runningMinor).orElse(EtcdVersions.FALLBACK);
         return of(occasion, member, member.config(minor), version);
     }
 
     private static MemberStart of(
-            Occasion occasion, DiscoveredMember member, MemberConfig config, Optional<VersionNumber> version) {
+            Occasion occasion, Member member, MemberConfig config, Optional<VersionNumber> version) {
         return new MemberStart(occasion, member, config, version, Set.of(), Map.of(), Optional.empty(), List.of());
     }
 
     /** Describes the start into another minor version, before the options are translated. */
-    public static MemberStart ofPreflight(DiscoveredMember member, MinorVersion to) {
+    public static MemberStart ofPreflight(Member member, MinorVersion to) {
         MemberConfig config =
                 member.config(member.runningMinor().or(member::installedMinor).orElse(to));
         return of(Occasion.PREFLIGHT, member, config, VersionNumber.parse(to.toString()))
@@ -90,12 +93,12 @@ public record MemberStart(
                 .with(Trait.NEW_BINARY);
     }
 
-    public static MemberStart ofRestore(DiscoveredMember member, boolean hasPeers) {
+    public static MemberStart ofRestore(Member member, boolean hasPeers) {
         return of(Occasion.RESTORE, member).with(Trait.STRICT).with(Trait.WITH_PEERS, hasPeers);
     }
 
     /** Describes the first start of a member whose binary and files are not on its host yet. */
-    public static MemberStart ofNewMember(DiscoveredMember host, MemberConfig config, MinorVersion minor) {
+    public static MemberStart ofNewMember(Member host, MemberConfig config, MinorVersion minor) {
         return of(Occasion.NEW_MEMBER, host, config, VersionNumber.parse(minor.toString()))
                 .with(Trait.STRICT)
                 .with(Trait.NEW_BINARY)
@@ -134,7 +137,7 @@ public record MemberStart(
         return new MemberStart(occasion, member, config, version, traits, Map.copyOf(inputs), lastSeen, peerUrls);
     }
 
-    MemberStart withMember(DiscoveredMember other, MemberConfig options) {
+    MemberStart withMember(Member other, MemberConfig options) {
         return new MemberStart(occasion, other, options, version, traits, uncertain, lastSeen, peerUrls);
     }
 
@@ -150,7 +153,7 @@ public record MemberStart(
 
     /** Returns why some checks cannot be made for this installation. */
     public Optional<String> whyIncomplete() {
-        if (!member.isRoot()) {
+        if (!member.host().isRoot()) {
             return Optional.of("only root can read its files; add `become: true`");
         } else if (certaintyOf(Stream.of(StartInput.OPTIONS, StartInput.BINARY)) == StartInput.Certainty.UNKNOWN) {
             return Optional.empty();
@@ -200,7 +203,7 @@ public record MemberStart(
     /** Returns where the host has the file that an option names; empty if that is unknown. */
     Optional<String> file(String name) {
         return option(name)
-                .flatMap(path -> hasProcess() && member.container().isPresent()
+                .flatMap(path -> hasProcess() && member.deployment() instanceof Deployment.Container
                         ? Optional.of(member.locate(path))
                         : onHost(path));
     }
@@ -210,7 +213,7 @@ public record MemberStart(
         // A wrapper script may set what its readable options do not.
         Optional<String> data = config.value("data-dir")
                 .filter(path -> !path.isEmpty())
-                .or(() -> Optional.of(config.value("name").orElse("default") + ".etcd")
+                .or(() -> Optional.of(EtcdOptions.defaultDataDir(config.value("name")))
                         .filter(_ -> config.parseError().isEmpty()));
         return data.flatMap(path -> onHost(path)
                 .map(directory -> new Directories(
@@ -224,13 +227,12 @@ public record MemberStart(
     /** Returns the data directory that the member uses, or has used earlier in the run. */
     Optional<String> previousData() {
         return member.data().stream()
-                .filter(DiscoveredMember.DataDirectory::isOpen)
-                .map(DiscoveredMember.DataDirectory::path)
+                .filter(DataDirectory::isOpen)
+                .map(DataDirectory::path)
                 .findFirst()
                 .or(() -> member.process()
-                        .filter(_ -> member.isPod())
-                        .map(process -> ProcessOptionsReader.of(process.command(), process.environment())
-                                .get("data-dir")))
+                        .filter(_ -> member.deployment() instanceof Deployment.Pod)
+                        .map(process -> process.options().get("data-dir")))
                 .or(() -> lastSeen.map(Directories::data));
     }
 
@@ -240,7 +242,7 @@ public record MemberStart(
                         .anyMatch(key -> unit().value(key).isPresent());
         String directory = member.process()
                 .filter(_ -> unit().value("WorkingDirectory").isEmpty() || config.wrapper())
-                .map(DiscoveredMember.RunningMember::workingDirectory)
+                .map(EtcdProcess::workingDirectory)
                 .or(() -> unit().value("WorkingDirectory"))
                 .orElse("/")
                 .replaceAll("^[-!]+|/+$", "");

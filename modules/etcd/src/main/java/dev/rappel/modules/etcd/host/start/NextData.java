@@ -3,7 +3,8 @@ package dev.rappel.modules.etcd.host.start;
 import dev.rappel.modules.KeywordLines;
 import dev.rappel.modules.SafetyQuery;
 import dev.rappel.modules.ScriptFactory;
-import dev.rappel.modules.etcd.host.member.DiscoveredMember;
+import dev.rappel.modules.etcd.host.member.DataDirectory;
+import dev.rappel.modules.etcd.probe.Deployment;
 import java.util.Optional;
 
 /**
@@ -45,12 +46,13 @@ record NextData(
 
     /** A unit's next process has the mounts of its present one. Those of a pod or a container are already resolved. */
     private static String nextRoot(MemberStart start) {
-        return start.member().accountUnit().isEmpty() ? "" : processRoot(start);
+        return start.member().isContained() ? "" : processRoot(start);
     }
 
     private static Optional<String> previous(MemberStart start) {
         return start.previousData()
-                .map(path -> start.member().container().isPresent() ? path : processRoot(start) + path);
+                .map(path ->
+                        start.member().deployment() instanceof Deployment.Container ? path : processRoot(start) + path);
     }
 
     private static String processRoot(MemberStart start) {
@@ -61,7 +63,7 @@ record NextData(
     }
 
     long snapshotIndex() {
-        return new DiscoveredMember.DataDirectory(directories.data(), snapshot, 0, 0, 0, false).snapshotIndex();
+        return new DataDirectory(directories.data(), snapshot, 0, 0, 0, false).snapshotIndex();
     }
 
     /** Whether a restore has written the data, and no member has run on it. It leaves one raft snapshot, of term 1. */

@@ -4,7 +4,7 @@ import dev.rappel.engine.text.Failure;
 import dev.rappel.modules.SafetyQuery;
 import dev.rappel.modules.etcd.config.ConfigTranslator;
 import dev.rappel.modules.etcd.config.MemberConfig;
-import dev.rappel.modules.etcd.host.member.DiscoveredMember;
+import dev.rappel.modules.etcd.host.member.Binary;
 import dev.rappel.modules.etcd.host.member.HostProblem;
 import dev.rappel.modules.etcd.host.member.OptionConflicts;
 import dev.rappel.modules.etcd.version.MinorVersion;
@@ -31,9 +31,8 @@ final class OptionsRule implements StartRule {
     /** Returns the binary to run, unless the running process shows that it accepts these options. */
     private static Optional<String> binary(MemberStart start) {
         return Optional.ofNullable(start.member().binaries().get("etcd"))
-                .map(DiscoveredMember.Binary::path)
-                .filter(path ->
-                        path.startsWith("/") && !start.has(MemberStart.Trait.NEW_BINARY) && !start.isUnchanged());
+                .map(Binary::path)
+                .filter(_ -> !start.has(MemberStart.Trait.NEW_BINARY) && !start.isUnchanged());
     }
 
     @Override
@@ -68,7 +67,7 @@ final class OptionsRule implements StartRule {
                                     "translate the options first, with etcd.config")))));
         }
         // Without root, a file that completes the options may be hidden.
-        boolean proven = !start.isUnchanged() && start.member().isRoot();
+        boolean proven = !start.isUnchanged() && start.member().host().isRoot();
         Stream<Fault> faults = problems.stream()
                 .map(problem -> Fault.harmIf(proven, problem))
                 .map(fault -> inAllVersions.contains(fault.problem()) ? fault : fault.restingOn(StartInput.BINARY));
@@ -78,7 +77,7 @@ final class OptionsRule implements StartRule {
     /** The binary in an image is not run. It may be a patch with a flag that Rappel does not know yet. */
     private static Stream<Fault> unknownFlags(MemberStart start) {
         return start.config().unknownFlags().stream()
-                .filter(_ -> start.member().accountUnit().isEmpty() && !start.isUnchanged())
+                .filter(_ -> start.member().isContained() && !start.isUnchanged())
                 .map(flag -> Fault.advice(new HostProblem(
                         "--%s (%s) is not a known flag, so etcd may exit at startup"
                                 .formatted(flag.name(), flag.location().at()),

@@ -4,9 +4,10 @@ import dev.rappel.engine.module.Act;
 import dev.rappel.engine.module.Step;
 import dev.rappel.engine.module.Upload;
 import dev.rappel.engine.value.Value;
-import dev.rappel.modules.etcd.host.member.DiscoveredMember;
-import dev.rappel.modules.etcd.host.member.DiscoveredMember.FoundText;
-import dev.rappel.modules.etcd.host.member.DiscoveredMember.Role;
+import dev.rappel.modules.etcd.host.member.Member;
+import dev.rappel.modules.etcd.host.member.MemberFile;
+import dev.rappel.modules.etcd.host.member.MemberFile.Role;
+import dev.rappel.modules.etcd.probe.Deployment;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -18,8 +19,8 @@ public final class PlannedConfigFiles {
     private PlannedConfigFiles() {}
 
     /** Returns the member with the edits of earlier tasks, as far as their results are known. */
-    public static DiscoveredMember afterAll(DiscoveredMember observed, List<Act> earlier) {
-        DiscoveredMember member = observed;
+    public static Member afterAll(Member observed, List<Act> earlier) {
+        Member member = observed;
         for (Act act : earlier) {
             if (act.kind().changes() && !FileImpact.changesOnlyPermissions(act) && configures(member, act)) {
                 member = after(member, act).orElse(member);
@@ -29,23 +30,23 @@ public final class PlannedConfigFiles {
     }
 
     /** Whether an act is on a file from which the member takes its options, or on a new drop-in of its unit. */
-    static boolean configures(DiscoveredMember member, Act act) {
+    static boolean configures(Member member, Act act) {
         return find(member, act).isPresent() || isDropIn(member, act.subject());
     }
 
     /** Returns the member after such an act; empty if the file's new text is unknown. */
-    static Optional<DiscoveredMember> after(DiscoveredMember member, Act act) {
-        Optional<FoundText> old = find(member, act);
+    static Optional<Member> after(Member member, Act act) {
+        Optional<MemberFile> old = find(member, act);
         boolean isManifest = old.filter(text -> text.role() == Role.MANIFEST).isPresent();
-        List<FoundText> texts = new ArrayList<>(member.texts());
+        List<MemberFile> texts = new ArrayList<>(member.files());
         if (act.kind() == Act.Kind.REMOVE) {
             // A pod whose manifest is removed is only stopped.
             old.filter(_ -> !isManifest).ifPresent(texts::remove);
-            return Optional.of(member.withTexts(texts));
+            return Optional.of(member.withFiles(texts));
         }
         // An act that was planned from another text, or whose secrets the journal has masked, predicts nothing. The
         // script of a running member has not been read.
-        String present = old.map(FoundText::text).orElse("");
+        String present = old.map(MemberFile::text).orElse("");
         Optional<String> written = act.difference()
                 .filter(diff -> act.kind() == Act.Kind.CREATE
                         || act.disrupts()
@@ -56,7 +57,9 @@ public final class PlannedConfigFiles {
             return Optional.empty();
         }
         if (old.isPresent()) {
-            texts.set(texts.indexOf(old.get()), old.get().with(written.get(), member.clock()));
+            texts.set(
+                    texts.indexOf(old.get()),
+                    old.get().with(written.get(), member.host().clock()));
         } else {
             // systemd applies drop-ins in the order of their names, wherever they are.
             int position = 0;
@@ -65,27 +68,31 @@ public final class PlannedConfigFiles {
                             && name(texts.get(position).path()).compareTo(name(act.subject())) > 0)) {
                 position++;
             }
-            texts.add(position, newDropIn(act, written.get(), member.clock()));
+            texts.add(position, newDropIn(act, written.get(), member.host().clock()));
         }
-        return Optional.of(member.withTexts(texts));
+        return Optional.of(member.withFiles(texts));
     }
 
     /** Has the mode as discovery will report it, because a later edit keeps it. */
-    private static FoundText newDropIn(Act act, String text, double time) {
+    private static MemberFile newDropIn(Act act, String text, double time) {
         String mode = act.steps().stream()
                 .flatMap(step -> step instanceof Step.Put(Upload upload) ? Stream.of(upload.mode()) : Stream.empty())
                 .findFirst()
                 .orElse("644");
-        return new FoundText(Role.UNIT, act.subject(), text, mode.replaceFirst("^0+(?=.)", ""), "root:root", time);
+        return new MemberFile(Role.UNIT, act.subject(), text, mode.replaceFirst("^0+(?=.)", ""), "root:root", time);
     }
 
     /** Returns the member as a static pod whose manifest an act is about to create. */
-    static DiscoveredMember withManifest(DiscoveredMember member, Act act) {
-        return member.withTexts(List.of(new FoundText(Role.MANIFEST, act.subject(), "", "", "", member.clock())));
+    static Member withManifest(Member member, Act act) {
+        Deployment.Pod.Node node = new Deployment.Pod.Node(true, List.of(), Optional.empty(), Optional.empty());
+        return member.withDeployment(
+                        new Deployment.Pod(act.subject(), member.deployment().state(), false, node))
+                .withFiles(List.of(new MemberFile(
+                        Role.MANIFEST, act.subject(), "", "", "", member.host().clock())));
     }
 
     /** Returns the member with the environment and configuration files that it names; empty if one of them is unknown. */
-    static Optional<DiscoveredMember> withNamedFiles(MemberStart start, List<Act> acts) {
+    static Optional<Member> withNamedFiles(MemberStart start, List<Act> acts) {
         return withFiles(start.member(), Role.ENVIRONMENT, start.environmentFiles(), acts)
                 .flatMap(member -> withFiles(
                         member,
@@ -95,12 +102,11 @@ public final class PlannedConfigFiles {
                         acts));
     }
 
-    private static Optional<DiscoveredMember> withFiles(
-            DiscoveredMember member, Role role, List<String> paths, List<Act> acts) {
-        List<FoundText> texts = new ArrayList<>(member.texts());
+    private static Optional<Member> withFiles(Member member, Role role, List<String> paths, List<Act> acts) {
+        List<MemberFile> texts = new ArrayList<>(member.files());
         texts.removeIf(text -> text.role() == role);
         for (String path : paths) {
-            Optional<FoundText> file = member.texts().stream()
+            Optional<MemberFile> file = member.files().stream()
                     .filter(text -> text.role() == role && text.path().equals(path))
                     .findFirst()
                     .or(() -> acts.reversed().stream()
@@ -109,25 +115,27 @@ public final class PlannedConfigFiles {
                             .flatMap(Act::difference)
                             .map(diff -> text(diff.after()))
                             .filter(text -> !text.isEmpty())
-                            .map(text -> new FoundText(role, path, text, "", "", member.clock())));
+                            .map(text -> new MemberFile(
+                                    role, path, text, "", "", member.host().clock())));
             if (file.isEmpty()) {
                 return Optional.empty();
             }
             texts.add(file.get());
         }
-        return Optional.of(member.withTexts(texts));
+        return Optional.of(member.withFiles(texts));
     }
 
-    private static Optional<FoundText> find(DiscoveredMember member, Act act) {
+    private static Optional<MemberFile> find(Member member, Act act) {
         List<String> paths = List.of(act.subject(), act.place());
-        return member.texts().stream()
+        return member.files().stream()
                 .filter(text -> text.role() != Role.LINK && text.role() != Role.TRUSTED)
                 .filter(text -> paths.contains(text.path())
-                        || (text.role() == Role.MANIFEST && paths.contains(member.property("Manifest"))))
+                        || (text.role() == Role.MANIFEST
+                                && paths.contains(member.pod().orElseThrow().manifest())))
                 .findFirst();
     }
 
-    private static boolean isDropIn(DiscoveredMember member, String path) {
+    private static boolean isDropIn(Member member, String path) {
         return path.matches(".*/systemd/system/" + Pattern.quote(member.unit()) + "\\.d/[^/.][^/]*\\.conf");
     }
 

@@ -8,9 +8,10 @@ import dev.rappel.modules.Failures;
 import dev.rappel.modules.SafetyQuery;
 import dev.rappel.modules.ScriptFactory;
 import dev.rappel.modules.etcd.cluster.MemberAccessByHost;
-import dev.rappel.modules.etcd.host.member.DiscoveredMember;
 import dev.rappel.modules.etcd.host.member.HostProblem;
+import dev.rappel.modules.etcd.host.member.Member;
 import dev.rappel.modules.etcd.host.member.MemberDiscovery;
+import dev.rappel.modules.etcd.host.member.MemberFile;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -110,15 +111,17 @@ public final class StartChecks {
     /** Behind a wrapper, discovery takes the options from the process. Those are outdated once a file has changed. */
     private static MemberStart withEditedScripts(HostAccess host, MemberStart start)
             throws Failure, InterruptedException {
-        DiscoveredMember member = start.member();
-        if (!start.config().wrapper() || !member.runsOldConfig() || !member.isRoot()) {
+        Member member = start.member();
+        if (!start.config().wrapper()
+                || !member.runsOldConfig()
+                || !member.host().isRoot()) {
             return start;
         }
         host.prefetch(List.of(), member.scripts());
-        List<DiscoveredMember.FoundText> texts = new ArrayList<>();
-        for (DiscoveredMember.FoundText text : member.texts()) {
+        List<MemberFile> texts = new ArrayList<>();
+        for (MemberFile text : member.files()) {
             boolean unread =
-                    text.role() == DiscoveredMember.Role.SCRIPT && text.text().isEmpty();
+                    text.role() == MemberFile.Role.SCRIPT && text.text().isEmpty();
             texts.add(
                     unread
                             ? text.with(
@@ -130,11 +133,11 @@ public final class StartChecks {
                             : text);
         }
         return start.withMember(
-                member, start.config().withScriptedFlags(member.withTexts(texts).sources()));
+                member, start.config().withScriptedFlags(member.withFiles(texts).sources()));
     }
 
-    private static boolean hasExited(HostAccess host, DiscoveredMember member) throws Failure, InterruptedException {
-        if (member.process().isEmpty() || !member.isRoot()) {
+    private static boolean hasExited(HostAccess host, Member member) throws Failure, InterruptedException {
+        if (member.process().isEmpty() || !member.host().isRoot()) {
             return false;
         }
         String pid = Long.toString(member.process().get().pid());

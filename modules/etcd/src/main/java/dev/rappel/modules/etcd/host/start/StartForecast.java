@@ -24,8 +24,9 @@ import dev.rappel.engine.module.UpcomingStart;
 import dev.rappel.engine.module.Upload;
 import dev.rappel.engine.value.VersionNumber;
 import dev.rappel.modules.etcd.config.ContainerDefinition;
-import dev.rappel.modules.etcd.host.member.DiscoveredMember;
+import dev.rappel.modules.etcd.host.member.Artifact;
 import dev.rappel.modules.etcd.host.member.ImageName;
+import dev.rappel.modules.etcd.host.member.Member;
 import dev.rappel.modules.etcd.host.member.MemberContainer;
 import dev.rappel.modules.etcd.host.member.MemberDiscovery;
 import dev.rappel.modules.etcd.host.member.PlannedMemberStart;
@@ -57,15 +58,15 @@ public final class StartForecast {
     /** The acts on other files, which matter if the final options name them. */
     private final List<Act> fileActs = new ArrayList<>();
 
-    private DiscoveredMember member;
+    private Member member;
     private boolean namesOtherFiles;
     private Optional<VersionNumber> version;
     private Optional<VersionNumber> previousVersion;
 
-    public StartForecast(Occasion occasion, DiscoveredMember now, UpcomingStart upcoming) {
+    public StartForecast(Occasion occasion, Member now, UpcomingStart upcoming) {
         this.occasion = occasion;
         member = upcoming.change().acts().stream()
-                .filter(act -> !now.isUnit()
+                .filter(act -> !now.isDeployed()
                         && act.difference().isPresent()
                         && act.effects().contains(new ServiceStart(Supervisor.POD.target(now))))
                 .findFirst()
@@ -76,9 +77,9 @@ public final class StartForecast {
         // A wrapper may run etcd where discovery does not find it, with other paths, and listening on the member's
         // ports.
         boolean hidden = now.process().isEmpty()
-                && now.property("ActiveState").equals("active")
+                && now.activity().isActive()
                 && start().config().wrapper();
-        if (!now.isRoot() || hidden) {
+        if (!now.host().isRoot() || hidden) {
             mark(UNKNOWN, BINARY, DATA, FILES, NETWORK, SPACE);
         }
         upcoming.surroundings()
@@ -208,7 +209,7 @@ public final class StartForecast {
             // A wrong guess about these two loses a cluster, so the text must suggest that it changes them.
             String text = command.map(CommandOutline::text).orElse("");
             if (text.matches("(?is).*force.new.*")
-                    || member.texts().stream().anyMatch(file -> text.contains(file.path()))) {
+                    || member.files().stream().anyMatch(file -> text.contains(file.path()))) {
                 mark(DOUBTFUL, OPTIONS);
             }
             if (text.contains("fstab")) {
@@ -260,8 +261,8 @@ public final class StartForecast {
     }
 
     private boolean isBinary(String path) {
-        return Optional.ofNullable(member.binaries().get("etcd"))
-                        .map(DiscoveredMember.Binary::path)
+        return member.etcd()
+                        .map(Artifact::location)
                         .orElseGet(() -> start().config().executable())
                         .equals(path)
                 && !member.scripts().contains(path);
@@ -278,7 +279,7 @@ public final class StartForecast {
         }
     }
 
-    private void reconfigure(DiscoveredMember edited) {
+    private void reconfigure(Member edited) {
         MemberStart before = start();
         member = edited;
         MemberStart after = start();
@@ -293,7 +294,7 @@ public final class StartForecast {
 
     /** Discovery has not read the files that the unit names now, but tasks may write them. Only a plan has their unmasked text. */
     private void adoptNamedFiles(ServiceMember.Purpose purpose) {
-        Optional<DiscoveredMember> adopted = PlannedConfigFiles.withNamedFiles(start(), fileActs);
+        Optional<Member> adopted = PlannedConfigFiles.withNamedFiles(start(), fileActs);
         if (adopted.isEmpty() || purpose != ServiceMember.Purpose.PLAN) {
             mark(UNKNOWN, OPTIONS);
             return;

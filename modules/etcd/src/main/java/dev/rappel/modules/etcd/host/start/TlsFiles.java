@@ -5,10 +5,11 @@ import dev.rappel.engine.platform.PemReader;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.modules.SafetyQuery;
 import dev.rappel.modules.ScriptFactory;
-import dev.rappel.modules.etcd.cluster.ProcessOptionsReader;
-import dev.rappel.modules.etcd.host.member.DiscoveredMember;
+import dev.rappel.modules.etcd.host.member.EtcdProcess;
 import dev.rappel.modules.etcd.host.member.HostProblem;
+import dev.rappel.modules.etcd.host.member.Member;
 import dev.rappel.modules.etcd.host.peer.PeerHandshake;
+import dev.rappel.modules.etcd.probe.Deployment;
 import dev.rappel.modules.tls.KeyPairCheck;
 import java.security.PrivateKey;
 import java.security.cert.X509Certificate;
@@ -73,7 +74,7 @@ public final class TlsFiles {
 
     /** Returns the files that a pod is to load from where the host provides none. */
     static List<String> outsideMounts(MemberStart start) {
-        return !start.member().isPod() || start.isUnchanged()
+        return !(start.member().deployment() instanceof Deployment.Pod) || start.isUnchanged()
                 ? List.of()
                 : Stream.concat(options(""), options(PEER))
                         .filter(name -> start.file(name).isEmpty())
@@ -104,12 +105,12 @@ public final class TlsFiles {
 
     /** Whether the process that serves now has started with these very files. */
     static boolean areLoaded(MemberStart start, StartProbe probe) throws Failure, InterruptedException {
-        DiscoveredMember member = start.member();
+        Member member = start.member();
         if (!member.isRunning()) {
             return false;
         }
-        DiscoveredMember.RunningMember process = member.process().orElseThrow();
-        Map<String, String> running = ProcessOptionsReader.of(process.command(), process.environment());
+        EtcdProcess process = member.process().orElseThrow();
+        Map<String, String> running = process.options();
         boolean sameNames = !member.runsOldConfig()
                 || Stream.concat(options(""), options(PEER))
                         .allMatch(name -> start.config().value(name).orElse("").equals(running.getOrDefault(name, "")));

@@ -4,7 +4,7 @@ import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.value.VersionNumber;
 import dev.rappel.modules.etcd.cluster.ClusterSurvey;
 import dev.rappel.modules.etcd.cluster.PendingDowngradeProbe;
-import dev.rappel.modules.etcd.cluster.ProcessOptionsReader;
+import dev.rappel.modules.etcd.config.EtcdOptions;
 import dev.rappel.modules.etcd.host.member.HostProblem;
 import dev.rappel.modules.etcd.host.member.UnreadableWalEntries;
 import dev.rappel.modules.etcd.rpc.DowngradeStatus;
@@ -107,10 +107,8 @@ final class VersionRule implements StartRule {
     private static Optional<Fault> compatibility(MemberStart start, StartProbe probe, MinorVersion data)
             throws Failure, InterruptedException {
         VersionNumber version = start.version().orElseThrow();
-        boolean configured = start.config()
-                .value(COMPATIBILITY)
-                .filter(ProcessOptionsReader::isOn)
-                .isPresent();
+        boolean configured =
+                start.config().value(COMPATIBILITY).filter(EtcdOptions::isOn).isPresent();
         if (start.isUnchanged() || (configured && !EtcdVersions.ONE_WAY_UPGRADE.includes(version))) {
             return Optional.empty();
         }

@@ -1,4 +1,4 @@
-# shellcheck shell=sh disable=SC2154 # the variables are those of pod.sh and find_pod
+# shellcheck shell=sh disable=SC2154 # the variables are those of pods.sh and find_pod
 # Has the kubelet start the member with its draft manifest, or restart it if there is none, and waits until it serves.
 # The manifest is replaced by one rename, so the host is never without one.
 # $1 the manifest's name, $2 the seconds to wait, $3 the text of bridge.sh

@@ -1,4 +1,4 @@
-# shellcheck shell=sh disable=SC2154 # the variables are those of pod.sh and find_pod
+# shellcheck shell=sh disable=SC2154 # the variables are those of pods.sh and find_pod
 # Stops a static pod by parking its manifest, and waits until the kubelet can no longer start it.
 # $1 the manifest's name, $2 the seconds to wait, $3 "stop" to start it again at the next boot or "disable" not to,
 # $4 the data directory, if known

@@ -7,7 +7,7 @@ import dev.rappel.engine.module.ModuleCall;
 import dev.rappel.engine.value.VersionNumber;
 import dev.rappel.modules.etcd.host.TestMember;
 import dev.rappel.modules.etcd.host.member.BinaryVersionCache;
-import dev.rappel.modules.etcd.host.member.DiscoveredMember;
+import dev.rappel.modules.etcd.host.member.Member;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 /** The plan for a program that is to be replaced. */
 final class BinaryModuleTest {
     private static String described(String home, String before, String after) throws Exception {
-        return change("home " + home, before, after, true) instanceof Change.Some<BinaryState> some
+        return change("real_directory " + home, before, after, true) instanceof Change.Some<BinaryState> some
                 ? some.acts().getFirst().description()
                 : "nothing";
     }
@@ -24,7 +24,7 @@ final class BinaryModuleTest {
      * @param kept whether the program that comes lies beside the one that goes
      */
     private static Change<BinaryState> change(String more, String before, String after, boolean kept) throws Exception {
-        DiscoveredMember member = TestMember.of("program etcd 00 " + before + " - /opt/current/etcd", more);
+        Member member = TestMember.of("binary etcd 00 " + before + " - /opt/current/etcd", more);
         BinaryArguments args = new BinaryArguments(
                 VersionNumber.parse(after).orElseThrow(),
                 Optional.empty(),
@@ -41,7 +41,7 @@ final class BinaryModuleTest {
 
     @Test
     void where_no_program_can_be_started_none_is_brought_and_one_that_was_kept_comes_back() throws Exception {
-        String noexec = "barred /var/lib";
+        String noexec = "noexec /var/lib";
         assertThat(change(noexec, "3.7.1", "3.6.14", false))
                 .isInstanceOfSatisfying(
                         Change.Blocked.class, b -> assertThat(b.why()).contains("from /var/lib,", "noexec"));
@@ -66,8 +66,8 @@ final class BinaryModuleTest {
 
     @Test
     void a_release_that_is_installed_is_not_staged() throws Exception {
-        DiscoveredMember member = TestMember.of(
-                TestMember.unit("[Service]\nExecStart=/usr/bin/etcd\n"), "program etcd 00 3.7.4 - /usr/bin/etcd");
+        Member member = TestMember.of(
+                TestMember.unit("[Service]\nExecStart=/usr/bin/etcd\n"), "binary etcd 00 3.7.4 - /usr/bin/etcd");
         BinaryArguments args = new BinaryArguments(
                 VersionNumber.parse("3.7.4").orElseThrow(),
                 Optional.empty(),

@@ -13,7 +13,7 @@ final class RollbackVersionTest {
 
     private static String next(String installed, String kept, String release, String... more) {
         String[] lines = new String[more.length + 1];
-        lines[0] = "program etcd 00 " + installed + " " + kept + " /bin/etcd";
+        lines[0] = "binary etcd 00 " + installed + " " + kept + " /bin/etcd";
         System.arraycopy(more, 0, lines, 1, more.length);
         return RollbackVersion.of(TestMember.of(lines), V37, VersionNumber.parse(release))
                 .map(VersionNumber::written)

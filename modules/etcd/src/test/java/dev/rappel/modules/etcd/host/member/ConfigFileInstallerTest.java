@@ -91,8 +91,7 @@ final class ConfigFileInstallerTest {
     private Undo.Steps change(String old) throws Exception {
         String path = Files.writeString(file(), old).toString();
         String owner = Files.getAttribute(file(), "unix:uid") + ":" + Files.getAttribute(file(), "unix:gid");
-        DiscoveredMember member =
-                TestMember.of(TestMember.text("env", path, old).replace("root:root", owner));
+        Member member = TestMember.of(TestMember.text("environment", path, old).replace("root:root", owner));
         MemberScripts.all(host, "cannot back up", ConfigFileInstaller.beforeChange(member, path));
         Files.writeString(file(), "new");
         return ConfigFileInstaller.restore(

@@ -15,7 +15,7 @@ final class ContainerDataCheckTest {
     private static final String DATA_DIR = "--data-dir /data";
     private static final String MOUNTED = unit("-v /var/lib/etcd:/data", DATA_DIR);
 
-    private static String blocker(DiscoveredMember member) {
+    private static String blocker(Member member) {
         return ContainerDataCheck.ofRestart(member).map(HostProblem::what).orElse("");
     }
 
@@ -60,7 +60,7 @@ final class ContainerDataCheckTest {
                 "-v /var/lib/etcd:/data      | --data-dir /data --wal-dir /wal   | would have /wal on no bind mount"
             })
     void the_next_container_must_mount_the_same_data(String options, String flags, String problem) {
-        DiscoveredMember member = running(unit(options, flags), DATA_MOUNT);
+        Member member = running(unit(options, flags), DATA_MOUNT);
 
         assertThat(blocker(member)).contains("is in /var/lib/etcd", problem);
         assertThat(ContainerDataCheck.loss(member)).isPresent();
@@ -70,8 +70,8 @@ final class ContainerDataCheckTest {
     @Test
     void a_mount_that_cannot_be_read_from_the_files_counts_only_while_they_are_unchanged() {
         String script = "docker run -v $(cat /etc/where):/data " + ContainerStyles.IMAGE + " etcd --data-dir /data";
-        DiscoveredMember unchanged = ContainerStyles.script(script);
-        DiscoveredMember changed = ContainerStyles.script(script, "show NeedDaemonReload=yes");
+        Member unchanged = ContainerStyles.script(script);
+        Member changed = ContainerStyles.script(script, "property NeedDaemonReload=yes");
 
         assertThat(blocker(unchanged)).isEmpty();
         assertThat(unchanged.supervisor().versionRefusal(unchanged)).isPresent();
@@ -86,7 +86,7 @@ final class ContainerDataCheckTest {
         String attached = TestMember.unit("[Service]\nExecStart=/usr/bin/docker start -a etcd\n");
 
         assertThat(blocker(running(attached))).isEmpty();
-        assertThat(blocker(running("show Standalone=yes"))).isEmpty();
+        assertThat(blocker(running("standalone yes"))).isEmpty();
         assertThat(blocker(running(attached, "container mount tmpfs||/data|"))).endsWith("on a tmpfs");
         assertThat(blocker(running(attached, "container auto_remove true"))).endsWith("on no mount");
         assertThat(blocker(running(
@@ -96,7 +96,7 @@ final class ContainerDataCheckTest {
 
     @Test
     void a_container_that_nothing_would_create_again_is_not_stopped() {
-        DiscoveredMember member = running("show Standalone=yes", "container auto_remove true", DATA_MOUNT);
+        Member member = running("standalone yes", "container auto_remove true", DATA_MOUNT);
 
         assertThat(member.supervisor().refusal(member).orElseThrow().what()).contains("removed when it stops");
     }

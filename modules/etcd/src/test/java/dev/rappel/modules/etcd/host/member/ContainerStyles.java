@@ -14,8 +14,8 @@ final class ContainerStyles {
 
     /** A member of 3.7.1 that runs with its data in {@code /data}. A later line of a test overrides one of these. */
     private static final List<String> RUNNING = List.of(
-            "show ActiveState=active",
-            "show SubState=running",
+            "property ActiveState=active",
+            "property SubState=running",
             "clock 100",
             "pid 7",
             "cwd /",
@@ -32,7 +32,7 @@ final class ContainerStyles {
 
     private ContainerStyles() {}
 
-    static DiscoveredMember running(String... lines) {
+    static Member running(String... lines) {
         return TestMember.of(Stream.concat(RUNNING.stream(), Stream.of(lines)).toArray(String[]::new));
     }
 
@@ -42,7 +42,7 @@ final class ContainerStyles {
                 "[Service]\nExecStart=/usr/bin/docker run --rm %s %s etcd %s\n".formatted(options, IMAGE, flags));
     }
 
-    static DiscoveredMember script(String text, String... more) {
+    static Member script(String text, String... more) {
         return running(Stream.concat(
                         Stream.of(
                                 TestMember.unit("[Service]\nExecStart=" + SCRIPT + "\n"),
@@ -52,7 +52,7 @@ final class ContainerStyles {
                 .toArray(String[]::new));
     }
 
-    static DiscoveredMember handWritten() {
+    static Member handWritten() {
         return running(DATA_MOUNT, TestMember.unit("""
             [Service]
             # was quay.io/coreos/etcd:v3.7.1 from the start
@@ -65,7 +65,7 @@ final class ContainerStyles {
             """));
     }
 
-    static DiscoveredMember kubespray() {
+    static Member kubespray() {
         return script("""
             #!/bin/bash
             /usr/bin/docker run \\
@@ -77,17 +77,17 @@ final class ContainerStyles {
               quay.io/coreos/etcd:v3.7.1 \\
               /usr/local/bin/etcd \\
               "$@"
-            """, TestMember.text("env", "/etc/etcd.env", """
+            """, TestMember.text("environment", "/etc/etcd.env", """
             # Environment file for etcd v3.7.1
             ETCD_DATA_DIR=/data
             ETCD_FEATURE_GATES=FastLeaseKeepAlive=true
             """));
     }
 
-    static DiscoveredMember flatcar() {
+    static Member flatcar() {
         return running(
                 DATA_MOUNT,
-                "show Id=etcd-member.service",
+                "property Id=etcd-member.service",
                 TestMember.text("unit", "/usr/lib/systemd/system/etcd-member.service", """
                     [Service]
                     Environment="ETCD_IMAGE_URL=quay.io/coreos/etcd"
@@ -115,7 +115,7 @@ final class ContainerStyles {
                     """));
     }
 
-    static DiscoveredMember quadlet() {
+    static Member quadlet() {
         return running(
                 "container mount volume|kv|/data|/var/lib/containers/storage/volumes/kv/_data",
                 TestMember.text("unit", QUADLET, """
@@ -125,11 +125,11 @@ final class ContainerStyles {
                     Environment=ETCD_DATA_DIR=/data
                     Exec=/usr/local/bin/etcd --feature-gates FastLeaseKeepAlive=true
                     """),
-                TestMember.text("input", "/etc/containers/systemd/etcd.volume", "[Volume]\nVolumeName=kv\n"));
+                TestMember.text("container_input", "/etc/containers/systemd/etcd.volume", "[Volume]\nVolumeName=kv\n"));
     }
 
     /** A script that takes its version from a file that it sources, and mounts a configuration file. */
-    static DiscoveredMember sourcing() {
+    static Member sourcing() {
         return script(
                 """
                 #!/bin/sh
@@ -138,7 +138,7 @@ final class ContainerStyles {
                 exec podman run -v "$DATA":/data -v /etc/etcd:/conf "quay.io/coreos/etcd:v$VERSION" etcd --config-file=/conf/etcd.yml > /dev/null
                 """,
                 TestMember.text("script", "/etc/default/etcd", "VERSION='3.7.1'\n"),
-                "link 0 /etc/etcd/etcd.yml /conf/etcd.yml",
+                "link /etc/etcd/etcd.yml|/conf/etcd.yml",
                 TestMember.text(
                         "config", "/etc/etcd/etcd.yml", "data-dir: /data\nfeature-gates: FastLeaseKeepAlive=true\n"));
     }

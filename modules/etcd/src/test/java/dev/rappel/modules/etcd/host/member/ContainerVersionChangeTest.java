@@ -19,7 +19,6 @@ import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -45,16 +44,16 @@ final class ContainerVersionChangeTest {
                 arguments(ContainerStyles.sourcing(), "/etc/default/etcd", "/etc/etcd/etcd.yml"));
     }
 
-    private static DiscoveredMember edited(DiscoveredMember member, FileChange change) {
+    private static Member edited(Member member, FileChange change) {
         return ConfigFileInstaller.promised(
                 member, new ConfigTranslation(List.of(), List.of(), List.of(change), List.of()));
     }
 
-    private static String image(DiscoveredMember member) {
+    private static String image(Member member) {
         return member.container().orElseThrow().next().orElseThrow().image();
     }
 
-    private static String refusal(DiscoveredMember member) {
+    private static String refusal(Member member) {
         return member.supervisor()
                 .versionRefusal(member)
                 .map(HostProblem::toString)
@@ -64,15 +63,15 @@ final class ContainerVersionChangeTest {
     @ParameterizedTest(name = "{1}")
     @MethodSource("styles")
     void the_image_and_the_options_are_changed_where_they_are_written(
-            DiscoveredMember member, String imageFile, String optionsFile) {
+            Member member, String imageFile, String optionsFile) {
         assertThat(refusal(member)).isEmpty();
         assertThat(member.hasPendingRestart()).isFalse();
 
         ConfigTranslation translation = ConfigTranslator.translate(member.config(FROM), FROM, TO);
         assertThat(translation.files()).extracting(FileChange::path).containsExactly(optionsFile);
-        DiscoveredMember translated = ConfigFileInstaller.promised(member, translation);
+        Member translated = ConfigFileInstaller.promised(member, translation);
         FileChange edit = ImageEdit.of(translated.sources(), NEW_IMAGE).orElseThrow();
-        DiscoveredMember changed = edited(translated, edit);
+        Member changed = edited(translated, edit);
 
         assertThat(edit.path()).isEqualTo(imageFile);
         assertThat(image(changed)).isEqualTo(NEW_IMAGE);
@@ -87,7 +86,7 @@ final class ContainerVersionChangeTest {
 
     @ParameterizedTest(name = "{1}")
     @MethodSource("styles")
-    void a_new_option_reaches_the_container(DiscoveredMember member) {
+    void a_new_option_reaches_the_container(Member member) {
         ConfigTranslation translation =
                 OptionSetter.set(member.config(FROM), FROM, Map.of("snapshot-count", "77"), "test");
 
@@ -124,7 +123,7 @@ final class ContainerVersionChangeTest {
 
     @Test
     void an_edit_that_would_also_change_a_mount_is_not_made() {
-        DiscoveredMember member = ContainerStyles.script("""
+        Member member = ContainerStyles.script("""
             V=v3.7.1
             docker run -v /var/lib/etcd:/data -v /srv/$V:/wal quay.io/coreos/etcd:$V etcd --data-dir /data
             """);
@@ -135,7 +134,7 @@ final class ContainerVersionChangeTest {
 
     @Test
     void the_previous_options_are_restored_in_a_file_that_names_another_image_by_now() {
-        DiscoveredMember member = ContainerStyles.handWritten();
+        Member member = ContainerStyles.handWritten();
         FileChange translated = ConfigTranslator.translate(member.config(FROM), FROM, TO)
                 .files()
                 .getFirst();
@@ -143,12 +142,12 @@ final class ContainerVersionChangeTest {
                 .orElseThrow()
                 .after();
         String before = Base64.getEncoder().encodeToString(translated.before().getBytes(StandardCharsets.UTF_8));
-        DiscoveredMember downgraded = running(
+        Member downgraded = running(
                 TestMember.unit(now),
-                "went 3.7 3.6",
-                "past 3.7 " + FileRevert.digest(translated.after()) + " =" + before + " " + ContainerStyles.UNIT);
+                "translation 3.7 3.6",
+                "translated 3.7 " + FileRevert.digest(translated.after()) + " =" + before + " " + ContainerStyles.UNIT);
 
-        DiscoveredMember restored =
+        Member restored =
                 PreviousMinorConfig.of(downgraded, TO, FROM).orElseThrow().restored(downgraded);
 
         assertThat(restored.config(FROM).value("feature-gates")).hasValue("FastLeaseKeepAlive=true");
@@ -157,7 +156,7 @@ final class ContainerVersionChangeTest {
 
     @Test
     void an_option_that_only_the_process_has_is_not_translated() {
-        DiscoveredMember member = running(
+        Member member = running(
                 ContainerStyles.unit("-v /var/lib/etcd:/data", "--data-dir /data"),
                 "environ ETCD_FEATURE_GATES=FastLeaseKeepAlive=true");
 
@@ -187,26 +186,25 @@ final class ContainerVersionChangeTest {
         String attached = TestMember.unit(
                 "[Service]\nExecStart=/usr/bin/docker start -a etcd\nExecStop=/usr/bin/docker stop etcd -t 60\n");
 
-        assertThat(refusal(
-                        running("show Standalone=yes", "container labels {\"com.docker.compose.project\":\"milvus\"}")))
+        assertThat(refusal(running("standalone yes", "container labels {\"com.docker.compose.project\":\"milvus\"}")))
                 .contains("belongs to Compose", "docker compose up -d");
         assertThat(refusal(running(attached, "container labels {\"kolla_version\":\"19.1.0\"}")))
                 .contains("belongs to kolla-ansible");
-        assertThat(refusal(running(attached, "show Id=kolla-etcd-container.service")))
+        assertThat(refusal(running(attached, "property Id=kolla-etcd-container.service")))
                 .contains("belongs to kolla-ansible");
         assertThat(refusal(running(attached))).contains("belongs to whoever created the container etcd");
-        assertThat(refusal(TestMember.of("show LoadState=not-found", "elsewhere managed k3s")))
+        assertThat(refusal(TestMember.of("property LoadState=not-found", "elsewhere managed k3s")))
                 .contains("belongs to k3s");
-        assertThat(refusal(TestMember.of("show LoadState=not-found", "elsewhere managed RKE2")))
+        assertThat(refusal(TestMember.of("property LoadState=not-found", "elsewhere managed RKE2")))
                 .contains("belongs to RKE2");
-        assertThat(refusal(TestMember.of("show Id=k0scontroller.service", "pid 7")))
+        assertThat(refusal(TestMember.of("property Id=k0scontroller.service", "pid 7")))
                 .contains("belongs to k0s");
     }
 
     @Test
     void a_rollback_returns_only_to_a_replaced_image_that_the_host_still_has() {
         String unit = ContainerStyles.unit("-v /var/lib/etcd:/data", "--data-dir /data");
-        DiscoveredMember member = running(
+        Member member = running(
                 unit,
                 "image sha256:bb etcd:v3.6.14 -",
                 "image sha256:cc etcd:v3.6.17 -",
@@ -216,28 +214,28 @@ final class ContainerVersionChangeTest {
                 "recorded replaced 3.6.11 dd etcd:v3.6.11",
                 "recorded replaced 3.6.12 ff etcd:v3.6.12");
 
-        assertThat(Objects.requireNonNull(member.binaries().get("etcd")).kept())
+        assertThat(member.etcd().orElseThrow().kept())
                 .map(VersionNumber::written)
                 .containsExactly("3.6.14");
-        assertThat(member.staged()).containsOnlyKeys("3.6.14", "3.6.17");
+        assertThat(member.installation().staged()).containsOnlyKeys("3.6.14", "3.6.17");
     }
 
     @Test
     void a_restart_is_blocked_if_its_image_is_missing_or_of_an_unknown_version() {
         String unit = "[Service]\nExecStart=docker run -v /var/lib/etcd:/data %s etcd --data-dir /data\n";
 
-        assertThat(ContainerImages.ofNextStart(running(DATA_MOUNT, TestMember.unit(unit.formatted("etcd:v3.7.4"))))
+        assertThat(MemberContainer.imageProblem(running(DATA_MOUNT, TestMember.unit(unit.formatted("etcd:v3.7.4"))))
                         .orElseThrow()
                         .what())
                 .contains("not on the host");
-        assertThat(ContainerImages.ofNextStart(running(
+        assertThat(MemberContainer.imageProblem(running(
                                 DATA_MOUNT,
                                 TestMember.unit(unit.formatted("etcd")),
                                 "image bb localhost/etcd:latest -"))
                         .orElseThrow()
                         .what())
                 .contains("version is unknown");
-        assertThat(ContainerImages.ofNextStart(running(
+        assertThat(MemberContainer.imageProblem(running(
                         DATA_MOUNT, TestMember.unit(unit.formatted("etcd")), "image aa localhost/etcd:latest -")))
                 .isEmpty();
     }

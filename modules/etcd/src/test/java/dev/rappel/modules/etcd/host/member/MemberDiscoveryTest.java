@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rappel.engine.module.Script;
 import dev.rappel.modules.etcd.UnitHere;
-import dev.rappel.modules.etcd.host.member.DiscoveredMember.DataDirectory;
 import dev.rappel.modules.etcd.version.MinorVersion;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -80,11 +79,21 @@ final class MemberDiscoveryTest {
         try (UnitHere host = new UnitHere(directory, Map.of())) {
             host.reportProgress("LoadState=loaded", "ExecStart={ path=" + directory + "/current/etcd }");
             assertThat(answer(host).binaries().values())
-                    .extracting(DiscoveredMember.Binary::path)
+                    .extracting(Binary::path)
                     .containsExactly(directory + "/current/etcd");
-            assertThat(answer(host).home()).contains(directory + "/bin");
+            assertThat(answer(host)
+                            .hostInstallation()
+                            .orElseThrow()
+                            .directories()
+                            .real())
+                    .contains(directory + "/bin");
             host.reportProgress("LoadState=loaded", "ExecStart={ path=" + directory + "/etcd }");
-            assertThat(answer(host).home()).isEmpty();
+            assertThat(answer(host)
+                            .hostInstallation()
+                            .orElseThrow()
+                            .directories()
+                            .real())
+                    .isEmpty();
         }
     }
 
@@ -95,7 +104,7 @@ final class MemberDiscoveryTest {
             Files.copy(directory.resolve("bin/etcd"), beside.resolve("etcd"));
             host.starts(beside.resolve("etcd_start"));
             assertThat(answer(host).binaries().values())
-                    .extracting(DiscoveredMember.Binary::path)
+                    .extracting(Binary::path)
                     .containsExactly(directory + "/bin/etcd");
         }
     }
@@ -106,7 +115,7 @@ final class MemberDiscoveryTest {
             Path program = Files.move(directory.resolve("bin/etcd"), directory.resolve("etcd_server"));
             host.starts(directory.resolve("start"));
             assertThat(answer(host).binaries().values())
-                    .extracting(DiscoveredMember.Binary::path)
+                    .extracting(Binary::path)
                     .containsExactly(program.toString());
         }
     }
@@ -114,7 +123,12 @@ final class MemberDiscoveryTest {
     @Test
     void where_programs_lie_ready_is_looked_at_itself_and_not_what_is_above_it() throws Exception {
         try (UnitHere host = new UnitHere(directory, Map.of())) {
-            assertThat(answer(host).freeBytes().keySet())
+            assertThat(answer(host)
+                            .hostInstallation()
+                            .orElseThrow()
+                            .directories()
+                            .freeBytes()
+                            .keySet())
                     .anyMatch(f -> "/var/lib/rappel/etcd".startsWith(f))
                     .allMatch(f -> !f.equals("/var/lib") || !Files.exists(Path.of(f, "rappel")));
         }
@@ -134,7 +148,7 @@ final class MemberDiscoveryTest {
                     "LoadState=loaded",
                     "FragmentPath=" + unit,
                     "EnvironmentFile=" + directory + "/etcd.env (ignore_errors=no)");
-            DiscoveredMember member = answer(host);
+            Member member = answer(host);
             assertThat(member.config(MINOR).configFile()).contains(directory + "/real.yml");
             assertThat(member.config(MINOR).value("name")).contains("one");
             assertThat(member.config(MINOR).source().environmentFiles())
@@ -241,7 +255,7 @@ final class MemberDiscoveryTest {
             host.starts(script);
             String[] told = {"LoadState=loaded", "ActiveState=active", "FragmentPath=" + unit};
             host.reportProgress(told);
-            DiscoveredMember member = answer(host);
+            Member member = answer(host);
             assertThat(member.config(MINOR).value("data-dir")).contains("data");
             assertThat(dataOf(member)).isEqualTo(directory + "/data");
             host.process().destroyForcibly().waitFor();
@@ -262,11 +276,9 @@ final class MemberDiscoveryTest {
         try (UnitHere host = new UnitHere(directory, Map.of())) {
             host.starts(script);
             host.process().destroyForcibly().waitFor();
-            DiscoveredMember member = answer(host);
+            Member member = answer(host);
             assertThat(member.process()).isEmpty();
-            assertThat(member.binaries().get("etcd"))
-                    .extracting(DiscoveredMember.Binary::path)
-                    .isEqualTo(directory + "/bin/etcd");
+            assertThat(member.binaries().get("etcd")).extracting(Binary::path).isEqualTo(directory + "/bin/etcd");
         }
     }
 
@@ -283,9 +295,9 @@ final class MemberDiscoveryTest {
             // The program is a shell here, which does not say that it is etcd 3.7.1.
             String key = "stat -L -c \"$(cat /etc/machine-id):%d:%i:%s:%.9Y\" " + version + "/etcd";
             digests.put(host.run(Script.of(key, SOON)).out().strip(), "00", "3.7.1");
-            DiscoveredMember member = discovery.answer("etcd", host.run(discovery.query("etcd")));
+            Member member = discovery.answer("etcd", host.run(discovery.query("etcd")));
             assertThat(member.binaries().get("etcd"))
-                    .extracting(DiscoveredMember.Binary::link)
+                    .extracting(Binary::link)
                     .isEqualTo(Optional.of(
                             new VersionLink(directory.resolve("current").toString(), "v3.7.1")));
         }
@@ -308,7 +320,7 @@ final class MemberDiscoveryTest {
             written(
                     dropIns.resolve("override.conf"),
                     "[Service]\nEnvironment=ETCD_NAME=b\nEnvironmentFile=-" + environment + "\n");
-            DiscoveredMember member = answer(host);
+            Member member = answer(host);
             assertThat(member.runsOldConfig()).isTrue();
             assertThat(member.config(MINOR).value("name")).contains("b");
             assertThat(member.config(MINOR).value("data-dir")).contains("/d");
@@ -353,18 +365,18 @@ final class MemberDiscoveryTest {
         Files.writeString(file, text);
     }
 
-    private static String dataOf(DiscoveredMember member) {
+    private static String dataOf(Member member) {
         return member.dataDirectory(member.config(MINOR))
                 .map(DataDirectory::path)
                 .orElse("not found");
     }
 
-    private DiscoveredMember asked(UnitHere host) throws Exception {
+    private Member asked(UnitHere host) throws Exception {
         host.reportProgress("LoadState=loaded", "ActiveState=active", "SubState=running", "FragmentPath=" + unit);
         return answer(host);
     }
 
-    private static DiscoveredMember answer(UnitHere host) throws Exception {
+    private static Member answer(UnitHere host) throws Exception {
         MemberDiscovery discovery = new MemberDiscovery(BinaryVersionCache.none());
         return discovery.answer("etcd", host.run(discovery.askNow("etcd")));
     }

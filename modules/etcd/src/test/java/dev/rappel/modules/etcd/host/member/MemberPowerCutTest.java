@@ -3,6 +3,7 @@ package dev.rappel.modules.etcd.host.member;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rappel.engine.platform.LocalCommand;
+import dev.rappel.modules.etcd.probe.ProbeScripts;
 import dev.rappel.modules.systemd.DependentUnits;
 import dev.rappel.testkit.LoopDisk;
 import java.nio.file.Path;
@@ -48,7 +49,7 @@ class MemberPowerCutTest {
         """)
     void a_finished_script_survives(String script, String files, String parameters) throws Exception {
         Path top = directory.resolve("disk");
-        String text = MemberDiscovery.text("pod.sh")
+        String text = ProbeScripts.FUNCTIONS
                 + MemberScripts.withEditedFiles(script.contains("/") ? "/dev/rappel/modules/etcd/" + script : script);
         LoopDisk disk = LoopDisk.at(top);
         try {

@@ -156,10 +156,10 @@ final class UnreadableWalEntriesTest {
 
     private Optional<HostProblem> problem(StartCheck check, String running, String installed, Path data)
             throws Exception {
-        DiscoveredMember member = TestMember.of(
-                "show ActiveState=active",
-                "show SubState=running",
-                "program etcd 11 " + installed + " - /bin/etcd",
+        Member member = TestMember.of(
+                "property ActiveState=active",
+                "property SubState=running",
+                "binary etcd 11 " + installed + " - /bin/etcd",
                 "pid " + ProcessHandle.current().pid(),
                 "exe_version " + running,
                 TestMember.unit("[Service]\nExecStart=/bin/etcd --data-dir " + data + " --wal-dir " + log + "\n"));

@@ -8,7 +8,7 @@ import dev.rappel.engine.module.Sha256;
 import dev.rappel.engine.value.VersionNumber;
 import dev.rappel.modules.etcd.host.TestMember;
 import dev.rappel.modules.etcd.host.member.BinaryVersionCache;
-import dev.rappel.modules.etcd.host.member.DiscoveredMember;
+import dev.rappel.modules.etcd.host.member.Member;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import org.junit.jupiter.api.Test;
@@ -18,11 +18,11 @@ final class ConfigTranslationModuleTest {
     private static final String BEFORE = "[Service]\nExecStart=/bin/etcd --raft-read-timeout=9s\n";
     private static final String OF_34 = "[Service]\nExecStart=/bin/etcd --debug\n";
 
-    private static Change<DiscoveredMember> change(boolean translate, String... lines) {
+    private static Change<Member> change(boolean translate, String... lines) {
         return change("3.4", "3.5", translate, lines);
     }
 
-    private static Change<DiscoveredMember> change(String from, String to, boolean translate, String... lines) {
+    private static Change<Member> change(String from, String to, boolean translate, String... lines) {
         ConfigTranslationArguments args = new ConfigTranslationArguments(
                 "etcd", VersionNumber.parse(from), VersionNumber.parse(to).orElseThrow(), translate);
         return new ConfigTranslationModule(BinaryVersionCache.none()).diff(TestMember.of(lines), ModuleCall.of(args));
@@ -31,7 +31,7 @@ final class ConfigTranslationModuleTest {
     @Test
     void what_stood_in_its_files_comes_back() {
         byte[] before = BEFORE.getBytes(StandardCharsets.UTF_8);
-        String past = "past 3.5 "
+        String past = "translated 3.5 "
                 + Sha256.of(OF_34.getBytes(StandardCharsets.UTF_8))
                 + " ="
                 + Base64.getEncoder().encodeToString(before)
@@ -48,8 +48,8 @@ final class ConfigTranslationModuleTest {
     void what_was_kept_on_the_way_down_from_a_version_does_not_count_on_the_way_down_to_it() {
         String[] lines = {
             TestMember.unit("[Service]\nExecStart=/bin/etcd --feature-gates=FastLeaseKeepAlive=true\n"),
-            "went 3.6 3.5",
-            "past 3.6 00 - /etc/systemd/system/etcd.service.d/zz-rappel.conf"
+            "translation 3.6 3.5",
+            "translated 3.6 00 - /etc/systemd/system/etcd.service.d/zz-rappel.conf"
         };
         assertThat(change("3.7", "3.6", true, lines)).isInstanceOf(Change.Some.class);
         assertThat(change("3.5", "3.6", true, lines)).isInstanceOf(Change.None.class);
@@ -67,7 +67,7 @@ final class ConfigTranslationModuleTest {
 
     @Test
     void a_lost_backup_is_neither_installed_nor_taken_for_a_file_that_did_not_exist() {
-        String past = "past 3.5 " + Sha256.of(OF_34.getBytes(StandardCharsets.UTF_8))
+        String past = "translated 3.5 " + Sha256.of(OF_34.getBytes(StandardCharsets.UTF_8))
                 + " %s /etc/systemd/system/etcd.service";
         assertThat(change(false, TestMember.unit(OF_34), past.formatted("-"))).isInstanceOf(Change.Some.class);
         assertThat(change(false, TestMember.unit(OF_34), past.formatted("!"))).isInstanceOf(Change.None.class);

@@ -8,8 +8,8 @@ import dev.rappel.engine.module.ModuleCall;
 import dev.rappel.modules.etcd.cluster.MemberAccess;
 import dev.rappel.modules.etcd.host.TestMember;
 import dev.rappel.modules.etcd.host.member.BinaryVersionCache;
-import dev.rappel.modules.etcd.host.member.DiscoveredMember;
 import dev.rappel.modules.etcd.host.member.HostProblem;
+import dev.rappel.modules.etcd.host.member.Member;
 import dev.rappel.modules.etcd.host.member.MemberTimeouts;
 import java.time.Duration;
 import java.util.List;
@@ -26,8 +26,8 @@ final class MemberRestartModuleTest {
         return new MemberRestartModule(BinaryVersionCache.none()).diff(RestartNeed.of(member(activeState, more)), CALL);
     }
 
-    private static DiscoveredMember member(String activeState, String... more) throws Exception {
-        return TestMember.of(Stream.concat(Stream.of("show ActiveState=" + activeState), Stream.of(more))
+    private static Member member(String activeState, String... more) throws Exception {
+        return TestMember.of(Stream.concat(Stream.of("property ActiveState=" + activeState), Stream.of(more))
                 .toArray(String[]::new));
     }
 
@@ -47,7 +47,7 @@ final class MemberRestartModuleTest {
 
     @Test
     void who_goes_down_with_a_member_is_planned_with_it() throws Exception {
-        String[] told = running("down kube-apiserver.service Requires=");
+        String[] told = running("dependent kube-apiserver.service Requires=");
         assertThat(change("active", told))
                 .isInstanceOfSatisfying(
                         Change.Some.class,
@@ -66,7 +66,7 @@ final class MemberRestartModuleTest {
     /** The answer of a member that runs what is installed, with more lines. */
     private static String[] running(String... more) {
         Stream<String> first = Stream.of(
-                "program etcd 00 3.7.1 - /bin/etcd",
+                "binary etcd 00 3.7.1 - /bin/etcd",
                 "pid 7",
                 "exe_sha 00",
                 "exe_version 3.7.1",
@@ -77,9 +77,9 @@ final class MemberRestartModuleTest {
 
     private static boolean isFresh(String... more) throws Exception {
         String unit = "[Service]\nEnvironment=ETCD_NAME=a GOGC=50\nExecStart=/bin/etcd --debug\n";
-        String[] told = running(
-                Stream.concat(Stream.of("show SubState=running", TestMember.text("unit", "/u", unit)), Stream.of(more))
-                        .toArray(String[]::new));
+        String[] told = running(Stream.concat(
+                        Stream.of("property SubState=running", TestMember.text("unit", "/u", unit)), Stream.of(more))
+                .toArray(String[]::new));
         return RestartNeed.of(member("active", told)).isFresh();
     }
 
@@ -89,11 +89,12 @@ final class MemberRestartModuleTest {
         String name = "environ ETCD_NAME=a";
         String go = "environ GOGC=50";
         String more = "environ ETCD_QUOTA_BACKEND_BYTES=8";
-        assertThat(isFresh("dropped 9", flag, name, go)).isTrue();
-        assertThat(isFresh("dropped 9", flag, name, go, more)).isFalse();
-        assertThat(isFresh("dropped 9", flag, "environ ETCD_NAME=b", go)).isFalse();
-        assertThat(isFresh("dropped 9", flag, name)).isFalse();
-        assertThat(isFresh("dropped 9", flag, "cmdline --metrics=basic", name, go))
+        assertThat(isFresh("drop_ins_changed 9", flag, name, go)).isTrue();
+        assertThat(isFresh("drop_ins_changed 9", flag, name, go, more)).isFalse();
+        assertThat(isFresh("drop_ins_changed 9", flag, "environ ETCD_NAME=b", go))
+                .isFalse();
+        assertThat(isFresh("drop_ins_changed 9", flag, name)).isFalse();
+        assertThat(isFresh("drop_ins_changed 9", flag, "cmdline --metrics=basic", name, go))
                 .isFalse();
     }
 
@@ -101,17 +102,17 @@ final class MemberRestartModuleTest {
     void one_that_was_told_more_than_its_unit_says_is_fresh_where_no_drop_in_was_deleted() throws Exception {
         String[] told = {"cmdline --debug", "environ ETCD_NAME=a", "environ GOGC=50", "environ ETCD_QUOTA=8", ""};
         assertThat(isFresh(told)).isTrue();
-        told[4] = "dropped 9\ncommon ETCD_QUOTA=8";
+        told[4] = "drop_ins_changed 9\nmanager_environ ETCD_QUOTA=8";
         assertThat(isFresh(told)).as("systemd says it to all that it starts").isTrue();
     }
 
     /** A member with much data may take as long as its unit allows. */
     @Test
     void stop_and_start_have_the_units_own_time() throws Exception {
-        DiscoveredMember slow = member("active", "show TimeoutStopUSec=10min", "show TimeoutStartUSec=infinity");
+        Member slow = member("active", "property TimeoutStopUSec=10min", "property TimeoutStartUSec=infinity");
         assertThat(MemberTimeouts.of(slow, Optional.empty()))
                 .isEqualTo(new MemberTimeouts(Duration.ofMinutes(10), Duration.ofMinutes(30)));
-        assertThat(MemberTimeouts.of(member("active", "show TimeoutStopUSec=1min 30s"), Optional.empty()))
+        assertThat(MemberTimeouts.of(member("active", "property TimeoutStopUSec=1min 30s"), Optional.empty()))
                 .isEqualTo(new MemberTimeouts(Duration.ofMinutes(3), Duration.ofMinutes(3)));
     }
 

@@ -10,7 +10,7 @@ import dev.rappel.engine.module.ServiceStart;
 import dev.rappel.modules.etcd.cluster.MemberAccess;
 import dev.rappel.modules.etcd.host.TestMember;
 import dev.rappel.modules.etcd.host.member.BinaryVersionCache;
-import dev.rappel.modules.etcd.host.member.DiscoveredMember;
+import dev.rappel.modules.etcd.host.member.Member;
 import dev.rappel.modules.systemd.PlannedUnitState;
 import java.util.List;
 import java.util.Optional;
@@ -22,12 +22,12 @@ final class MemberStopModuleTest {
     private static final ModuleCall<MemberRestartArguments> START = ModuleCall.of(new MemberRestartArguments(
             Optional.empty(), false, false, Optional.empty(), Optional.empty(), MemberAccess.DEFAULTS));
     private static final Disruption.Unit UNIT = new Disruption.Unit("etcd.service");
-    private static final DiscoveredMember RUNNING = TestMember.of(
-            "show Id=etcd.service",
-            "show ActiveState=active",
-            "show SubState=running",
-            "show InvocationID=a1",
-            "program etcd 00 3.7.1 - /bin/etcd",
+    private static final Member RUNNING = TestMember.of(
+            "property Id=etcd.service",
+            "property ActiveState=active",
+            "property SubState=running",
+            "property InvocationID=a1",
+            "binary etcd 00 3.7.1 - /bin/etcd",
             "pid 7",
             "exe_sha 00",
             "exe_version 3.7.1",
@@ -37,11 +37,11 @@ final class MemberStopModuleTest {
     private final MemberStopModule stop = new MemberStopModule(BinaryVersionCache.none());
     private final MemberRestartModule start = new MemberRestartModule(BinaryVersionCache.none());
 
-    private Change<MemberStopModule.State> planStop(DiscoveredMember member, Act... earlier) {
+    private Change<MemberStopModule.State> planStop(Member member, Act... earlier) {
         return stop.diff(stop.predict(MemberStopModule.state(member), STOP, List.of(earlier)), STOP);
     }
 
-    private Change<RestartNeed> planStart(DiscoveredMember member, Act... earlier) {
+    private Change<RestartNeed> planStart(Member member, Act... earlier) {
         return start.diff(start.predict(RestartNeed.of(member), START, List.of(earlier)), START);
     }
 
@@ -75,11 +75,13 @@ final class MemberStopModuleTest {
 
     @Test
     void a_static_pod_is_stopped_only_while_its_kubelet_runs() {
-        String manifest = TestMember.text("manifest", "/etcd.yaml", "kind: Pod\n");
-        assertThat(act(planStop(TestMember.of("show ActiveState=active", "show Kubelet=active", "pid 7", manifest)))
+        String manifest = TestMember.pod("/etcd.yaml", "3.7.1", "kind: Pod\n");
+        assertThat(act(planStop(TestMember.of(
+                                "property ActiveState=active", "kubelet ActiveState=active", "pid 7", manifest)))
                         .effects(Disruption.class))
                 .containsExactly(new Disruption(new Disruption.Container("etcd"), Disruption.Extent.LASTING));
-        assertThat(planStop(TestMember.of("show ActiveState=active", "show Kubelet=inactive", "pid 7", manifest)))
+        assertThat(planStop(TestMember.of(
+                        "property ActiveState=active", "kubelet ActiveState=inactive", "pid 7", manifest)))
                 .isInstanceOf(Change.Blocked.class);
     }
 }

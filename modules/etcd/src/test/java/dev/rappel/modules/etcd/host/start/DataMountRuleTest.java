@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.rappel.engine.module.HostAccess;
 import dev.rappel.modules.etcd.UnitHere;
 import dev.rappel.modules.etcd.host.TestMember;
-import dev.rappel.modules.etcd.host.member.DiscoveredMember;
 import dev.rappel.modules.etcd.host.member.HostProblem;
+import dev.rappel.modules.etcd.host.member.Member;
 import dev.rappel.testkit.LocalHost;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -86,8 +86,7 @@ final class DataMountRuleTest {
         return bin;
     }
 
-    private static Optional<HostProblem> loss(HostAccess host, DiscoveredMember member, boolean assumeMounted)
-            throws Exception {
+    private static Optional<HostProblem> loss(HostAccess host, Member member, boolean assumeMounted) throws Exception {
         return StartRules.problems(
                         host,
                         MemberStart.of(Occasion.REBOOT, member).with(MemberStart.Trait.ASSUME_MOUNTED, assumeMounted),

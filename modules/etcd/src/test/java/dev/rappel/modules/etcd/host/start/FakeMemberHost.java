@@ -12,7 +12,8 @@ import dev.rappel.modules.etcd.cluster.ClusterQuery;
 import dev.rappel.modules.etcd.cluster.MemberReport;
 import dev.rappel.modules.etcd.database.TestDatabase;
 import dev.rappel.modules.etcd.host.TestMember;
-import dev.rappel.modules.etcd.host.member.DiscoveredMember;
+import dev.rappel.modules.etcd.host.member.Member;
+import dev.rappel.modules.etcd.probe.ProbeScripts;
 import dev.rappel.modules.etcd.rpc.ListedMember;
 import dev.rappel.modules.etcd.rpc.MemberAlarm;
 import dev.rappel.modules.etcd.rpc.MemberStatus;
@@ -118,19 +119,23 @@ final class FakeMemberHost extends VirtualTimeHost {
         };
     }
 
-    DiscoveredMember member() throws Exception {
+    Member member() throws Exception {
         return TestMember.discovery().on(this, "etcd");
     }
 
     private String discovery() {
         List<String> lines = new ArrayList<>(List.of(
-                "show LoadState=loaded", "show NeedDaemonReload=yes", "user 0", "clock 100", "free 9999 /d/data"));
+                "property LoadState=loaded",
+                "property NeedDaemonReload=yes",
+                "user 0",
+                "clock 100",
+                "data_space 9999 /d/data"));
         lines.addAll(
                 stopped
-                        ? List.of("show ActiveState=inactive", "data - 0 1 - /d/data")
+                        ? List.of("property ActiveState=inactive", "data - 0 1 - /d/data")
                         : List.of(
-                                "show ActiveState=active",
-                                "show SubState=running",
+                                "property ActiveState=active",
+                                "property SubState=running",
                                 "pid 7",
                                 "age 100",
                                 "cwd /",
@@ -143,11 +148,11 @@ final class FakeMemberHost extends VirtualTimeHost {
                     case UNIT ->
                         List.of(
                                 TestMember.unit(definition() + directives),
-                                "program etcd 11 " + installed + " - /bin/etcd");
+                                "binary etcd 11 " + installed + " - /bin/etcd");
                     case POD ->
                         List.of(
-                                TestMember.text("manifest", MANIFEST, definition()),
-                                "program etcd image " + installed + " - image");
+                                TestMember.pod(MANIFEST, installed, definition()),
+                                "live_image " + running + " previous");
                     case CONTAINER ->
                         List.of(
                                 TestMember.unit(definition() + directives),
@@ -164,14 +169,20 @@ final class FakeMemberHost extends VirtualTimeHost {
     }
 
     static boolean is(Script script, String resource) {
-        return script.text()
-                .endsWith(ScriptFactory.text(EtcdModules.class, resource).replaceFirst("(#.*\n)*", ""));
+        return switch (resource) {
+            case "probe/member.sh" -> script.text().equals(ProbeScripts.MEMBER);
+            case "probe/process.sh" -> script.text().equals(ProbeScripts.PROCESS);
+            default ->
+                script.text()
+                        .endsWith(
+                                ScriptFactory.text(EtcdModules.class, resource).replaceFirst("(#.*\n)*", ""));
+        };
     }
 
     @Override
     public ScriptResult run(Script script) {
         count(script);
-        return killed.test(script) || is(script, "cluster/running-options.sh")
+        return killed.test(script) || is(script, "probe/process.sh")
                 ? new ScriptResult(137, "", "")
                 : new ScriptResult(0, output(script), "");
     }
@@ -180,10 +191,10 @@ final class FakeMemberHost extends VirtualTimeHost {
         List<String> args = script.parameters().stream()
                 .map(value -> ((Value.Scalar) value).written().replace("/proc/7/root", ""))
                 .toList();
-        if (is(script, "host/member/discover.sh")) {
+        if (is(script, "probe/member.sh")) {
             return discovery();
-        } else if (is(script, "guard/members.sh")) {
-            return "member unit etcd.service active 7";
+        } else if (script.text().equals(ProbeScripts.SERVERS) || script.text().equals(ProbeScripts.SERVERS_IF_ANY)) {
+            return "unit etcd etcd.service loaded active 0\nserver 7 etcd.service";
         } else if (script.text().contains("-p Version")) {
             return "yes";
         } else if (is(script, "host/start/stores.sh")) {

@@ -8,9 +8,10 @@ import dev.rappel.engine.value.VersionNumber;
 import dev.rappel.modules.etcd.UnitHere;
 import dev.rappel.modules.etcd.host.TestCertificate;
 import dev.rappel.modules.etcd.host.TestMember;
+import dev.rappel.modules.etcd.host.member.Binary;
 import dev.rappel.modules.etcd.host.member.BinaryVersionCache;
-import dev.rappel.modules.etcd.host.member.DiscoveredMember;
 import dev.rappel.modules.etcd.host.member.HostProblem;
+import dev.rappel.modules.etcd.host.member.Member;
 import dev.rappel.modules.etcd.host.member.MemberDiscovery;
 import dev.rappel.testkit.LocalHost;
 import java.net.InetAddress;
@@ -196,7 +197,7 @@ final class HostFilesTest {
     }
 
     private static List<String> findings(UnitHere host, Path directory, String flags) throws Exception {
-        DiscoveredMember member = member(host, directory, flags);
+        Member member = member(host, directory, flags);
         return StartRules.problems(
                         host,
                         MemberStart.of(Occasion.START, member),
@@ -209,18 +210,16 @@ final class HostFilesTest {
                 .toList();
     }
 
-    private static DiscoveredMember member(UnitHere host, Path directory, String flags) throws Exception {
+    private static Member member(UnitHere host, Path directory, String flags) throws Exception {
         Path unit = directory.resolve("etcd.service");
         Files.writeString(unit, "[Service]\nExecStart=" + directory + "/bin/etcd" + flags + "\n");
         host.reportProgress("LoadState=loaded", "FragmentPath=" + unit, "ControlGroup=/../../.." + directory);
         MemberDiscovery discovery = new MemberDiscovery(BinaryVersionCache.none());
-        DiscoveredMember shown = discovery.answer("etcd", host.run(discovery.query("etcd")));
-        return shown.withBinaries(
-                Map.of(
-                        "etcd",
-                        new DiscoveredMember.Binary(
-                                directory + "/bin/etcd", "00", VersionNumber.parse("3.7.1"), List.of())),
-                Map.of());
+        Member shown = discovery.answer("etcd", host.run(discovery.query("etcd")));
+        return shown.withInstallation(shown.hostInstallation()
+                .orElseThrow()
+                .withBinary(
+                        "etcd", new Binary(directory + "/bin/etcd", "00", VersionNumber.parse("3.7.1"), List.of())));
     }
 
     @Test
@@ -234,8 +233,7 @@ final class HostFilesTest {
         assertThat(program.toFile().setExecutable(true)).isTrue();
         for (String flag : List.of("--snapshot-cuont=5", "--snapshot-count=5")) {
             String unit = "[Service]\nExecStart=" + program + " " + flag + "\n";
-            DiscoveredMember member =
-                    TestMember.of("program etcd 00 3.7.1 - " + program, TestMember.text("unit", "/u", unit));
+            Member member = TestMember.of("binary etcd 00 3.7.1 - " + program, TestMember.text("unit", "/u", unit));
             assertThat(
                             StartRules.problems(
                                             new LocalHost(), MemberStart.of(Occasion.START, member), StartCheck.OPTIONS)

@@ -271,7 +271,7 @@ final class StartGuardTest {
         return healthy()
                 .with(
                         host -> host.discovered.add(
-                                "show ExecStart={ path=/bin/etcd ; argv[]=/bin/etcd --data-dir /d/data --force-new-cluster ; pid=7 }"));
+                                "property ExecStart={ path=/bin/etcd ; argv[]=/bin/etcd --data-dir /d/data --force-new-cluster ; pid=7 }"));
     }
 
     private static FakeMemberHost unreadable() {
@@ -342,7 +342,7 @@ final class StartGuardTest {
     @CsvSource(
             delimiter = '|',
             value = {
-                "host/member/discover.sh | data-dir",
+                "probe/member.sh | data-dir",
                 "host/start/stores.sh | data-dir,wal-dir",
                 "host/member/places.sh | wal-dir",
                 "host/start/try-binary.sh | warning"

@@ -11,7 +11,7 @@ import dev.rappel.engine.module.ServiceMember;
 import dev.rappel.engine.module.StartReview;
 import dev.rappel.modules.etcd.cluster.MemberAccess;
 import dev.rappel.modules.etcd.host.TestCertificate;
-import dev.rappel.modules.etcd.host.member.DiscoveredMember;
+import dev.rappel.modules.etcd.host.member.Member;
 import dev.rappel.modules.etcd.host.restart.OutageRestart;
 import dev.rappel.modules.etcd.rpc.MemberAlarm;
 import dev.rappel.modules.etcd.version.MinorVersion;
@@ -206,7 +206,7 @@ final class StartMatrixTest {
                 yield "/gone does not exist";
             }
             case DISK_SPACE -> {
-                host.discovered.add("free 0 /d/data");
+                host.discovered.add("data_space 0 /d/data");
                 yield "/d/data is full";
             }
             case LISTEN_URLS -> {
@@ -256,7 +256,7 @@ final class StartMatrixTest {
     }
 
     private static StartReview start(Way way, FakeMemberHost host, Waivers waivers) throws Exception {
-        DiscoveredMember member = host.member();
+        Member member = host.member();
         MinorVersion minor = member.installedMinor().or(member::runningMinor).orElseThrow();
         return switch (way) {
             case SYSTEMD -> byTask(host, waivers, TestChanges.RESTART);

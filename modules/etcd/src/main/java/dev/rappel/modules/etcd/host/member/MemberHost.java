@@ -1,0 +1,16 @@
+package dev.rappel.modules.etcd.host.member;
+
+import dev.rappel.modules.etcd.probe.OtherEtcdInstances;
+
+/**
+ * The host on which a member was discovered.
+ *
+ * @param node the hostname
+ * @param arch the output of {@code uname -m}
+ * @param machine the machine ID
+ * @param clock the host's time in seconds since the epoch
+ * @param isRoot whether discovery ran as root; other users get incomplete results
+ * @param otherInstances searched only if the unit is missing, or is active without an etcd process
+ */
+public record MemberHost(
+        String node, String arch, String machine, double clock, boolean isRoot, OtherEtcdInstances otherInstances) {}
