@@ -74,7 +74,7 @@ again() {
 }
 look
 unread "$u" "$fragment" "$dropins"
-[ "$reload$unread" = no ] || systemctl daemon-reload || exit
+[ "$reload$unread" = no ] || { systemctl daemon-reload && look; } || exit
 if [ "$how" != start ]; then
   [ "$how" = stop ] || { forget_dependents "$ran"; [ ! -e "/run/rappel/$ran.done" ] || rm -f "/run/rappel/$ran.done"; }
   add_dependents "$ran" "$(requiring "$u")" || exit
