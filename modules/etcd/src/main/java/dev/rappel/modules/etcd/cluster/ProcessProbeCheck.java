@@ -15,9 +15,7 @@ import java.util.Optional;
 record ProcessProbeCheck(String host, String unit, ProbeOutput facts) {
     void requireProcess(ScriptResult reply) throws Failure {
         if (facts.all("failed").contains("systemctl")) {
-            throw Failure.of(Failure.Kind.FAILED, "cannot query the unit " + unit + " on " + host)
-                    .why("systemctl show did not respond")
-                    .help("check: systemctl status " + unit + "; without systemd, set etcd_endpoint");
+            throw unitUnknown();
         } else if (!reply.ok()) {
             throw unreadable(reply.err().strip());
         } else if (facts.has("exited") && facts.text("user").equals("0")) {
@@ -49,9 +47,12 @@ record ProcessProbeCheck(String host, String unit, ProbeOutput facts) {
     }
 
     private Failure ofUnit(Deployment.Unit own) {
+        String mainPid = facts.pairs("property").get("MainPID");
         if (own.load() == Deployment.Unit.Load.NOT_FOUND) {
             return notFound(MemberReason.UNIT_NOT_FOUND);
-        } else if (!"0".equals(facts.pairs("property").get("MainPID"))) {
+        } else if (mainPid == null) {
+            return unitUnknown();
+        } else if (!mainPid.equals("0")) {
             return notFound(MemberReason.PROCESS_NOT_FOUND);
         } else if (own.state().activity().isActive()) {
             return Failure.of(Failure.Kind.FAILED, "the member cannot be found")
@@ -102,5 +103,11 @@ record ProcessProbeCheck(String host, String unit, ProbeOutput facts) {
                 .reason(MemberReason.NO_PERMISSION)
                 .why(why)
                 .help("run the task with `become: true`, or set etcd_endpoint");
+    }
+
+    private Failure unitUnknown() {
+        return Failure.of(Failure.Kind.FAILED, "cannot query the unit " + unit + " on " + host)
+                .why("systemctl show did not respond")
+                .help("check: systemctl status " + unit + "; without systemd, set etcd_endpoint");
     }
 }

@@ -11,6 +11,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 final class HostMembersTest {
@@ -82,5 +83,14 @@ final class HostMembersTest {
     void a_container_takes_down_the_member_that_runs_in_it() {
         assertThat(affectedBy(new Disruption.Container("events"), "etcd-events.service"))
                 .containsExactly("UNIT etcd-events.service");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"NONE, ACTIVE", "SCHEDULED, CHANGING", "DELAYED, CHANGING", "STOPPING, CHANGING"})
+    void a_member_is_about_to_stop_with_its_host(String shutdown, HostMembers.State state) {
+        assertThat(HostMembers.parse(MEMBERS + "shutdown " + shutdown)
+                        .findOrStopped("etcd-main")
+                        .state())
+                .isEqualTo(state);
     }
 }

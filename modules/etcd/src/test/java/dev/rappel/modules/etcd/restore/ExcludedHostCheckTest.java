@@ -7,6 +7,7 @@ import dev.rappel.engine.module.Script;
 import dev.rappel.engine.module.ScriptResult;
 import dev.rappel.modules.etcd.cluster.MemberAccess;
 import dev.rappel.modules.etcd.host.TestMember;
+import dev.rappel.modules.etcd.probe.ProbeScripts;
 import dev.rappel.modules.etcd.restore.ExcludedMemberProbe.Finding;
 import dev.rappel.testkit.LocalHost;
 import io.etcd.jetcd.api.KVGrpc;
@@ -119,7 +120,7 @@ final class ExcludedHostCheckTest {
 
             @Override
             public ScriptResult run(Script script) {
-                return new ScriptResult(0, script.text().contains("# How the member runs") ? options : discovered, "");
+                return new ScriptResult(0, script.text().equals(ProbeScripts.PROCESS) ? options : discovered, "");
             }
         };
     }
