@@ -35,13 +35,14 @@ record BatchRunner(
         StateRecorder recorder) {
 
     /** Returns the hosts that have failed. */
-    List<HostFailure> run(int play, List<String> batch, WavePace pace) throws InterruptedException {
+    List<HostFailure> run(int play, List<String> batch, WavePace pace, EarlyUpload uploads)
+            throws InterruptedException {
         control.beginBatch(batch);
         Set<String> crashed = crashedBeforeResume(play, batch);
         BatchTaskRunner runner = runners.create(play, batch);
         Optional<BatchTaskRunner.Failures> failures;
         try {
-            failures = new BatchSchedule(log, playbook, runner, pace).run();
+            failures = new BatchSchedule(log, playbook, runner, pace).run(uploads);
         } catch (InterruptedException stopped) {
             StoppedBatch remainder = new StoppedBatch(log, control, runner, recovery);
             failures = remainder.bringMembersBack();

@@ -53,8 +53,9 @@ final class BatchSchedule {
         this.hosts = queue.hosts();
     }
 
-    Optional<Failures> run() throws InterruptedException {
+    Optional<Failures> run(EarlyUpload uploads) throws InterruptedException {
         for (int task = 0; task < play.body().size(); task++) {
+            uploads.beforeTask(at(task, hosts), task);
             Optional<Failures> failures = advance(hosts, task);
             while (failures.isEmpty() && !heldBack().isEmpty() && !hasInterruptionAfter(task)) {
                 failures = catchUp(nextWave(heldBack()), task);

@@ -3,13 +3,16 @@ package dev.rappel.engine.run;
 import dev.rappel.engine.host.HostFileDigest;
 import dev.rappel.engine.host.RunAs;
 import dev.rappel.engine.ledger.Place;
+import dev.rappel.engine.module.Act;
 import dev.rappel.engine.module.FileContent;
 import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.module.Script;
+import dev.rappel.engine.module.SlowCheck;
 import dev.rappel.engine.module.Step;
 import dev.rappel.engine.module.Upload;
 import dev.rappel.engine.plan.PlannedOutcome;
 import dev.rappel.engine.plan.PlayPlan;
+import dev.rappel.engine.plan.TaskPlan;
 import dev.rappel.engine.platform.Threads;
 import dev.rappel.engine.run.access.RunHosts;
 import dev.rappel.engine.run.control.RunControl;
@@ -24,10 +27,9 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /**
- * Uploads the next batch's large files while the current batch runs, since a rolling play mostly
- * waits for services and leaves the network idle. Files are staged at {@link Upload#prefetch}, so the
- * host's own files are untouched until its batch starts. Failures are ignored: the task then
- * uploads the file itself and reports any error.
+ * Uploads large files while the network is idle: those of the next batch while the current one waits for its services,
+ * and those of later tasks during a {@link SlowCheck}. Files are staged at {@link Upload#prefetch}, so the host's own files
+ * are untouched until their task runs. Failures are ignored: the task then uploads the file itself and reports any error.
  */
 final class EarlyUpload implements AutoCloseable {
     private static final Duration SCRIPT_TIMEOUT = Duration.ofMinutes(1);
@@ -74,25 +76,50 @@ final class EarlyUpload implements AutoCloseable {
 
     /** Starts the planned uploads for these hosts, at most once per host. */
     void begin(List<String> hosts) {
+        begin(hosts, plan.tasks());
+    }
+
+    private void begin(List<String> hosts, List<TaskPlan> tasks) {
         for (String host : hosts) {
-            List<Upload> files = largeFiles(host);
+            List<Upload> files = largeFiles(host, tasks);
             if (!files.isEmpty()) {
                 uploads.computeIfAbsent(host, _ -> Threads.start("early upload", () -> send(host, files)));
             }
         }
     }
 
-    private List<Upload> largeFiles(String host) {
-        return plan.tasks().stream()
+    /** Waits for the uploads that a task needs, and starts those of the later tasks if it is a slow check. */
+    void beforeTask(List<String> hosts, int number) throws InterruptedException {
+        TaskPlan task = plan.tasks().get(number);
+        await(hosts.stream()
+                .filter(host -> uploads.containsKey(host) && uploads.get(host).isAlive())
+                .filter(host -> !largeFiles(host, List.of(task)).isEmpty())
+                .toList());
+        if (hosts.stream()
+                .flatMap(host -> acts(task, host))
+                .anyMatch(act -> act.effects(SlowCheck.class).findAny().isPresent())) {
+            begin(
+                    hosts.stream().limit(control.settings().forks()).toList(),
+                    plan.tasks().subList(number + 1, plan.tasks().size()));
+        }
+    }
+
+    private static Stream<Act> acts(TaskPlan task, String host) {
+        return task.iterations(host).stream()
+                .flatMap(outcome -> outcome instanceof PlannedOutcome.Acts(var acts, var _, var _)
+                        ? acts.stream()
+                        : Stream.empty());
+    }
+
+    private List<Upload> largeFiles(String host, List<TaskPlan> tasks) {
+        return tasks.stream()
                 // Delegated tasks send their files to another host.
                 .filter(task -> playbook.play(plan.number())
                         .tasks()
                         .get(task.number())
                         .delegateTo()
                         .isEmpty())
-                .flatMap(task -> task.iterations(host).stream())
-                .flatMap(outcome ->
-                        outcome instanceof PlannedOutcome.Acts(var acts, var _, var _) ? acts.stream() : Stream.empty())
+                .flatMap(task -> acts(task, host))
                 .flatMap(act -> act.steps().stream())
                 .flatMap(step -> step instanceof Step.Put(Upload upload)
                                 && upload.content() instanceof FileContent.Local local

@@ -122,7 +122,7 @@ record PlayRunner(
             between.begin(play, batch, number > 0);
             uploads.await(batch);
             uploads.begin(next.subList(size, size + rules.batchSize(number + 1, all.size(), next.size() - size)));
-            failures = runBatch(roll, name, batch);
+            failures = runBatch(roll, name, batch, uploads);
             remaining.removeAll(Set.copyOf(batch));
             done.addAll(batch);
             if (failures.isEmpty()) {
@@ -138,7 +138,7 @@ record PlayRunner(
         return failures;
     }
 
-    private List<HostFailure> runBatch(Roll roll, Optional<String> partition, List<String> batch)
+    private List<HostFailure> runBatch(Roll roll, Optional<String> partition, List<String> batch, EarlyUpload uploads)
             throws InterruptedException {
         int number = roll.batches().getAndIncrement();
         TimeSource.Stopwatch watch = control.stopwatch();
@@ -148,7 +148,7 @@ record PlayRunner(
         log.emit(new Event.BatchStarted(log.now(), roll.play(), partition, number, batch));
         boolean succeeded = false;
         try {
-            List<HostFailure> failures = batches.run(roll.play(), batch, between.waves());
+            List<HostFailure> failures = batches.run(roll.play(), batch, between.waves(), uploads);
             succeeded = failures.isEmpty();
             return failures;
         } finally {

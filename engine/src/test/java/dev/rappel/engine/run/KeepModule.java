@@ -15,6 +15,7 @@ import dev.rappel.engine.module.ObservationMethod;
 import dev.rappel.engine.module.OnlyModule;
 import dev.rappel.engine.module.Script;
 import dev.rappel.engine.module.ServiceStart;
+import dev.rappel.engine.module.SlowCheck;
 import dev.rappel.engine.module.Step;
 import dev.rappel.engine.module.UndeclaredDisruption;
 import dev.rappel.engine.module.Undo;
@@ -84,7 +85,7 @@ final class KeepModule implements Module<KeepModule.Arguments, KeepModule.State>
         String mode = call.args().mode();
         Act act = new Act(
                 switch (mode) {
-                    case "proves" -> Act.Kind.CHECK;
+                    case "proves", "checks_slowly", "fails_slowly" -> Act.Kind.CHECK;
                     case "waits" -> Act.Kind.ASK;
                     default -> Act.Kind.CHANGE;
                 },
@@ -107,6 +108,7 @@ final class KeepModule implements Module<KeepModule.Arguments, KeepModule.State>
             case "reloads" ->
                 act.withAddedEffects(
                         List.of(new Disruption(unit, Disruption.Extent.TEMPORARY), new Disruption.Reload()));
+            case "checks_slowly", "fails_slowly" -> act.withAddedEffects(List.of(new SlowCheck()));
             case "stops" -> act.withAddedEffects(List.of(new Disruption(unit, Disruption.Extent.LASTING)));
             case "starts" -> act.withAddedEffects(List.of(new ServiceStart(unit)));
             case "secretly", "fails_secretly", "meets_secretly" ->

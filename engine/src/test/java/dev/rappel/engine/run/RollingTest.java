@@ -90,6 +90,36 @@ final class RollingTest {
         assertThat(doneOn("h3")).isEmpty();
     }
 
+    private static String uploadAfter(String check) {
+        return """
+            - hosts: all
+              tasks:
+                - keep: {key: check, value: made, mode: %s}
+                  run_once: true
+                - keep: {key: a, value: one, mode: carries}
+            """.formatted(check);
+    }
+
+    @Test
+    void a_slow_check_starts_the_uploads_of_later_tasks() throws Exception {
+        assertThat(trial.run(uploadAfter("checks_slowly")).failure()).isEmpty();
+        assertThat(doneOn("h2")).containsSubsequence("upload /var/lib/rappel/early/5a", "put a=one");
+    }
+
+    @Test
+    void another_check_starts_no_upload() throws Exception {
+        assertThat(trial.run(uploadAfter("proves")).failure()).isEmpty();
+        assertThat(doneOn("h2")).containsExactly("put a=one");
+    }
+
+    @Test
+    void a_slow_check_that_fails_stops_the_run_and_leaves_no_upload() throws Exception {
+        assertThat(trial.run(uploadAfter("fails_slowly")).failure()).isPresent();
+        for (String host : List.of("h1", "h2", "h3")) {
+            assertThat(doneOn(host)).doesNotContain("put a=one").endsWith("# Takes away files that were sent early");
+        }
+    }
+
     @Test
     void an_order_by_values_is_kept() throws Exception {
         trial.run(roll("serial: 1, order: \"inventory_hostname == 'h1'\"", "plain"));

@@ -2,7 +2,7 @@ package dev.rappel.engine.run.guard;
 
 import dev.rappel.engine.host.HostClaim;
 import dev.rappel.engine.module.ClusterLease;
-import dev.rappel.engine.platform.Threads;
+import dev.rappel.engine.platform.PooledTask;
 import dev.rappel.engine.run.control.TimeSource;
 import dev.rappel.engine.text.Failure;
 import java.time.Duration;
@@ -84,7 +84,7 @@ final class HeldLease {
         if (kept.getAndSet(true)) {
             return;
         }
-        Threads.start("lease", () -> {
+        PooledTask.start("lease", () -> {
             try {
                 while (!time.await(released, HostClaim.RENEWAL)) {
                     if (isHeld()) {

@@ -6,11 +6,13 @@ import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.module.ModuleCall;
 import dev.rappel.engine.module.ModuleSpec;
 import dev.rappel.engine.module.ObservationMethod;
+import dev.rappel.engine.module.SlowCheck;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.value.Value;
 import dev.rappel.modules.ReadOnlyModule;
 import dev.rappel.modules.ResultBuilder;
 import dev.rappel.modules.etcd.cluster.ClusterProblem;
+import dev.rappel.modules.etcd.cluster.ClusterState;
 import dev.rappel.modules.etcd.cluster.ClusterSurvey;
 import dev.rappel.modules.etcd.cluster.MemberAccessByHost;
 import java.util.List;
@@ -22,6 +24,9 @@ import java.util.stream.Stream;
 /** Checks that the voters hold the same data, before a roll moves clients and leadership between them. */
 public final class CompareModule implements ReadOnlyModule<CompareArguments, CompareModule.State> {
     private static final String WARNING = "warning";
+
+    /** Smaller databases are hashed too quickly to repay the extra steps of an early upload. */
+    private static final long SLOW_DATABASE_BYTES = 256 << 20;
 
     /** How far the comparison has got. */
     public sealed interface State {
@@ -71,10 +76,22 @@ public final class CompareModule implements ReadOnlyModule<CompareArguments, Com
         List<ClusterProblem> differences = revisions.differences();
         return differences.isEmpty()
                 ? new Change.Some<>(
-                        List.of(DataComparator.check("identical on the voters that answer; compared once per run")),
+                        List.of(check(largestDatabase(revisions.cluster()))),
                         new State.Finished(Optional.empty()),
                         Set.of())
                 : new Change.Blocked<>(ClusterProblem.seen(differences), ClusterProblem.help(differences));
+    }
+
+    private static long largestDatabase(ClusterState cluster) {
+        return cluster.answered().stream()
+                .mapToLong(member -> member.status().dbSize())
+                .max()
+                .orElse(0);
+    }
+
+    static Act check(long databaseBytes) {
+        Act check = DataComparator.check("identical on the voters that answer; compared once per run");
+        return databaseBytes >= SLOW_DATABASE_BYTES ? check.withAddedEffects(List.of(new SlowCheck())) : check;
     }
 
     @Override

@@ -43,8 +43,17 @@ public record DataComparator(HostAccess host, MemberAccessByHost connections) {
 
     private static final Duration RETRY_INTERVAL = Duration.ofSeconds(1);
 
-    /** Compares revisions. This finds missing and extra writes, but not a damaged value. */
-    public DataComparison revisions(ClusterState cluster) throws InterruptedException {
+    private static final Duration REVISIONS_LIFETIME = Duration.ofSeconds(3);
+
+    /**
+     * Compares revisions. This finds missing and extra writes, but not a damaged value. Tasks that share the state of the
+     * cluster also share the comparison.
+     */
+    public DataComparison revisions(ClusterState cluster) throws Failure, InterruptedException {
+        return host.share(List.of("revisions", cluster), REVISIONS_LIFETIME, () -> readRevisions(cluster));
+    }
+
+    private DataComparison readRevisions(ClusterState cluster) throws InterruptedException {
         List<MemberReport.Answered> members = cluster.answered().stream()
                 .filter(member -> cluster.isOneCluster() && member.isHealthy())
                 .filter(member -> cluster.listed().stream()
@@ -84,7 +93,7 @@ public record DataComparator(HostAccess host, MemberAccessByHost connections) {
 
     /** Returns the signs of diverged data that cost nothing to find: different revisions, or else a CORRUPT alarm. */
     public List<ClusterProblem> signsOfDivergence(ClusterState cluster) throws InterruptedException {
-        List<ClusterProblem> differences = revisions(cluster).differences();
+        List<ClusterProblem> differences = readRevisions(cluster).differences();
         return differences.isEmpty() ? ClusterHealthCheck.alarms(cluster, MemberAlarm::isCorrupt) : differences;
     }
 
@@ -117,7 +126,7 @@ public record DataComparator(HostAccess host, MemberAccessByHost connections) {
     }
 
     private DataComparison hashes(ClusterState cluster, Duration timeout) throws InterruptedException {
-        DataComparison byRevision = revisions(cluster);
+        DataComparison byRevision = readRevisions(cluster);
         if (byRevision.majority().isEmpty() && byRevision.isDiverged()) {
             return byRevision;
         }
