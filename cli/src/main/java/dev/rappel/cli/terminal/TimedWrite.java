@@ -1,6 +1,6 @@
 package dev.rappel.cli.terminal;
 
-import dev.rappel.engine.platform.Threads;
+import dev.rappel.engine.platform.PooledTask;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -17,7 +17,7 @@ public final class TimedWrite {
     /** Runs the action and waits for it until the timeout, ignoring interrupts. */
     public static void attempt(Runnable action) {
         CompletableFuture<Void> finished = new CompletableFuture<>();
-        Threads.start("timed write", () -> {
+        PooledTask.start("timed write", () -> {
             try {
                 action.run();
             } finally {

@@ -1,6 +1,6 @@
 package dev.rappel.engine.host;
 
-import dev.rappel.engine.platform.Threads;
+import dev.rappel.engine.platform.PooledTask;
 import java.io.IOException;
 import java.net.SocketTimeoutException;
 import java.nio.channels.ByteChannel;
@@ -23,7 +23,7 @@ public final class ChannelTimeout {
     public static <T> T call(ByteChannel channel, Duration time, Callable<T> talk)
             throws IOException, InterruptedException {
         FutureTask<T> task = new FutureTask<>(talk);
-        Thread thread = Threads.start("channel timeout", task);
+        PooledTask runner = PooledTask.start("channel timeout", task);
         try {
             return task.get(Math.max(1, time.toNanos()), TimeUnit.NANOSECONDS);
         } catch (TimeoutException e) {
@@ -38,7 +38,7 @@ public final class ChannelTimeout {
         } finally {
             // Closing the channel unblocks a read, but does not stop a computation.
             closeQuietly(channel);
-            thread.interrupt();
+            runner.interrupt();
         }
     }
 

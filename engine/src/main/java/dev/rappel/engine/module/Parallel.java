@@ -1,14 +1,15 @@
 package dev.rappel.engine.module;
 
-import dev.rappel.engine.platform.Threads;
+import dev.rappel.engine.platform.PooledTask;
 import dev.rappel.engine.text.Failure;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.concurrent.Callable;
 import java.util.concurrent.CompletionService;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorCompletionService;
-import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.Semaphore;
@@ -70,12 +71,12 @@ public final class Parallel {
         }
         List<R> results = new ArrayList<>();
         List<Failure> failures = new ArrayList<>();
-        try (ExecutorService threads = Threads.perTask("parallel")) {
+        try (Group group = new Group()) {
             List<Future<R>> futures = new ArrayList<>();
             try {
                 for (T item : all) {
                     permits.acquire();
-                    futures.add(threads.submit(() -> {
+                    futures.add(group.submit(() -> {
                         try {
                             return work.of(item);
                         } finally {
@@ -91,7 +92,7 @@ public final class Parallel {
                     }
                 }
             } catch (InterruptedException e) {
-                threads.shutdownNow();
+                group.interrupt();
                 throw e;
             }
         }
@@ -133,9 +134,9 @@ public final class Parallel {
      * @throws Failure the first failure to occur
      */
     public static <R> List<R> untilFailure(Collection<? extends Piece<R>> pieces) throws Failure, InterruptedException {
-        // Closing the executor waits for interrupted tasks to finish their cleanup.
-        try (ExecutorService threads = Threads.perTask("parallel")) {
-            CompletionService<R> ended = new ExecutorCompletionService<>(threads);
+        // Closing the group waits for interrupted tasks to finish their cleanup.
+        try (Group group = new Group()) {
+            CompletionService<R> ended = new ExecutorCompletionService<>(group);
             List<Future<R>> futures = new ArrayList<>();
             for (Piece<R> piece : pieces) {
                 futures.add(ended.submit(piece::run));
@@ -182,17 +183,57 @@ public final class Parallel {
     /** Starts a task that runs beside the caller, such as a query that need not wait for another. */
     public static <R> Pending<R> start(Piece<R> piece) {
         FutureTask<R> task = new FutureTask<>(piece::run);
-        return new Pending<>(task, Threads.start("parallel", task));
+        return new Pending<>(task, PooledTask.start("parallel", task));
+    }
+
+    /** The tasks that one thread has started. */
+    private static final class Group implements Executor, AutoCloseable {
+        private final List<PooledTask> tasks = new ArrayList<>();
+
+        @Override
+        public void execute(Runnable task) {
+            tasks.add(PooledTask.start("parallel", task));
+        }
+
+        <R> Future<R> submit(Callable<R> work) {
+            FutureTask<R> task = new FutureTask<>(work);
+            execute(task);
+            return task;
+        }
+
+        void interrupt() {
+            tasks.forEach(PooledTask::interrupt);
+        }
+
+        /** Waits for all tasks. The first interrupt is passed on to them, and stays pending. */
+        @Override
+        public void close() {
+            boolean interrupted = false;
+            while (!tasks.isEmpty()) {
+                try {
+                    tasks.getLast().join();
+                    tasks.removeLast();
+                } catch (InterruptedException e) {
+                    if (!interrupted) {
+                        interrupt();
+                    }
+                    interrupted = true;
+                }
+            }
+            if (interrupted) {
+                Thread.currentThread().interrupt();
+            }
+        }
     }
 
     /** A task that has been started. Closing it interrupts the task unless it has finished, and waits for its end. */
     public static final class Pending<R> implements AutoCloseable {
         private final Future<R> task;
-        private final Thread thread;
+        private final PooledTask runner;
 
-        private Pending(Future<R> task, Thread thread) {
+        private Pending(Future<R> task, PooledTask runner) {
             this.task = task;
-            this.thread = thread;
+            this.runner = runner;
         }
 
         /** See {@link Parallel#result}. */
@@ -204,7 +245,7 @@ public final class Parallel {
         public void close() {
             if (task.cancel(true)) {
                 try {
-                    thread.join();
+                    runner.join();
                 } catch (InterruptedException e) {
                     Thread.currentThread().interrupt();
                 }

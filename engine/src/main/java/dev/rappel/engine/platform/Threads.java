@@ -5,7 +5,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 
 /**
- * Creates Rappel's threads, all of them daemons.
+ * Creates Rappel's threads, all of them daemons. Short tasks share them: see {@link PooledTask}.
  *
  * <p>They are platform threads, because JDK 25 can resume a virtual thread in compiled code that a class loaded in the
  * meantime has invalidated (JDK-8377715, JDK-8389310). Given an instance of that class, the thread then calls the wrong

@@ -1,7 +1,7 @@
 package dev.rappel.engine.ssh;
 
 import dev.rappel.engine.module.Parallel;
-import dev.rappel.engine.platform.Threads;
+import dev.rappel.engine.platform.PooledTask;
 import dev.rappel.engine.text.Failure;
 import java.util.concurrent.FutureTask;
 
@@ -23,11 +23,11 @@ final class BlockingWrite {
             work.run();
             return true;
         });
-        Thread thread = Threads.start(name, task);
+        PooledTask runner = PooledTask.start(name, task);
         try {
             boolean _ = Parallel.result(task);
         } catch (InterruptedException e) {
-            thread.interrupt();
+            runner.interrupt();
             throw e;
         }
     }

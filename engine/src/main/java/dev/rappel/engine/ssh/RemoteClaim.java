@@ -3,7 +3,7 @@ package dev.rappel.engine.ssh;
 import dev.rappel.engine.host.HostClaim;
 import dev.rappel.engine.module.Script;
 import dev.rappel.engine.module.ShellResource;
-import dev.rappel.engine.platform.Threads;
+import dev.rappel.engine.platform.PooledTask;
 import dev.rappel.engine.ssh.shell.ProcessTree;
 import dev.rappel.engine.ssh.shell.RemoteCommand;
 import dev.rappel.engine.ssh.shell.SudoShell;
@@ -103,7 +103,7 @@ final class RemoteClaim implements HostClaim {
                     contested,
                     reply.get().group(1).lines().anyMatch(ENDS_WITH_SESSION::equals),
                     () -> shells.prepare(connection));
-            Threads.start("claim", claim::keepRenewing);
+            PooledTask.start("claim", claim::keepRenewing);
             return claim;
         } catch (InterruptedException e) {
             process.abandon();

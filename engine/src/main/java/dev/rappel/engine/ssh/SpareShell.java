@@ -1,7 +1,7 @@
 package dev.rappel.engine.ssh;
 
 import dev.rappel.engine.host.RunAs;
-import dev.rappel.engine.platform.Threads;
+import dev.rappel.engine.platform.PooledTask;
 import dev.rappel.engine.ssh.shell.RemoteCommand;
 import dev.rappel.engine.ssh.shell.SudoShell;
 import dev.rappel.engine.ssh.transport.Connection;
@@ -23,7 +23,7 @@ final class SpareShell {
     void prepare(Connection connection) {
         Opening opening = new Opening(connection, new FutureTask<>(() -> SudoShell.shell(connection, RunAs.LOGIN)));
         if (connection instanceof SshConnection && spare.compareAndSet(null, opening)) {
-            Threads.start("spare shell", opening.shell());
+            PooledTask.start("spare shell", opening.shell());
         }
     }
 

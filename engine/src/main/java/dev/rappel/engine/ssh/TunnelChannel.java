@@ -1,7 +1,7 @@
 package dev.rappel.engine.ssh;
 
 import dev.rappel.engine.module.PortReason;
-import dev.rappel.engine.platform.Threads;
+import dev.rappel.engine.platform.PooledTask;
 import dev.rappel.engine.ssh.transport.SshConnection;
 import dev.rappel.engine.text.Failure;
 import java.io.IOException;
@@ -40,7 +40,7 @@ final class TunnelChannel implements ByteChannel {
     static TunnelChannel open(SshConnection connection, String address, int port, Duration deadline)
             throws Failure, InterruptedException {
         CompletableFuture<Channel> opening = new CompletableFuture<>();
-        Threads.start("tunnel", () -> {
+        PooledTask.start("tunnel", () -> {
             try {
                 opening.complete(dial(connection, address, port));
             } catch (IOException | InterruptedException e) {
@@ -194,7 +194,7 @@ final class TunnelChannel implements ByteChannel {
             return;
         }
         open = false;
-        Threads.start("tunnel", () -> {
+        PooledTask.start("tunnel", () -> {
             try {
                 channel.close();
             } catch (IOException e) {

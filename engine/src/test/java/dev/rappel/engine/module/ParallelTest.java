@@ -57,6 +57,26 @@ final class ParallelTest {
                 .isThrownBy(() -> Parallel.result(CompletableFuture.completedFuture("done")));
     }
 
+    @Test
+    void an_interrupt_reaches_all_items_and_waits_for_their_cleanup() {
+        Thread caller = Thread.currentThread();
+        CountDownLatch cleanedUp = new CountDownLatch(2);
+        Parallel.Work<Boolean, Boolean> work = last -> {
+            try {
+                if (last) {
+                    caller.interrupt();
+                }
+                return new CountDownLatch(1).await(10, TimeUnit.MINUTES);
+            } finally {
+                cleanedUp.countDown();
+            }
+        };
+
+        assertThatExceptionOfType(InterruptedException.class)
+                .isThrownBy(() -> Parallel.all(List.of(false, true), work));
+        assertThat(cleanedUp.getCount()).isZero();
+    }
+
     private static String meet(CyclicBarrier barrier, String word) throws InterruptedException {
         try {
             barrier.await(20, TimeUnit.SECONDS);

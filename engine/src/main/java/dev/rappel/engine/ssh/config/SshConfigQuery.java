@@ -1,6 +1,6 @@
 package dev.rappel.engine.ssh.config;
 
-import dev.rappel.engine.platform.Threads;
+import dev.rappel.engine.platform.PooledTask;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.text.LocalPaths;
 import java.io.IOException;
@@ -156,7 +156,7 @@ public final class SshConfigQuery {
 
     private static java.util.concurrent.CompletableFuture<String> read(java.io.InputStream stream) {
         var text = new java.util.concurrent.CompletableFuture<String>();
-        Threads.start("ssh -G", () -> {
+        PooledTask.start("ssh -G", () -> {
             try (stream) {
                 text.complete(new String(stream.readNBytes(1 << 20), StandardCharsets.UTF_8));
             } catch (IOException e) {

@@ -1,6 +1,6 @@
 package dev.rappel.modules.net;
 
-import dev.rappel.engine.platform.Threads;
+import dev.rappel.engine.platform.PooledTask;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.modules.tls.TlsChannel;
 import io.netty.buffer.ByteBufAllocator;
@@ -146,7 +146,7 @@ public final class HttpConnection implements AutoCloseable {
             var request = new DefaultFullHttpRequest(HttpVersion.HTTP_1_1, HttpMethod.GET, path);
             request.headers().set(HttpHeaderNames.HOST, server.authority());
             var task = new FutureTask<>(() -> HttpExchange.send(connect(), request));
-            Threads.start("http", task);
+            PooledTask.start("http", task);
             return task.get(timeout.toNanos(), TimeUnit.NANOSECONDS);
         }
 
@@ -173,7 +173,7 @@ public final class HttpConnection implements AutoCloseable {
          */
         void close() {
             bridge.connections.remove(closer);
-            var _ = raw.thenAcceptAsync(NettyBridge::end, closing -> Threads.start("http close", closing));
+            var _ = raw.thenAcceptAsync(NettyBridge::end, closing -> PooledTask.start("http close", closing));
         }
     }
 }

@@ -1,11 +1,12 @@
 package dev.rappel.modules.net;
 
-import dev.rappel.engine.platform.Threads;
+import dev.rappel.engine.platform.PooledTask;
 import dev.rappel.engine.text.Failure;
 import io.netty.bootstrap.ServerBootstrap;
 import io.netty.buffer.ByteBuf;
+import io.netty.buffer.ByteBufAllocator;
 import io.netty.buffer.ByteBufUtil;
-import io.netty.buffer.Unpooled;
+import io.netty.buffer.PooledByteBufAllocator;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelHandlerContext;
@@ -22,7 +23,6 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.ByteChannel;
 import java.time.Duration;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -43,6 +43,20 @@ public final class NettyBridge implements AutoCloseable {
     public interface Dial {
         ByteChannel open() throws Failure, InterruptedException;
     }
+
+    /**
+     * For both ends of all bridges: one arena with chunks of 4 MiB. gRPC's own allocator takes
+     * 2 MiB for each of its arenas, and has two for each processor.
+     */
+    public static final ByteBufAllocator ALLOCATOR = new PooledByteBufAllocator(
+            /* preferDirect= */ true,
+            /* nHeapArena= */ 0,
+            /* nDirectArena= */ 1,
+            /* pageSize= */ 8192,
+            /* maxOrder= */ 9,
+            /* smallCacheSize= */ 16,
+            /* normalCacheSize= */ 0,
+            /* useCacheForAllThreads= */ false);
 
     private static final int BUFFER_BYTES = 16 << 10;
 
@@ -143,7 +157,7 @@ public final class NettyBridge implements AutoCloseable {
         @Override
         public void channelActive(ChannelHandlerContext context) {
             boolean _ = connections.add(closer);
-            Threads.start("bridge-in", () -> pumpInbound(context));
+            PooledTask.start("bridge-in", () -> pumpInbound(context));
         }
 
         @Override
@@ -184,12 +198,12 @@ public final class NettyBridge implements AutoCloseable {
                     NettyBridge.end(channel);
                     return;
                 }
-                Threads.start("bridge-out", () -> pumpOutbound(context, channel));
+                PooledTask.start("bridge-out", () -> pumpOutbound(context, channel));
                 ByteBuffer buffer = ByteBuffer.allocate(BUFFER_BYTES);
                 while (channel.read(buffer) >= 0) {
                     buffer.flip();
                     ChannelFuture passed = context.writeAndFlush(
-                            Unpooled.wrappedBuffer(Arrays.copyOf(buffer.array(), buffer.limit())));
+                            ALLOCATOR.directBuffer(buffer.limit()).writeBytes(buffer.array(), 0, buffer.limit()));
                     if (!context.channel().isWritable()) {
                         passed.sync(); // backpressure for large transfers such as snapshots
                     }

@@ -21,6 +21,7 @@ import io.grpc.netty.NettyChannelBuilder;
 import io.grpc.stub.AbstractStub;
 import io.grpc.stub.ClientCalls;
 import io.grpc.stub.MetadataUtils;
+import io.netty.channel.ChannelOption;
 import io.netty.channel.local.LocalAddress;
 import io.netty.channel.local.LocalChannel;
 import io.netty.handler.ssl.SslContext;
@@ -46,6 +47,13 @@ final class GrpcConnection implements AutoCloseable {
     private static final Duration GOAWAY_GRACE = Duration.ofMillis(20);
 
     private static final Duration RETRY_DELAY = Duration.ofMillis(50);
+
+    /**
+     * Twice the window of the SSH channel, because it is renewed when half of it is used. Unless it is fixed, gRPC follows
+     * responses with pings to estimate the bandwidth.
+     */
+    private static final int WINDOW_BYTES = 4 << 20;
+
     private static final int MAX_RESPONSE_SIZE = 64 << 20;
     private static final Metadata.Key<String> TOKEN = Metadata.Key.of("token", Metadata.ASCII_STRING_MARSHALLER);
 
@@ -121,6 +129,8 @@ final class GrpcConnection implements AutoCloseable {
         return NettyChannelBuilder.forAddress(bridge.address())
                 .channelType(LocalChannel.class, LocalAddress.class)
                 .eventLoopGroup(bridge.group())
+                .withOption(ChannelOption.ALLOCATOR, NettyBridge.ALLOCATOR)
+                .flowControlWindow(WINDOW_BYTES)
                 .directExecutor()
                 .disableRetry()
                 .overrideAuthority(authority)
