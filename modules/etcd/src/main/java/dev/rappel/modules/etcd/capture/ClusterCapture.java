@@ -22,6 +22,7 @@ import dev.rappel.modules.etcd.rpc.MemberStatus;
 import dev.rappel.modules.etcd.rpc.TimeLimitHelp;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.nio.channels.Channels;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.util.Base64;
@@ -137,7 +138,7 @@ public final class ClusterCapture {
     /** Streams a snapshot, including its trailing hash. */
     public void snapshot(OutputStream out, Duration timeout) throws Failure, InterruptedException, IOException {
         try (EtcdClient rpc = MemberConnector.open(snapshotHost(), connections)) {
-            var _ = rpc.snapshot(out, timeout);
+            var _ = rpc.snapshot(Channels.newChannel(out)::write, timeout);
         } catch (Failure failure) {
             throw TimeLimitHelp.of(failure, timeout, "etcd_snapshot_timeout");
         }

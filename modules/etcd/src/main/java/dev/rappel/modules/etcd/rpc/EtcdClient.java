@@ -25,7 +25,6 @@ import io.etcd.jetcd.api.ResponseHeader;
 import io.etcd.jetcd.api.StatusRequest;
 import io.grpc.Status;
 import java.io.IOException;
-import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.List;
@@ -446,13 +445,12 @@ public final class EtcdClient implements AutoCloseable {
      * @param deadline the timeout for the whole transfer
      * @return the number of bytes written
      */
-    public long snapshot(OutputStream to, Duration deadline) throws Failure, InterruptedException, IOException {
+    public long snapshot(SnapshotSink to, Duration deadline) throws Failure, InterruptedException, IOException {
         try {
             return callMaintenance(
                     "finish sending the snapshot",
                     deadline,
-                    stub -> SnapshotStream.copy(
-                            stub.getChannel().newCall(MaintenanceGrpc.getSnapshotMethod(), stub.getCallOptions()), to));
+                    stub -> SnapshotStream.copy(stub.getChannel(), stub.getCallOptions(), to));
         } catch (UncheckedIOException e) {
             throw e.getCause();
         }

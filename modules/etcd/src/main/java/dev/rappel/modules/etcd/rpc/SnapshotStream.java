@@ -1,40 +1,59 @@
 package dev.rappel.modules.etcd.rpc;
 
 import com.google.protobuf.ByteString;
+import com.google.protobuf.CodedInputStream;
+import com.google.protobuf.UnsafeByteOperations;
+import io.etcd.jetcd.api.MaintenanceGrpc;
 import io.etcd.jetcd.api.SnapshotRequest;
 import io.etcd.jetcd.api.SnapshotResponse;
+import io.grpc.CallOptions;
+import io.grpc.Channel;
 import io.grpc.ClientCall;
 import io.grpc.Metadata;
+import io.grpc.MethodDescriptor;
 import io.grpc.Status;
 import java.io.IOException;
-import java.io.OutputStream;
+import java.io.InputStream;
 import java.io.UncheckedIOException;
-import java.util.ArrayList;
-import java.util.List;
+import java.nio.ByteBuffer;
+import java.util.Arrays;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.Queue;
 import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 
 /**
- * Receives a snapshot. etcd sends it in messages of 32 KiB, and a blocking stub would switch threads twice for each of
- * them. This passes them on in batches, and keeps a few batches requested so that the member need not wait.
+ * Receives a snapshot. etcd sends it in messages of 32 KiB, and a blocking stub would allocate each of them and switch
+ * threads twice for it. This collects them in a few reused direct buffers, which native code can hash and write without
+ * another copy.
  */
 final class SnapshotStream extends ClientCall.Listener<SnapshotResponse> {
-    private static final int MESSAGES_PER_BATCH = 16;
-    private static final int BATCHES_AHEAD = 6;
+    private static final int MESSAGE_BYTES = 32 << 10;
+    private static final int MESSAGES_PER_BATCH = 8;
+    private static final int BATCHES_AHEAD = 4;
 
     /** @param end present in the last one */
-    private record Batch(List<ByteString> blobs, Optional<Status> end) {}
+    private record Batch(ByteBuffer bytes, Optional<Status> end) {}
 
     /** Bounded by the messages that are requested. */
     private final BlockingQueue<Batch> batches = new LinkedBlockingQueue<>();
 
-    private List<ByteString> received = new ArrayList<>();
+    private final Queue<ByteBuffer> freeBuffers = new ConcurrentLinkedQueue<>();
+    private ByteBuffer received = emptyBuffer();
+    private long messages;
 
     private SnapshotStream() {}
 
     /** Writes the snapshot on the calling thread, and returns its size. Fails as a blocking stub does. */
-    static long copy(ClientCall<SnapshotRequest, SnapshotResponse> call, OutputStream to) {
+    static long copy(Channel channel, CallOptions options, SnapshotSink to) {
+        var method = MaintenanceGrpc.getSnapshotMethod();
+        ClientCall<SnapshotRequest, SnapshotResponse> call = channel.newCall(
+                method.toBuilder()
+                        .setResponseMarshaller(new AliasingMarshaller())
+                        .build(),
+                options);
         SnapshotStream stream = new SnapshotStream();
         call.start(stream, new Metadata());
         try {
@@ -53,35 +72,75 @@ final class SnapshotStream extends ClientCall.Listener<SnapshotResponse> {
         }
     }
 
-    private long drain(ClientCall<?, ?> call, OutputStream to) throws IOException, InterruptedException {
+    private long drain(ClientCall<?, ?> call, SnapshotSink to) throws IOException, InterruptedException {
         long size = 0;
         while (true) {
             Batch batch = batches.take();
             if (batch.end().filter(status -> !status.isOk()).isPresent()) {
                 throw batch.end().get().asRuntimeException();
             }
-            for (ByteString blob : batch.blobs()) {
-                blob.writeTo(to);
-                size += blob.size();
-            }
+            size += batch.bytes().remaining();
+            to.write(batch.bytes());
             if (batch.end().isPresent()) {
                 return size;
             }
+            freeBuffers.add(batch.bytes().clear());
             call.request(MESSAGES_PER_BATCH);
         }
     }
 
     @Override
     public void onMessage(SnapshotResponse message) {
-        received.add(message.getBlob());
-        if (received.size() == MESSAGES_PER_BATCH) {
-            batches.add(new Batch(received, Optional.empty()));
-            received = new ArrayList<>();
+        ByteString blob = message.getBlob();
+        if (blob.size() > received.remaining()) {
+            received = ByteBuffer.allocateDirect(2 * received.capacity() + blob.size())
+                    .put(received.flip());
+        }
+        blob.copyTo(received);
+        if (++messages % MESSAGES_PER_BATCH == 0) {
+            ByteBuffer full = received;
+            received = emptyBuffer();
+            batches.add(new Batch(full.flip(), Optional.empty()));
         }
     }
 
     @Override
     public void onClose(Status status, Metadata trailers) {
-        batches.add(new Batch(received, Optional.of(status)));
+        batches.add(new Batch(received.flip(), Optional.of(status)));
+    }
+
+    private ByteBuffer emptyBuffer() {
+        return Objects.requireNonNullElseGet(
+                freeBuffers.poll(), () -> ByteBuffer.allocateDirect(MESSAGES_PER_BATCH * MESSAGE_BYTES));
+    }
+
+    /** Parses messages that are valid only until the next one is parsed, which gRPC does after {@link #onMessage}. */
+    private static final class AliasingMarshaller implements MethodDescriptor.Marshaller<SnapshotResponse> {
+        private byte[] buffer = new byte[2 * MESSAGE_BYTES];
+
+        @Override
+        public InputStream stream(SnapshotResponse message) {
+            return message.toByteString().newInput();
+        }
+
+        @Override
+        public SnapshotResponse parse(InputStream message) {
+            try {
+                int length = message.readNBytes(buffer, 0, buffer.length);
+                while (length == buffer.length) {
+                    buffer = Arrays.copyOf(buffer, 2 * length);
+                    length += message.readNBytes(buffer, length, length);
+                }
+                CodedInputStream input =
+                        UnsafeByteOperations.unsafeWrap(buffer, 0, length).newCodedInput();
+                input.enableAliasing(true);
+                return SnapshotResponse.parseFrom(input);
+            } catch (IOException e) {
+                throw Status.INTERNAL
+                        .withDescription("invalid snapshot message")
+                        .withCause(e)
+                        .asRuntimeException();
+            }
+        }
     }
 }

@@ -5,8 +5,9 @@ import dev.rappel.engine.text.Failure;
 import dev.rappel.modules.etcd.database.BackendSummary;
 import dev.rappel.modules.etcd.database.BoltTree;
 import java.io.IOException;
-import java.io.OutputStream;
+import java.io.InputStream;
 import java.io.RandomAccessFile;
+import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
@@ -20,6 +21,7 @@ import java.nio.file.Path;
 public record SnapshotFile(Path file, long size, String sha256) {
     private static final int HASH = SnapshotDigest.HASH_BYTES;
     private static final int SECTOR = 512;
+    private static final int BUFFER_BYTES = 64 << 10;
 
     /**
      * Verifies a snapshot's size, trailing hash and meta pages, reading the whole file.
@@ -27,9 +29,12 @@ public record SnapshotFile(Path file, long size, String sha256) {
      * @throws Failure of kind FAILED if the file is corrupt
      */
     public static SnapshotFile verified(Path file) throws Failure {
-        SnapshotDigest digest = new SnapshotDigest(OutputStream.nullOutputStream());
-        try {
-            Files.copy(file, digest);
+        SnapshotDigest digest = new SnapshotDigest();
+        try (InputStream in = Files.newInputStream(file)) {
+            byte[] buffer = new byte[BUFFER_BYTES];
+            for (int count = in.read(buffer); count >= 0; count = in.read(buffer)) {
+                digest.update(ByteBuffer.wrap(buffer, 0, count));
+            }
         } catch (IOException e) {
             throw broken(file, "it cannot be read: " + e.getMessage());
         }

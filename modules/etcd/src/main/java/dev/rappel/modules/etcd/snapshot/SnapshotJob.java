@@ -15,9 +15,7 @@ import dev.rappel.modules.etcd.health.SplitCheck;
 import dev.rappel.modules.etcd.rpc.EtcdClient;
 import dev.rappel.modules.etcd.rpc.MemberStatus;
 import dev.rappel.modules.etcd.rpc.TimeLimitHelp;
-import java.io.BufferedOutputStream;
 import java.io.IOException;
-import java.io.OutputStream;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -279,14 +277,18 @@ final class SnapshotJob {
                 part,
                 Set.of(StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE),
                 PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")))) {
-            SnapshotDigest digest = new SnapshotDigest(new SyncingOutput(channel));
-            OutputStream out = new BufferedOutputStream(digest, 1 << 18);
+            SnapshotDigest digest = new SnapshotDigest();
+            SyncingOutput out = new SyncingOutput(channel);
             try {
-                rpc.snapshot(out, args.timeout());
+                rpc.snapshot(
+                        bytes -> {
+                            digest.update(bytes.duplicate());
+                            out.write(bytes);
+                        },
+                        args.timeout());
             } catch (Failure failure) {
                 throw TimeLimitHelp.of(failure, args.timeout(), "etcd_snapshot_timeout");
             }
-            out.flush();
             channel.force(true);
             return SnapshotFile.verified(part, digest);
         }

@@ -1,7 +1,6 @@
 package dev.rappel.modules.etcd.snapshot;
 
 import java.io.IOException;
-import java.io.OutputStream;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 
@@ -9,7 +8,7 @@ import java.nio.channels.FileChannel;
  * Writes a large file and syncs it as it grows. One sync of a gigabyte would hold up the WAL syncs of a member that
  * uses the same disk, as it does when rappel runs on a member's host.
  */
-final class SyncingOutput extends OutputStream {
+final class SyncingOutput {
     private static final long SYNC_INTERVAL_BYTES = 8 << 20;
 
     private final FileChannel file;
@@ -19,14 +18,7 @@ final class SyncingOutput extends OutputStream {
         this.file = file;
     }
 
-    @Override
-    public void write(int value) throws IOException {
-        write(new byte[] {(byte) value}, 0, 1);
-    }
-
-    @Override
-    public void write(byte[] bytes, int offset, int length) throws IOException {
-        ByteBuffer buffer = ByteBuffer.wrap(bytes, offset, length);
+    void write(ByteBuffer buffer) throws IOException {
         while (buffer.hasRemaining()) {
             unsynced += file.write(buffer);
         }

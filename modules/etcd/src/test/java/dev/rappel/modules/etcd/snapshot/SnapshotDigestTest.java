@@ -3,8 +3,6 @@ package dev.rappel.modules.etcd.snapshot;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rappel.engine.module.Sha256;
-import java.io.ByteArrayOutputStream;
-import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.List;
@@ -16,7 +14,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 final class SnapshotDigestTest {
     @ParameterizedTest
     @ValueSource(ints = {1, 7, 31, 32, 33, 1000, 5000})
-    void any_division_confirms_an_intact_snapshot_and_no_other(int partSize) throws IOException {
+    void any_division_confirms_an_intact_snapshot_and_no_other(int partSize) {
         byte[] database = new byte[1024];
         new Random(partSize).nextBytes(database);
         byte[] snapshot = ByteBuffer.allocate(database.length + SnapshotDigest.HASH_BYTES)
@@ -33,13 +31,12 @@ final class SnapshotDigestTest {
         }
     }
 
-    private static Optional<String> pass(byte[] snapshot, int partSize) throws IOException {
-        ByteArrayOutputStream copy = new ByteArrayOutputStream();
-        SnapshotDigest digest = new SnapshotDigest(copy);
+    private static Optional<String> pass(byte[] snapshot, int partSize) {
+        SnapshotDigest digest = new SnapshotDigest();
         for (int offset = 0; offset < snapshot.length; offset += partSize) {
-            digest.write(snapshot, offset, Math.min(partSize, snapshot.length - offset));
+            digest.update(ByteBuffer.wrap(snapshot, offset, Math.min(partSize, snapshot.length - offset)));
         }
-        assertThat(copy.toByteArray()).isEqualTo(snapshot);
+        assertThat(digest.size()).isEqualTo(snapshot.length);
         return digest.confirmedHash();
     }
 }

@@ -3,7 +3,7 @@ package dev.rappel.modules.etcd.snapshot;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
-import java.io.OutputStream;
+import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -21,11 +21,10 @@ final class SyncingOutputTest {
         new Random(1).nextBytes(content);
         Path file = directory.resolve("snapshot");
 
-        try (FileChannel channel = FileChannel.open(file, StandardOpenOption.CREATE, StandardOpenOption.WRITE);
-                OutputStream out = new SyncingOutput(channel)) {
-            out.write(content[0]);
-            out.write(content, 1, content.length - 2);
-            out.write(content, content.length - 1, 1);
+        try (FileChannel channel = FileChannel.open(file, StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
+            SyncingOutput out = new SyncingOutput(channel);
+            out.write(ByteBuffer.wrap(content, 0, content.length - 1));
+            out.write(ByteBuffer.wrap(content, content.length - 1, 1));
         }
 
         assertThat(Arrays.mismatch(Files.readAllBytes(file), content)).isEqualTo(-1);
