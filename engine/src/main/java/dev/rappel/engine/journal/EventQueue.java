@@ -36,7 +36,7 @@ final class EventQueue {
     private final Executor executor = new ThreadPoolExecutor(
             0,
             1,
-            1,
+            5,
             TimeUnit.SECONDS,
             new LinkedBlockingQueue<>(),
             Threads.named("events").factory());

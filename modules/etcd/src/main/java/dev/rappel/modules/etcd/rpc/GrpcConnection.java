@@ -49,10 +49,10 @@ final class GrpcConnection implements AutoCloseable {
     private static final Duration RETRY_DELAY = Duration.ofMillis(50);
 
     /**
-     * Twice the window of the SSH channel, because it is renewed when half of it is used. Unless it is fixed, gRPC follows
-     * responses with pings to estimate the bandwidth.
+     * As large as the window of the SSH channel. Unless it is fixed, gRPC follows responses with pings to estimate the
+     * bandwidth.
      */
-    private static final int WINDOW_BYTES = 4 << 20;
+    private static final int WINDOW_BYTES = 2 << 20;
 
     private static final int MAX_RESPONSE_SIZE = 64 << 20;
     private static final Metadata.Key<String> TOKEN = Metadata.Key.of("token", Metadata.ASCII_STRING_MARSHALLER);
