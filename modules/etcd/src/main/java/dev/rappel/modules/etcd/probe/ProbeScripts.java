@@ -11,8 +11,11 @@ import dev.rappel.modules.systemd.UnreadUnitFiles;
 public final class ProbeScripts {
     private static final String SEARCH = library("facts.sh") + library("processes.sh");
 
+    /** The functions of {@code pods.sh}. */
+    public static final String MANIFEST_FUNCTIONS = library("pods.sh");
+
     /** The functions of {@code processes.sh} and {@code pods.sh}, which find a member's process and manifest. */
-    public static final String FUNCTIONS = ProcessSupervisors.SCRIPT + SEARCH + library("pods.sh");
+    public static final String FUNCTIONS = ProcessSupervisors.SCRIPT + SEARCH + MANIFEST_FUNCTIONS;
 
     /** The functions of {@code pod-images.sh}. They need {@link #FUNCTIONS}. */
     public static final String POD_IMAGE_FUNCTIONS = library("pod-images.sh");

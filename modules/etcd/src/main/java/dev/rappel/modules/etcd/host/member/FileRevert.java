@@ -5,6 +5,7 @@ import dev.rappel.engine.module.Sha256;
 import dev.rappel.engine.module.Step;
 import dev.rappel.engine.module.UndoInspection;
 import dev.rappel.engine.value.Value;
+import dev.rappel.modules.etcd.probe.ProbeScripts;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.stream.Stream;
@@ -61,7 +62,7 @@ public record FileRevert(String path, String before, String after, String backup
 
     /** Returns the inspection for the draft of a static pod manifest, which replaces the manifest at the next start. */
     Step manifestInspection(String manifest) {
-        return inspection(MemberDiscovery.text("pod.sh") + MemberDiscovery.text("inspect-manifest.sh"), manifest);
+        return inspection(ProbeScripts.MANIFEST_FUNCTIONS + MemberDiscovery.text("inspect-manifest.sh"), manifest);
     }
 
     private Step inspection(String script, String subject) {
