@@ -8,7 +8,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -25,7 +24,7 @@ class DurableSourcesTest {
     @Test
     void nothing_else_renames_a_file_or_flushes_a_file_system() throws IOException {
         List<String> found = new ArrayList<>();
-        for (Path source : sources()) {
+        for (Path source : ProductSources.all()) {
             Files.readAllLines(source).stream()
                     .filter(DurableSourcesTest::isForbidden)
                     .forEach(_ -> found.add(source.getFileName().toString()));
@@ -54,19 +53,5 @@ class DurableSourcesTest {
                 && (RENAME.matcher(line).find()
                         || (line.contains("sync")
                                 && FILE_SYSTEM_FLUSH.matcher(line).find()));
-    }
-
-    private static List<Path> sources() throws IOException {
-        List<Path> modules = new ArrayList<>(List.of(Path.of("../engine"), Path.of("../ansible"), Path.of("../cli")));
-        try (Stream<Path> more = Files.list(Path.of("../modules"))) {
-            more.filter(module -> Files.isDirectory(module.resolve("src/main"))).forEach(modules::add);
-        }
-        List<Path> sources = new ArrayList<>();
-        for (Path module : modules) {
-            try (Stream<Path> files = Files.walk(module.resolve("src/main"))) {
-                files.filter(file -> file.toString().matches(".*\\.(sh|java)")).forEach(sources::add);
-            }
-        }
-        return sources;
     }
 }
