@@ -13,13 +13,15 @@
 
 # node NAME, arch NAME, machine ID
 report_host() {
-  local names
-  names=$(uname -n -m) || exit
+  local node arch
+  read -r node 2>/dev/null < /proc/sys/kernel/hostname || node=$(uname -n) || exit
+  # Since Linux 6.1
+  read -r arch 2>/dev/null < /proc/sys/kernel/arch || arch=$(uname -m) || exit
   machine_id=''
   read -r machine_id 2>/dev/null < /etc/machine-id
-  case ${names##* } in x86_64) go_arch=amd64 ;; aarch64) go_arch=arm64 ;; *) go_arch=${names##* } ;; esac
-  fact node "${names% *}"
-  fact arch "${names##* }"
+  case $arch in x86_64) go_arch=amd64 ;; aarch64) go_arch=arm64 ;; *) go_arch=$arch ;; esac
+  fact node "$node"
+  fact arch "$arch"
   fact machine "$machine_id"
 }
 

@@ -71,8 +71,12 @@ report_process() {
   # A lower status means that the file cannot be read, which report_access explains.
   text=$(tr '\0' '\n' < "/proc/$pid/cmdline") || [ $? -lt 126 ] || exit
   report_arguments "$text"
-  text=$(tr '\0' '\n' < "/proc/$pid/environ") || [ $? -lt 126 ] || exit
-  with_lines "$text" report_variables
+  read_flat "/proc/$pid/environ"
+  case $flat in *ETCD_* | *GO[A-Z]*)
+    text=$(tr '\0' '\n' < "/proc/$pid/environ") || [ $? -lt 126 ] || exit
+    with_lines "$text" report_variables
+    ;;
+  esac
   while read -r field _ id _; do
     case $field in Uid:) user=$id ;; Gid:) fact owner "$user:$id" && break ;; esac
   done < "/proc/$pid/status"
@@ -81,10 +85,9 @@ report_process() {
 # Reports why the facts about process $1 may be incomplete. Call it after collecting them.
 # unreadable PID, exited PID
 report_access() {
-  local arguments=''
   true < "/proc/$1/environ" || fact unreadable "$1"
-  read -r arguments < "/proc/$1/cmdline"
-  [ -n "$arguments" ] || fact exited "$1"
+  read_flat "/proc/$1/cmdline"
+  [ -n "$flat" ] || fact exited "$1"
 } 2>/dev/null
 
 # Sets config_paths, data_paths and ca_paths to whatever follows the names of those options in the process, in the

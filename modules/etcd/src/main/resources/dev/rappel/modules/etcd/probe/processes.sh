@@ -1,6 +1,15 @@
 # shellcheck shell=sh disable=SC2034,SC2154,SC3013,SC3043 # ProbeScriptsTest checks the variables of the assembled scripts
 # The search for etcd's processes. It starts no program for a process that is not etcd's.
 
+# Sets flat to the content of file $1 without its NULs and newlines. That is enough to rule out a word, and unlike tr it
+# starts no process.
+read_flat() {
+  local line=''
+  flat=''
+  while IFS= read -r line; do flat=$flat$line; done < "$1"
+  flat=$flat$line
+} 2>/dev/null
+
 # Sets server_pids, proxy_pids, k3s_pids, and engine_pids for the clients and monitors of container engines. Needs no
 # privileges.
 scan_processes() {
@@ -15,7 +24,9 @@ scan_processes() {
     esac
   done 2>/dev/null
   for process in $named_etcd; do
-    arguments=$(tr '\0' ' ' < "/proc/$process/cmdline")
+    # An interpreter or a subcommand precedes the flags.
+    read_flat "/proc/$process/cmdline"
+    case ${flat%%--*} in *sh* | *gateway* | *grpc-proxy*) arguments=$(tr '\0' ' ' < "/proc/$process/cmdline") ;; *) arguments='' ;; esac
     # A wrapper script may be named etcd too.
     case /${arguments%% *} in */sh | */bash | */dash) continue ;; esac
     case $arguments in

@@ -54,7 +54,7 @@ final class ProbeScriptsTest {
 
     static Stream<Arguments> probes() {
         return Stream.of(
-                Arguments.of(Named.of("servers", ProbeScripts.SERVERS), 8),
+                Arguments.of(Named.of("servers", ProbeScripts.SERVERS), 3),
                 Arguments.of(Named.of("process", ProbeScripts.PROCESS), 6),
                 Arguments.of(Named.of("member", ProbeScripts.MEMBER), 16));
     }
