@@ -24,13 +24,15 @@ record DataDirectories(String data, String wal) {
     }
 
     static DataDirectories of(Member member) {
-        String data = member.deployment() instanceof Deployment.Pod
-                ? member.hostPath("data-dir").orElse("")
-                : member.installedMinor()
+        String data = switch (member.deployment()) {
+            case Deployment.Pod _ -> member.hostPath("data-dir").orElse("");
+            case Deployment.Unit _, Deployment.Container _, Deployment.Absent _ ->
+                member.installedMinor()
                         .map(member::config)
                         .flatMap(member::dataDirectory)
                         .map(DataDirectory::path)
                         .orElse("");
+        };
         return new DataDirectories(
                 data,
                 member.hostPath("wal-dir").filter(wal -> wal.startsWith("/")).orElse(""));

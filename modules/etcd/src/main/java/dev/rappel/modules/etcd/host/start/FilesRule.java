@@ -89,7 +89,7 @@ final class FilesRule implements StartRule {
             return List.of();
         }
         List<String> files = new ArrayList<>(all ? TlsFiles.paths(start) : List.of());
-        if (!(start.member().deployment() instanceof Deployment.Pod)) {
+        if (!start.member().isContained()) {
             ReferencedFiles referenced = new ReferencedFiles(start.config(), process.workingDirectory());
             start.config().configFile().flatMap(referenced::absolute).ifPresent(files::add);
             files.addAll(referenced.tokenKeys());

@@ -50,9 +50,10 @@ record NextData(
     }
 
     private static Optional<String> previous(MemberStart start) {
-        return start.previousData()
-                .map(path ->
-                        start.member().deployment() instanceof Deployment.Container ? path : processRoot(start) + path);
+        return start.previousData().map(path -> switch (start.member().deployment()) {
+            case Deployment.Container _ -> path;
+            case Deployment.Unit _, Deployment.Pod _, Deployment.Absent _ -> processRoot(start) + path;
+        });
     }
 
     private static String processRoot(MemberStart start) {
