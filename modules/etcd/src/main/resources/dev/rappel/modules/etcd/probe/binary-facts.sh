@@ -124,19 +124,16 @@ report_installed() {
 # staged VERSION NAME SHA256
 # noexec DIR             the staging directory or its nearest parent, if it is mounted so
 report_staged() {
-  local file directory executable=''
+  local file directory
   for file in "$staging"/*/etcd "$staging"/*/etcdctl "$staging"/*/etcdutl; do
     [ -f "$file" ] || continue
     inspect_binary "${file##*/}" "$file"
-    [ ! -x "$file" ] || executable=yes
     directory=${file%/*}
     fact staged "${directory##*/} ${file##*/} $sha256"
   done
   directory=$staging
   while [ ! -d "$directory/" ]; do directory=${directory%/*}; done
-  measure_later binary_space "$directory"
-  # On such a mount, no file counts as executable.
-  [ -z "$executable" ] || return 0
   need findmnt
   case ,$(findmnt -n -o OPTIONS -T "$directory" 2>/dev/null), in *,noexec,*) fact noexec "$directory" ;; esac
+  measure_later binary_space "$directory"
 }
