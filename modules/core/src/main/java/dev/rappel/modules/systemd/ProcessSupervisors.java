@@ -8,7 +8,7 @@ import java.util.stream.Stream;
 /** Finds what supervises a process, and which units a disruption takes down. Service guards compare the two. */
 public final class ProcessSupervisors {
     /** Defines the shell function {@code is_nested PID}. */
-    public static final String NESTED = ScriptFactory.text(ProcessSupervisors.class, "nested.sh");
+    private static final String NESTED = ScriptFactory.text(ProcessSupervisors.class, "nested.sh");
 
     /** Defines the shell functions {@code find_supervisor PID} and {@code print_affected UNIT...}. */
     public static final String SCRIPT =

@@ -47,12 +47,14 @@ network {{json .NetworkSettings}}
 # Prints field $1 of the description in $container.
 container_field() { printf '%s\n' "$container" | sed -n "s,^$1 /*,,p"; }
 
+is_script() { [ -f "$1" ] && [ "$(head -c 2 2>/dev/null < "$1")" = '#!' ]; }
+
 # Succeeds if unit $1 starts a container. Sets unit_engine, and unit_commands to its commands and its script on one line.
 starts_container() {
   local script
   unit_commands=$(systemctl show -p ExecStart -p ExecStop -- "$1" 2>/dev/null)
   script=${unit_commands#*ExecStart=*path=} script=${script%% *}
-  if [ -f "$script" ] && [ "$(head -c 2 2>/dev/null < "$script")" = '#!' ]; then
+  if is_script "$script"; then
     unit_commands="$unit_commands $(grep -v '^[[:space:]]*#' "$script")"
   fi
   unit_commands=" $(printf '%s\n' "$unit_commands" | tr -s '\\"=\047[:space:]' ' ')"

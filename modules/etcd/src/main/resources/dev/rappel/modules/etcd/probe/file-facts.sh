@@ -79,8 +79,6 @@ report_unit_files() {
   report_wrappers
 }
 
-is_script() { [ -f "$1" ] && [ "$(head -c 2 2>/dev/null < "$1")" = '#!' ]; }
-
 # Reports the files that the shell code $1 reads by name.
 report_script_inputs() {
   local match readers='\.|source|cat|grep|sed|awk|cut|head|tail|jq|yq' path="/[^ ;&|)\"'\`]+"

@@ -104,8 +104,9 @@ public record BinaryState(
 
     /** Whether this binary is installed and differs from the desired one. */
     boolean isOld(String name) {
-        Artifact installed = member.installation().artifacts().get(name);
-        String identity = wanted.get(name);
-        return installed != null && identity != null && !installed.identity().equals(identity);
+        return wanted.containsKey(name)
+                && installed(name)
+                        .filter(artifact -> !artifact.identity().equals(wanted.get(name)))
+                        .isPresent();
     }
 }
