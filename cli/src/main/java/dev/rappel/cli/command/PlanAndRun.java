@@ -49,6 +49,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import picocli.CommandLine.Model.CommandSpec;
@@ -58,6 +59,10 @@ import picocli.CommandLine.Model.CommandSpec;
  * resume}.
  */
 final class PlanAndRun {
+    /** The ends of a run that leave no host half changed. After any other, its own next commands come first. */
+    private static final Set<Failure.Kind> DIAGNOSED =
+            Set.of(Failure.Kind.FAILED, Failure.Kind.PUT_BACK, Failure.Kind.REFUSED);
+
     private final CommandSpec spec;
     private final ConnectingCommandOptions work;
     private final RunOptions runOptions;
@@ -277,7 +282,8 @@ final class PlanAndRun {
                     .toList());
         }
         if (plan.blocked()) {
-            throw made.classify(refusal(made, resultsOnly, style));
+            Failure refusal = made.classify(refusal(made, resultsOnly, style));
+            throw RepairAdvice.of(made, output).addTo(refusal);
         }
         UnfinishedRunWarning.print(plan, output);
         Pace pace = pace(made, resumed);
@@ -304,6 +310,9 @@ final class PlanAndRun {
         }
         if (resultsOnly && !plan.isReadOnly() && ended.failure().isEmpty()) {
             output.text(List.of(text.end(plan, Optional.empty())));
+        }
+        if (ended.failure().map(Failure::kind).filter(DIAGNOSED::contains).isPresent()) {
+            RepairAdvice.of(made, output).print(output);
         }
         return ended.failure().map(f -> ExitCode.of(f.kind())).orElse(ExitCode.DONE);
     }

@@ -19,7 +19,8 @@ record PlanReport(CommandOutput output, ConnectingCommandOptions options) {
      * @param saved the file that the plan can be run from
      * @param detailed whether changes give an exit code of their own
      */
-    ExitCode print(PlanCreation.Result.Created made, Optional<Path> saved, boolean detailed) {
+    ExitCode print(PlanCreation.Result.Created made, Optional<Path> saved, boolean detailed)
+            throws InterruptedException {
         if (output.json()) {
             output.line(new PlanJson(output.secrets()).write(made.plan()));
         } else {
@@ -30,6 +31,9 @@ record PlanReport(CommandOutput output, ConnectingCommandOptions options) {
             output.text(List.of(text.end(made.plan(), saved.map(Path::toString))));
         }
         UnfinishedRunWarning.print(made.plan(), output);
+        if (made.plan().blocked()) {
+            RepairAdvice.of(made, output).print(output);
+        }
         return made.isBlockedByUnreachableHost() ? ExitCode.UNREACHABLE : PlanCommand.code(made.plan(), detailed);
     }
 }

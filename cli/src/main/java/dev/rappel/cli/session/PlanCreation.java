@@ -98,7 +98,7 @@ public final class PlanCreation implements AutoCloseable {
          * The plan and the session that produced it.
          *
          * @param printsMessages whether a run would print messages even if it changes nothing
-         * @param coversAllHosts whether the plan covers all hosts, with none skipped as unreachable
+         * @param unreachable the hosts that were skipped for that reason
          */
         record Created(
                 Plan plan,
@@ -107,8 +107,11 @@ public final class PlanCreation implements AutoCloseable {
                 List<ObservedResult> observedResults,
                 PlaybookSession session,
                 Duration took,
-                boolean coversAllHosts)
+                List<String> unreachable)
                 implements Result {
+            public boolean coversAllHosts() {
+                return unreachable.isEmpty();
+            }
 
             public WriteScope scope() {
                 return WriteScope.of(plan, session.plays(), session.calls().modules());
@@ -136,7 +139,7 @@ public final class PlanCreation implements AutoCloseable {
             /** Whether the plan is blocked because it reports a host as unreachable. */
             public boolean isBlockedByUnreachableHost() {
                 return plan.blocked()
-                        && !coversAllHosts
+                        && !coversAllHosts()
                         && session.plays().stream()
                                 .flatMap(play -> play.tasks().stream())
                                 .anyMatch(task -> ReportsUnreachableHosts.class.isAssignableFrom(
@@ -339,7 +342,7 @@ public final class PlanCreation implements AutoCloseable {
                 planned.observedResults(),
                 opened,
                 Duration.ofNanos(System.nanoTime() - start),
-                unreachable.isEmpty());
+                List.copyOf(unreachable.keySet()));
     }
 
     private static String awaited(Silences silences) {

@@ -221,4 +221,13 @@ public final class NextCommands {
                 .findFirst()
                 .orElse(given);
     }
+
+    /** Returns the command for a playbook that a remedy names. */
+    public NextCommand remedy(RollbackRecipe recipe, Optional<String> limit) {
+        PlanRequest next = rollbackRequest(recipe, recipe.variables());
+        return command(
+                NextCommand.Purpose.RUN_AGAIN,
+                arguments("run", limit.map(next::withLimit).orElse(next)),
+                recipe.inputs());
+    }
 }

@@ -4,6 +4,7 @@ import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.value.Value;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * Protects one clustered service from disruptions by any module. Implementations are discovered
@@ -184,5 +185,19 @@ public interface ServiceGuard {
             HostAccess host, String unit, Optional<String> clusterId, GuardSettings settings)
             throws Failure, InterruptedException {
         return Optional.empty();
+    }
+
+    /**
+     * Diagnoses the cluster on the {@link HostAccess#partitionHosts}. Called after a plan that involves the service was
+     * blocked, or its run has failed. Read-only.
+     *
+     * @param modules the names of the modules that the playbooks use
+     * @param excludedHosts the other hosts of the inventory group that is named like the service
+     * @return what to do next, in order; empty if the cluster is healthy, or the guard has no advice
+     */
+    default List<Remedy> diagnose(
+            HostAccess host, Set<String> modules, Set<String> excludedHosts, GuardSettings settings)
+            throws Failure, InterruptedException {
+        return List.of();
     }
 }

@@ -5,6 +5,7 @@ import dev.rappel.engine.module.RollbackRecipe;
 import dev.rappel.engine.text.Failure;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -50,5 +51,12 @@ public final class NextCommandText {
             case UNDO -> "undo:";
             case PLAN -> "plan again:";
         };
+    }
+
+    /** Returns a copy of the failure whose help has other lines in place of some. */
+    public static Failure replaceHelp(Failure failure, Set<String> removed, List<String> added) {
+        return failure.help(
+                Stream.concat(failure.help().lines().filter(line -> !removed.contains(line)), added.stream())
+                        .collect(Collectors.joining("\n")));
     }
 }

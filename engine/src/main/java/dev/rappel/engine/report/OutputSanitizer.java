@@ -1,5 +1,6 @@
 package dev.rappel.engine.report;
 
+import dev.rappel.engine.module.Remedy;
 import dev.rappel.engine.secret.KnownSecrets;
 import dev.rappel.engine.secret.SecretMasker;
 import dev.rappel.engine.text.TerminalCapabilities;
@@ -116,7 +117,7 @@ public record OutputSanitizer(TerminalCapabilities terminal, KnownSecrets secret
     /** Wraps a line below its own indentation. One that names a command stays whole, so that the command can be copied. */
     List<String> wrapIndented(int margin, String line) {
         String text = line.stripLeading();
-        return fits(margin + width(line)) || line.contains("rappel ")
+        return fits(margin + width(line)) || line.contains("rappel ") || line.contains(Remedy.AS_ROOT)
                 ? List.of(line)
                 : wrap(margin, line.substring(0, line.length() - text.length()), text);
     }

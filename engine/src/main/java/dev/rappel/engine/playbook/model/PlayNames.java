@@ -121,7 +121,7 @@ public final class PlayNames {
      * Returns the addresses, by host name, of the hosts that match the pattern. The address is {@code ansible_host}
      * if set, and otherwise the host name. An invalid pattern matches no hosts.
      */
-    SequencedMap<String, String> addresses(String pattern, SourceSpan span) {
+    public SequencedMap<String, String> addresses(String pattern, SourceSpan span) {
         DiagnosticCollector ignored = new DiagnosticCollector();
         List<Host> selected = HostPattern.parse(pattern, TextPositions.whole(span), ignored)
                 .flatMap(parsed -> inventory.map(all -> parsed.select(all, ignored)))

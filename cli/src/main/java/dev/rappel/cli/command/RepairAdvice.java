@@ -1,0 +1,152 @@
+package dev.rappel.cli.command;
+
+import dev.rappel.cli.session.PlanCreation;
+import dev.rappel.cli.session.PlaybookSession;
+import dev.rappel.cli.session.RunHistory;
+import dev.rappel.cli.terminal.CommandOutput;
+import dev.rappel.cli.terminal.OutputCapabilities;
+import dev.rappel.cli.terminal.WaitLine;
+import dev.rappel.engine.event.NextCommand;
+import dev.rappel.engine.journal.NextCommands;
+import dev.rappel.engine.journal.RecordedRun;
+import dev.rappel.engine.module.Remedy;
+import dev.rappel.engine.plan.Plan;
+import dev.rappel.engine.plan.PlanRequest;
+import dev.rappel.engine.plan.PlayPlan;
+import dev.rappel.engine.plan.observe.DiagnosisProbe;
+import dev.rappel.engine.report.FailureText;
+import dev.rappel.engine.report.NextCommandText;
+import dev.rappel.engine.text.Failure;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** What repairs the clusters of a plan that is blocked or has failed, as commands with the operator's own options. */
+final class RepairAdvice {
+    private final Plan plan;
+    private final NextCommands commands;
+    private final List<DiagnosisProbe.Found> found;
+
+    private RepairAdvice(Plan plan, NextCommands commands, List<DiagnosisProbe.Found> found) {
+        this.plan = plan;
+        this.commands = commands;
+        this.found = found;
+    }
+
+    static RepairAdvice of(PlanCreation.Result.Created made, CommandOutput output) throws InterruptedException {
+        PlaybookSession session = made.session();
+        try (WaitLine _ = WaitLine.show(output, () -> "diagnosing the cluster")) {
+            return new RepairAdvice(
+                    made.plan(),
+                    new NextCommands(made.plan(), output.secrets()),
+                    new DiagnosisProbe(session.calls(), session.connections(), made.learnedValues(), made.unreachable())
+                            .of(session.plays(), made.plan().plays()));
+        }
+    }
+
+    /** Adds the advice to a failure's help, in place of the short form that a task may have printed. */
+    Failure addTo(Failure failure) {
+        List<String> lines = lines();
+        Set<String> repeated =
+                remedies().flatMap(remedy -> remedy.lines().stream()).collect(Collectors.toSet());
+        return lines.isEmpty() ? failure : NextCommandText.replaceHelp(failure, repeated, lines);
+    }
+
+    /** Prints the advice to standard error, also in JSON mode. */
+    void print(CommandOutput output) {
+        Failure advice = addTo(Failure.of(Failure.Kind.FAILED, "The cluster needs attention first"));
+        if (!advice.help().isEmpty()) {
+            new FailureText(OutputCapabilities.err(output.secrets()))
+                    .lines("", advice)
+                    .forEach(output.err()::println);
+            output.err().flush();
+        }
+    }
+
+    private Stream<Remedy> remedies() {
+        return found.stream().flatMap(cluster -> cluster.remedies().stream());
+    }
+
+    private List<String> lines() {
+        List<String> lines = found.stream()
+                .filter(cluster -> cluster.remedies().stream().limit(1).noneMatch(this::isThisCommand))
+                .flatMap(cluster -> cluster.remedies().stream()
+                        .flatMap(remedy ->
+                                remedy
+                                        .lines(run -> lines(commands.remedy(
+                                                run.recipe(), run.limit().or(cluster::limit))))
+                                        .stream()))
+                .toList();
+        return lines.isEmpty()
+                ? lines
+                : unfinishedRun().map(run -> deferTo(run, lines)).orElse(lines);
+    }
+
+    private static List<String> lines(NextCommand command) {
+        return Remedy.withInputs(command.line(), command.inputs());
+    }
+
+    /** Whether the operator is already following the remedy, so that only the blocker has something new to say. */
+    private boolean isThisCommand(Remedy remedy) {
+        PlanRequest request = plan.request();
+        return remedy.actions().stream()
+                .flatMap(action -> action instanceof Remedy.RunsPlaybook run ? Stream.of(run) : Stream.empty())
+                .filter(run -> request.playbooks().stream()
+                        .anyMatch(own -> run.recipe()
+                                .playbook()
+                                .filter(Path.of(own)::endsWith)
+                                .isPresent()))
+                .findFirst()
+                .filter(run -> run.limit().isEmpty() || run.limit().equals(request.limit()))
+                .filter(run -> !run.recipe().inputs().isEmpty()
+                        || request.extra().containsAll(run.recipe().variables()))
+                .isPresent();
+    }
+
+    /**
+     * Finds a run that was killed in the middle of a change, or is still making it: only its journal shows why a member
+     * is down. If the resumed plan is blocked, it gets the remedies.
+     */
+    private Optional<RecordedRun> unfinishedRun() {
+        if (plan.resumed().isResumed() || !plan.blocked()) {
+            return Optional.empty();
+        }
+        try {
+            return RunHistory.ofThisUser()
+                    .unfinishedOnHostsOf(plan)
+                    .map(RunHistory.Entry::run)
+                    .filter(this::mayHaveCaused);
+        } catch (Failure unreadable) {
+            return Optional.empty();
+        }
+    }
+
+    private boolean mayHaveCaused(RecordedRun run) {
+        Set<String> hosts =
+                remedies().flatMap(remedy -> remedy.hosts().stream()).collect(Collectors.toSet());
+        List<String> reached =
+                plan.plays().stream().flatMap(play -> play.hosts().stream()).toList();
+        return !(run.state() instanceof RecordedRun.State.Ended)
+                && run.entries().stream()
+                        .anyMatch(change -> hosts.contains(change.on()) && reached.contains(change.on()));
+    }
+
+    private static List<String> deferTo(RecordedRun run, List<String> otherwise) {
+        if (run.state() instanceof RecordedRun.State.Running) {
+            return List.of("run " + run.name() + " is changing these hosts: wait until it has ended");
+        }
+        List<String> lines =
+                new ArrayList<>(List.of("run " + run.name() + " was interrupted while it changed these hosts:"));
+        run.next().stream().limit(1).flatMap(next -> lines(next).stream()).forEach(line -> lines.add("  " + line));
+        // Starting members in the middle of a restore could leave two clusters.
+        if (run.plan().plays().stream().noneMatch(PlayPlan::involvesOutage)) {
+            lines.add("only if that run is not to be continued:");
+            otherwise.forEach(line -> lines.add("  " + line));
+        }
+        return lines;
+    }
+}
