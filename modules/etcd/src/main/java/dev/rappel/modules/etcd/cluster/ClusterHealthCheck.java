@@ -72,14 +72,7 @@ public final class ClusterHealthCheck {
         if (!state.hasQuorum()) {
             boolean lost = state.answered().stream().anyMatch(a -> a.status().leader() == 0);
             summary = lost ? "the quorum is lost, and the cluster serves no requests" : "no quorum was found";
-            boolean stopped =
-                    state.unresponsive().stream().anyMatch(report -> report.reason() == MemberReason.NOT_RUNNING);
-            help = lost
-                    ? (stopped
-                                    ? "start members until a majority is running"
-                                    : "find out why the other members cannot be reached")
-                            + "; if they are permanently lost, run etcd-restore.yml"
-                    : "";
+            help = lost ? ClusterProblem.SEE_DIAGNOSIS : "";
         } else {
             summary = state.alarms().isEmpty() ? "still serving" : "serving reads only";
         }

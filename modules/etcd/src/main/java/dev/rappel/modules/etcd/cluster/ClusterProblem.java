@@ -16,6 +16,9 @@ import java.util.stream.Collectors;
  * @param help the remedy
  */
 public record ClusterProblem(String who, String seen, String help) {
+    /** The help for a symptom whose remedy depends on the rest of the cluster. */
+    public static final String SEE_DIAGNOSIS = "etcd-health.yml prints the repair";
+
     /** Merges the problems that differ only in whom they affect. */
     public static List<ClusterProblem> merged(List<ClusterProblem> findings) {
         SequencedMap<List<String>, SequencedSet<String>> affected = new LinkedHashMap<>();

@@ -137,11 +137,23 @@ public final class ClusterSplit {
                         cluster.activity().text);
     }
 
+    public List<String> abandonedHosts() {
+        return abandoned.stream().flatMap(old -> old.hosts().stream()).toList();
+    }
+
+    public List<String> restoredHosts() {
+        return restored.hosts();
+    }
+
+    /** Whether the abandoned hosts were meant to be restored too. */
+    public boolean isUnfinished() {
+        return abandoned.stream().anyMatch(restored::isStagedOn);
+    }
+
     private String help() {
-        List<String> hosts =
-                abandoned.stream().flatMap(old -> old.hosts().stream()).toList();
+        List<String> hosts = abandonedHosts();
         String names = String.join(", ", hosts);
-        if (abandoned.stream().anyMatch(restored::isStagedOn)) {
+        if (isUnfinished()) {
             return "the restore is unfinished: stop etcd on " + names + ", then run rappel resume";
         }
         String start = restored.activity() == Activity.STOPPED

@@ -1,5 +1,6 @@
 package dev.rappel.modules.etcd.cluster;
 
+import dev.rappel.engine.text.Failure;
 import java.util.Arrays;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -8,7 +9,7 @@ import java.util.regex.Pattern;
  * Maps the fatal log message of an exited member to a remedy. The first matching constant wins. Each constant's
  * comment cites the etcd source that logs the message.
  */
-enum ExitExplainer {
+public enum ExitExplainer implements Failure.Reason {
     /**
      * Logged by 3.5 at startup and when the cluster version is lowered (membership/downgrade.go).
      */
@@ -54,13 +55,17 @@ enum ExitExplainer {
             "a member without data must match the cluster version, and cannot join while a downgrade is enabled; to"
                     + " cancel the downgrade and start it: "
                     + Constants.PLAYBOOKS_BACK),
-    /**
-     * The data directory is empty or lacks entries that the member has acknowledged (raft,
-     * commitTo).
-     */
-    LOST_DATA(
-            "has already been bootstrapped|raft log corrupted, truncated, or lost",
-            "it has lost its data but is still in the member list: " + ClusterHealthCheck.replaceHelp("NAME"));
+    /** The data directory was empty at that start (etcdserver/bootstrap.go). */
+    NO_DATA(
+            "has already been bootstrapped",
+            "it was started without its data, but is still in the member list" + Constants.SEE_HEALTH),
+    /** The data is damaged, or lacks entries that the member has acknowledged (raft, commitTo; storage/wal). */
+    DAMAGED_DATA(
+            "raft log corrupted, truncated, or lost|crc mismatch|failed to find database snapshot file|wal: (file|snapshot) not found"
+                    + "|wal: max entry size limit exceeded|failed to recover v3 backend from snapshot",
+            "its data is damaged or out of date" + Constants.SEE_HEALTH),
+    /** Logged by systemd. The OOM killer has a message of its own. */
+    KILLED("code=killed, status=9/KILL", "");
 
     private final Pattern pattern;
     private final String help;
@@ -72,14 +77,18 @@ enum ExitExplainer {
 
     /** Returns the remedy for a fatal log message; empty if the message is not recognized. */
     static Optional<String> help(String reason) {
+        return of(reason).map(entry -> entry.help).filter(help -> !help.isEmpty());
+    }
+
+    static Optional<ExitExplainer> of(String reason) {
         return Arrays.stream(values())
                 .filter(entry -> entry.pattern.matcher(reason).find())
-                .findFirst()
-                .map(entry -> entry.help);
+                .findFirst();
     }
 
     /** Holds constants for the enum's constructor arguments, which cannot refer to the enum's own static fields. */
     private static final class Constants {
+        static final String SEE_HEALTH = "; " + ClusterProblem.SEE_DIAGNOSIS;
         static final String PLAYBOOKS_BACK =
                 "etcd-downgrade-cancel.yml, or etcd-back-to-3.6.yml, or etcd-back-to-3.5.yml";
     }

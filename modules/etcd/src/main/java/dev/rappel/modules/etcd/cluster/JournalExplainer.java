@@ -125,6 +125,7 @@ public final class JournalExplainer {
         String why = Stream.concat(summary.stream(), fatal.stream()).distinct().collect(Collectors.joining(": "));
         return Failure.of(Failure.Kind.FAILED, unit + " on " + host + " is not serving")
                 .why(why.isEmpty() ? "status " + status : why)
+                .reason(fatal.<Failure.Reason>flatMap(ExitExplainer::of).orElse(Failure.Reason.UNKNOWN))
                 .help(fatal.flatMap(ExitExplainer::help).orElse("see `" + logCommand + "` on " + host))
                 .evidence(readable.subList(Math.max(0, readable.size() - MAX_EVIDENCE_LINES), readable.size()));
     }

@@ -69,9 +69,7 @@ public final class QuorumRules {
 
     /** Returns the help for a denial that lasts until these members have recovered. */
     public static String recoveryHelp(List<String> unhealthy) {
-        return "bring " + String.join(", ", unhealthy)
-                + " back first; a permanently lost member counts towards the quorum until it is removed:"
-                + " etcd-replace-member.yml -e etcd_remove=NAME";
+        return "bring " + String.join(", ", unhealthy) + " back first; " + ClusterProblem.SEE_DIAGNOSIS;
     }
 
     private static String shortageHelp(ClusterState state, Peers peers) {

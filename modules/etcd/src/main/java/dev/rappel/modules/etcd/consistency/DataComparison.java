@@ -4,11 +4,14 @@ import dev.rappel.engine.text.Failure;
 import dev.rappel.modules.etcd.cluster.ClusterProblem;
 import dev.rappel.modules.etcd.cluster.ClusterState;
 import dev.rappel.modules.etcd.cluster.MemberReport;
+import dev.rappel.modules.etcd.rpc.ListedMember;
+import dev.rappel.modules.etcd.rpc.MemberStatus;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The result of comparing the members' data. Performs no I/O.
@@ -72,6 +75,20 @@ public record DataComparison(ClusterState cluster, List<Group> groups, List<Clus
                         .skip(1)
                         .flatMap(group -> group.members().stream())
                         .toList();
+    }
+
+    /** Returns the {@link #dissenters} and the learners, by host or ID. */
+    public List<String> membersToReplace() {
+        // A learner cannot be hashed, and may have received the wrong data.
+        return Stream.concat(
+                        dissenters().stream().map(MemberReport::host),
+                        cluster.listed().stream()
+                                .filter(ListedMember::learner)
+                                .map(learner -> cluster.byId(learner.id())
+                                        .map(MemberReport::host)
+                                        .orElse(MemberStatus.hex(learner.id()))))
+                .distinct()
+                .toList();
     }
 
     /** Returns the names of the voters that were not compared. */

@@ -2,12 +2,8 @@ package dev.rappel.modules.etcd.consistency;
 
 import dev.rappel.modules.etcd.cluster.ClusterHealthCheck;
 import dev.rappel.modules.etcd.cluster.ClusterState;
-import dev.rappel.modules.etcd.cluster.MemberReport;
-import dev.rappel.modules.etcd.rpc.ListedMember;
-import dev.rappel.modules.etcd.rpc.MemberStatus;
 import java.util.List;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /** The remedy for diverged data. A member is to be replaced only if a majority contradicts it, and data is kept. */
 final class DivergenceAdvice {
@@ -19,16 +15,7 @@ final class DivergenceAdvice {
 
     private static String replace(DataComparison comparison) {
         ClusterState cluster = comparison.cluster();
-        // A learner cannot be hashed, and may have received the wrong data.
-        String remove = Stream.concat(
-                        comparison.dissenters().stream().map(MemberReport::host),
-                        cluster.listed().stream()
-                                .filter(ListedMember::learner)
-                                .map(learner -> cluster.byId(learner.id())
-                                        .map(MemberReport::host)
-                                        .orElse(MemberStatus.hex(learner.id()))))
-                .distinct()
-                .collect(Collectors.joining(","));
+        String remove = String.join(",", comparison.membersToReplace());
         // These hosts would join before a serving member leaves.
         String spare = ClusterHealthCheck.nonMemberHosts(cluster).stream()
                 .map(host -> ":!" + host.who())

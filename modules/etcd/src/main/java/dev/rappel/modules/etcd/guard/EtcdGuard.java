@@ -7,6 +7,7 @@ import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.module.MemberData;
 import dev.rappel.engine.module.MemberRestart;
 import dev.rappel.engine.module.MembersOnHost;
+import dev.rappel.engine.module.Remedy;
 import dev.rappel.engine.module.Script;
 import dev.rappel.engine.module.ScriptResult;
 import dev.rappel.engine.module.ServiceGuard;
@@ -17,6 +18,9 @@ import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.value.Value;
 import dev.rappel.modules.etcd.auth.KeptAuthentication;
 import dev.rappel.modules.etcd.cluster.MemberAccess;
+import dev.rappel.modules.etcd.cluster.MemberAccessByHost;
+import dev.rappel.modules.etcd.diagnosis.ClusterExaminer;
+import dev.rappel.modules.etcd.diagnosis.LostHosts;
 import dev.rappel.modules.etcd.host.member.BinaryVersionCache;
 import dev.rappel.modules.etcd.host.member.ContainerDataCheck;
 import dev.rappel.modules.etcd.host.member.HostProblem;
@@ -27,6 +31,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /** Protects the quorum of every etcd cluster that has a member on a disrupted host, and each member's data. */
 public final class EtcdGuard implements ServiceGuard {
@@ -42,7 +47,8 @@ public final class EtcdGuard implements ServiceGuard {
                 EtcdGuardSettings.class,
                 EtcdGuardSettings.Mounts.class,
                 Waivers.class,
-                KeptAuthentication.class);
+                KeptAuthentication.class,
+                LostHosts.class);
     }
 
     @Override
@@ -200,5 +206,25 @@ public final class EtcdGuard implements ServiceGuard {
                 EtcdGuardSettings.connections(
                         settings, host, member.unit(), onHost.members().size() <= 1),
                 settings.fromVariables(EtcdGuardSettings.class, host.name())));
+    }
+
+    @Override
+    public List<Remedy> diagnose(
+            HostAccess host, Set<String> modules, Set<String> excludedHosts, GuardSettings settings)
+            throws Failure, InterruptedException {
+        // These expect members that are down, and starting one could leave two clusters.
+        if (modules.contains("etcd.restore") || modules.contains("etcd.bootstrap")) {
+            return List.of();
+        }
+        MemberAccessByHost connections =
+                EtcdGuardSettings.connections(settings, host, EtcdGuardSettings.unit(settings, host.name()), true);
+        return new ClusterExaminer(
+                        host,
+                        connections,
+                        new MemberDiscovery(BinaryVersionCache.persistent()),
+                        excludedHosts,
+                        settings.fromVariables(LostHosts.class, host.name()))
+                .diagnose()
+                .remedies();
     }
 }

@@ -10,6 +10,7 @@ import dev.rappel.engine.module.Undo;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.value.Value;
 import dev.rappel.modules.ResultlessModule;
+import dev.rappel.modules.etcd.cluster.ClusterProblem;
 import dev.rappel.modules.etcd.cluster.ClusterState;
 import dev.rappel.modules.etcd.cluster.MemberAccessByHost;
 import dev.rappel.modules.etcd.consistency.DataComparator;
@@ -99,8 +100,7 @@ public final class LostMemberModule implements ResultlessModule<RemovalArguments
                 new Change.Blocked<>(
                         "%d of the other %d voters are serving, but %d are needed to remove %s"
                                 .formatted(healthy, others, needed, MembersToRemove.names(lost)),
-                        "start the other voters first; if they are permanently lost, restore the cluster from a snapshot:"
-                                + " etcd-restore.yml");
+                        ClusterProblem.SEE_DIAGNOSIS);
             case LostMemberSearch.Named(var lost, int others, int healthy, int _) ->
                 new Change.Some<>(
                         lost.stream()

@@ -21,7 +21,7 @@ final class MemberRows {
     /**
      * Returns the rows, sorted by name.
      *
-     * @param listed see {@link KnownMembers#find}
+     * @param listed the member list; empty if it is unknown
      * @param live the figures of the members that answered, by name
      * @param files the findings on the hosts, by name
      */

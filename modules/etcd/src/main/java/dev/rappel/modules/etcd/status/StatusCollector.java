@@ -5,8 +5,6 @@ import dev.rappel.engine.module.Parallel;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.modules.etcd.auth.EmptyPasswords;
 import dev.rappel.modules.etcd.cluster.CertificateExpiryCheck;
-import dev.rappel.modules.etcd.cluster.ClusterHealthCheck;
-import dev.rappel.modules.etcd.cluster.ClusterProblem;
 import dev.rappel.modules.etcd.cluster.ClusterQuery;
 import dev.rappel.modules.etcd.cluster.ClusterState;
 import dev.rappel.modules.etcd.cluster.ClusterSurvey;
@@ -15,9 +13,11 @@ import dev.rappel.modules.etcd.cluster.MemberAccessByHost;
 import dev.rappel.modules.etcd.cluster.MemberConnector;
 import dev.rappel.modules.etcd.cluster.MemberDisk;
 import dev.rappel.modules.etcd.cluster.MemberReport;
-import dev.rappel.modules.etcd.cluster.MembersOutsidePlay;
 import dev.rappel.modules.etcd.cluster.PendingDowngradeProbe;
 import dev.rappel.modules.etcd.consistency.DataComparator;
+import dev.rappel.modules.etcd.diagnosis.ClusterEvidence;
+import dev.rappel.modules.etcd.diagnosis.ClusterExaminer;
+import dev.rappel.modules.etcd.diagnosis.Diagnosis;
 import dev.rappel.modules.etcd.health.SplitCheck;
 import dev.rappel.modules.etcd.host.member.Member;
 import dev.rappel.modules.etcd.host.member.MemberDiscovery;
@@ -27,10 +27,8 @@ import dev.rappel.modules.etcd.host.start.StartChecks;
 import dev.rappel.modules.etcd.host.start.StartFindings;
 import dev.rappel.modules.etcd.rpc.DowngradeStatus;
 import dev.rappel.modules.etcd.rpc.EtcdClient;
-import dev.rappel.modules.etcd.rpc.ListedMember;
 import dev.rappel.modules.etcd.rpc.MemberStatus;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -61,67 +59,33 @@ record StatusCollector(HostAccess host, MemberAccessByHost connections, MemberDi
             keys = keys(cluster);
             onHosts.get().forEach(entry -> files.put(entry.getKey(), entry.getValue()));
         }
-        List<ListedMember> listed = KnownMembers.find(host, connections, cluster);
-        if (check.split().isPresent()) {
-            // Any other finding would take one of the clusters for the only one, and advise repairing it.
-            return new StatusReport(
-                    Instant.now(),
-                    cluster,
-                    listed,
-                    MemberRows.of(cluster, listed, live, files),
-                    List.of(check.split().get().problem()),
-                    ClusterCondition.ofSplit(cluster),
-                    keys,
-                    false);
-        }
-        List<ClusterProblem> problems = problems(cluster, listed, List.copyOf(excludedHosts), host.unreachableHosts());
-        LeaderlessMembers leaderless = LeaderlessMembers.find(host, connections, cluster);
-        problems.addAll(0, leaderless.causes());
         EmptyPasswords passwords = args.checkPasswords() || EmptyPasswords.arePossible(cluster)
                 ? EmptyPasswords.find(running, connections)
                 : EmptyPasswords.NONE;
-        problems.addAll(0, passwords.problems());
+
         passwords
                 .unchecked()
                 .forEach((name, failure) ->
                         files.computeIfPresent(name, (_, known) -> withUnchecked(known, name, failure)));
         DataComparator data = new DataComparator(host, connections);
+        ClusterExaminer examiner = new ClusterExaminer(host, connections, discovery, excludedHosts, args.lost());
         // Hash only once: in the run, unless other problems end a health check at its plan.
-        boolean hash = args.hashes() && (!host.isPlanning() || !problems.isEmpty());
-        problems.addAll((hash ? data.hashes(args.hash().hashTimeout()) : data.revisions(cluster)).problems());
-        int unqueriedHosts = (int) Stream.concat(excludedHosts.stream(), host.unreachableHosts().stream())
-                .distinct()
-                .count();
+        ClusterEvidence evidence = examiner.examine(
+                check,
+                passwords.problems(),
+                unhealthy -> args.hashes() && (!host.isPlanning() || unhealthy)
+                        ? data.hashes(args.hash().hashTimeout())
+                        : data.revisions(cluster));
         return new StatusReport(
                 Instant.now(),
                 cluster,
-                listed,
-                MemberRows.of(cluster, listed, live, files),
-                problems,
-                ClusterCondition.of(cluster, listed, problems, unqueriedHosts, leaderless.waiting()),
+                evidence.listed(),
+                MemberRows.of(cluster, evidence.listed(), live, files),
+                evidence.problems(),
+                examiner.publish(Diagnosis.of(evidence)),
                 keys,
-                PendingDowngradeProbe.pending(host, connections, cluster) == DowngradeStatus.ON);
-    }
-
-    /** Returns the problems that {@code etcd.health} reports, and the hosts that could not be checked at all. */
-    static List<ClusterProblem> problems(
-            ClusterState cluster,
-            List<ListedMember> listed,
-            List<String> excludedHosts,
-            List<String> unreachableHosts) {
-        List<ClusterProblem> problems = new ArrayList<>(
-                ClusterHealthCheck.findings(cluster, new MembersOutsidePlay(excludedHosts, unreachableHosts, true)));
-        for (String unreachable : unreachableHosts) {
-            problems.add(new ClusterProblem(
-                    unreachable,
-                    "the host is unreachable",
-                    "restore SSH access, or exclude the host with -l 'all:!" + unreachable + "'"));
-        }
-        if (!problems.isEmpty() && !cluster.answered().isEmpty()) {
-            ClusterHealthCheck.serving(cluster, KnownMembers.countVoters(listed))
-                    .ifPresent(problems::addFirst);
-        }
-        return problems;
+                check.split().isEmpty()
+                        && PendingDowngradeProbe.pending(host, connections, cluster) == DowngradeStatus.ON);
     }
 
     /**
@@ -144,16 +108,6 @@ record StatusCollector(HostAccess host, MemberAccessByHost connections, MemberDi
         }
         return MemberRow.Live.of(
                 member.host(), status, metrics, cluster.leader().map(MemberReport.Answered::status));
-    }
-
-    /** A member that does not answer may still be running, for example with an expired certificate. */
-    private static boolean mayBeRunning(ClusterState cluster, HostAccess candidate) {
-        return cluster.unresponsive().stream()
-                .filter(report -> report.host().equals(candidate.name()))
-                .allMatch(report -> switch (report.reason()) {
-                    case NOT_RUNNING, UNIT_NOT_FOUND, PROCESS_NOT_FOUND, NO_PERMISSION, HOST_UNREACHABLE -> false;
-                    default -> true;
-                });
     }
 
     private MemberRow.HostFiles files(HostAccess on) throws InterruptedException {
@@ -210,5 +164,15 @@ record StatusCollector(HostAccess host, MemberAccessByHost connections, MemberDi
         } catch (Failure unavailable) {
             return OptionalLong.empty();
         }
+    }
+
+    /** A member that does not answer may still be running, for example with an expired certificate. */
+    private static boolean mayBeRunning(ClusterState cluster, HostAccess candidate) {
+        return cluster.unresponsive().stream()
+                .filter(report -> report.host().equals(candidate.name()))
+                .allMatch(report -> switch (report.reason()) {
+                    case NOT_RUNNING, UNIT_NOT_FOUND, PROCESS_NOT_FOUND, NO_PERMISSION, HOST_UNREACHABLE -> false;
+                    default -> true;
+                });
     }
 }

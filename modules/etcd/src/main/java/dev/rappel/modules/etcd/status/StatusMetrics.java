@@ -2,6 +2,7 @@ package dev.rappel.modules.etcd.status;
 
 import dev.rappel.engine.module.Gauge;
 import dev.rappel.engine.value.Value;
+import dev.rappel.modules.etcd.diagnosis.ClusterCondition;
 import java.math.BigDecimal;
 import java.time.Instant;
 import java.util.ArrayList;

@@ -4,6 +4,8 @@ import dev.rappel.engine.value.VersionNumber;
 import dev.rappel.modules.etcd.cluster.ClusterProblem;
 import dev.rappel.modules.etcd.cluster.ClusterState;
 import dev.rappel.modules.etcd.cluster.MemberReport;
+import dev.rappel.modules.etcd.diagnosis.ClusterCondition;
+import dev.rappel.modules.etcd.diagnosis.Diagnosis;
 import dev.rappel.modules.etcd.rpc.ListedMember;
 import dev.rappel.modules.etcd.rpc.MemberStatus;
 import dev.rappel.modules.etcd.space.DatabaseUsage;
@@ -27,7 +29,7 @@ record StatusReport(
         List<ListedMember> listed,
         List<MemberRow> members,
         List<ClusterProblem> problems,
-        ClusterCondition condition,
+        Diagnosis diagnosis,
         OptionalLong keys,
         boolean hiddenDowngrade) {
 
@@ -35,6 +37,10 @@ record StatusReport(
         listed = List.copyOf(listed);
         members = List.copyOf(members);
         problems = List.copyOf(problems);
+    }
+
+    ClusterCondition condition() {
+        return diagnosis.condition();
     }
 
     boolean isHealthy() {

@@ -61,7 +61,7 @@ final class StatusResult {
                     "For each warning: `kind` (downgrade, mixed_versions, duplicate_name, quota, disk_full, slow_disk, certificate, restart_pending,"
                             + " restart_unsafe, unchecked or unsupported_version), `members`, `message` and `remedy`."),
             Outputs.text("error", "The problems as one message; empty if the cluster is healthy."),
-            Outputs.text("help", "Their remedies as one message."),
+            Outputs.text("help", "What to do next, according to the diagnosis of the whole cluster."),
             new DeclaredOutput(
                     "overview",
                     new ValueType.Table(ValueType.Simple.TEXT),
@@ -94,7 +94,7 @@ final class StatusResult {
                 .put("problems", list(status.problems(), StatusResult::problem))
                 .put("warnings", list(warnings, StatusResult::warning))
                 .put("error", ClusterProblem.seen(status.problems(), "\n"))
-                .put("help", ClusterProblem.help(status.problems(), "\n"))
+                .put("help", status.diagnosis().help().orElseGet(() -> ClusterProblem.help(status.problems(), "\n")))
                 .put("overview", StatusText.overview(status, warnings))
                 .fields();
     }

@@ -11,6 +11,12 @@ import dev.rappel.modules.etcd.cluster.ClusterState;
 import dev.rappel.modules.etcd.cluster.MemberDisk;
 import dev.rappel.modules.etcd.cluster.MemberReason;
 import dev.rappel.modules.etcd.cluster.MemberReport;
+import dev.rappel.modules.etcd.consistency.DataComparison;
+import dev.rappel.modules.etcd.diagnosis.ClusterCondition;
+import dev.rappel.modules.etcd.diagnosis.ClusterEvidence;
+import dev.rappel.modules.etcd.diagnosis.ClusterExaminer;
+import dev.rappel.modules.etcd.diagnosis.Diagnosis;
+import dev.rappel.modules.etcd.diagnosis.KnownMembers;
 import dev.rappel.modules.etcd.rpc.ListedMember;
 import dev.rappel.modules.etcd.rpc.MemberAlarm;
 import dev.rappel.modules.etcd.rpc.MemberStatus;
@@ -19,12 +25,12 @@ import dev.rappel.modules.tls.ExpiringCertificate;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -113,14 +119,21 @@ final class StatusReportTest {
                                 metrics(),
                                 cluster.leader().map(MemberReport.Answered::status))));
         List<ListedMember> known = cluster.listed().isEmpty() || !cluster.isOneCluster() ? stored : cluster.listed();
-        List<ClusterProblem> problems = StatusCollector.problems(cluster, known, List.of(), List.of());
+        List<ClusterProblem> problems = ClusterExaminer.problems(cluster, known, List.of(), List.of());
         return new StatusReport(
                 NOW,
                 cluster,
                 known,
                 MemberRows.of(cluster, known, live, files),
                 problems,
-                ClusterCondition.of(cluster, known, problems, unqueriedHosts, Set.of()),
+                Diagnosis.of(new ClusterEvidence(
+                        cluster,
+                        known,
+                        problems,
+                        new ClusterEvidence.Reach(Collections.nCopies(unqueriedHosts, "other"), List.of(), List.of()),
+                        ClusterEvidence.Peering.NONE,
+                        new DataComparison(cluster, List.of(), List.of()),
+                        List.of())),
                 OptionalLong.of(12),
                 false);
     }
@@ -238,7 +251,7 @@ final class StatusReportTest {
     void an_unreachable_host_is_a_problem_even_if_its_member_answers() {
         answer(1, 2, 3);
         assertThat(status().isHealthy()).isTrue();
-        assertThat(StatusCollector.problems(status().cluster(), listed, List.of(), List.of("etcd3")))
+        assertThat(ClusterExaminer.problems(status().cluster(), listed, List.of(), List.of("etcd3")))
                 .extracting(ClusterProblem::who)
                 .containsExactly("etcd3");
     }

@@ -7,6 +7,7 @@ import dev.rappel.engine.module.ScriptResult;
 import dev.rappel.engine.module.Step;
 import dev.rappel.engine.module.Undo;
 import dev.rappel.engine.text.Failure;
+import dev.rappel.engine.text.syntax.ShellWords;
 import dev.rappel.modules.BestEffortQuery;
 import dev.rappel.modules.ScriptFactory;
 import dev.rappel.modules.etcd.cluster.JournalExplainer;
@@ -105,5 +106,15 @@ public record StandaloneContainer(String engine, String container) implements Su
     @Override
     public List<Step> beforeEdit(Member member) {
         return List.of();
+    }
+
+    @Override
+    public String startCommand(Member member) {
+        return ShellWords.join(List.of(engine, member.activity().isDown() ? "start" : "restart", container));
+    }
+
+    @Override
+    public String stopCommand(Member member) {
+        return ShellWords.join(List.of(engine, "stop", container));
     }
 }

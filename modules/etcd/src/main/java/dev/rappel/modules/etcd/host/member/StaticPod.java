@@ -7,11 +7,13 @@ import dev.rappel.engine.module.ScriptResult;
 import dev.rappel.engine.module.Step;
 import dev.rappel.engine.module.Undo;
 import dev.rappel.engine.text.Failure;
+import dev.rappel.engine.text.syntax.ShellWords;
 import dev.rappel.modules.BestEffortQuery;
 import dev.rappel.modules.ScriptFactory;
 import dev.rappel.modules.etcd.cluster.JournalExplainer;
 import dev.rappel.modules.etcd.probe.Deployment;
 import dev.rappel.modules.etcd.probe.OtherEtcdInstances;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -23,6 +25,7 @@ import java.util.Optional;
  */
 public final class StaticPod implements Supervisor {
     private static final Duration MARGIN = Duration.ofSeconds(60);
+    private static final String PARKING = ".rappel-stopped";
 
     @Override
     public Optional<HostProblem> refusal(Member member) {
@@ -147,5 +150,31 @@ public final class StaticPod implements Supervisor {
 
     private static Deployment.Pod pod(Member member) {
         return member.pod().orElseThrow();
+    }
+
+    /** A restarted kubelet has no back-off for the pod. */
+    @Override
+    public String startCommand(Member member) {
+        Path manifest = Path.of(pod(member).manifest());
+        return (pod(member).parked() ? move(parked(manifest), manifest) + "; " : "")
+                + member.process()
+                        .map(process -> "kill " + process.pid() + "; ")
+                        .orElse("")
+                + "systemctl restart kubelet";
+    }
+
+    @Override
+    public String stopCommand(Member member) {
+        Path manifest = Path.of(pod(member).manifest());
+        return "mkdir -p " + ShellWords.quote(manifest.resolveSibling(PARKING).toString()) + "; "
+                + move(manifest, parked(manifest));
+    }
+
+    private static Path parked(Path manifest) {
+        return manifest.resolveSibling(PARKING).resolve(manifest.getFileName());
+    }
+
+    private static String move(Path from, Path to) {
+        return ShellWords.join(List.of("mv", "-n", from.toString(), to.toString()));
     }
 }

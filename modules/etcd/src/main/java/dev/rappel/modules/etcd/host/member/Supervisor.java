@@ -73,6 +73,12 @@ public sealed interface Supervisor permits SystemdUnit, StaticPod, StandaloneCon
     /** Returns the command that shows the member's log. */
     String log(String name);
 
+    /** Returns the command with which an operator starts the member anew. It does not wait, since a quorum may be missing. */
+    String startCommand(Member member);
+
+    /** Returns the command with which an operator stops the member. */
+    String stopCommand(Member member);
+
     /** Returns the steps to run before the configuration is edited. */
     List<Step> beforeEdit(Member member);
 }

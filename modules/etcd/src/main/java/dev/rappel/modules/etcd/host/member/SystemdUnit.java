@@ -8,11 +8,13 @@ import dev.rappel.engine.module.ShellResource;
 import dev.rappel.engine.module.Step;
 import dev.rappel.engine.module.Undo;
 import dev.rappel.engine.text.Failure;
+import dev.rappel.engine.text.syntax.ShellWords;
 import dev.rappel.engine.value.Value;
 import dev.rappel.engine.value.VersionNumber;
 import dev.rappel.modules.BestEffortQuery;
 import dev.rappel.modules.ScriptFactory;
 import dev.rappel.modules.etcd.cluster.JournalExplainer;
+import dev.rappel.modules.etcd.probe.Activity;
 import dev.rappel.modules.etcd.probe.Deployment;
 import dev.rappel.modules.systemd.DependentUnits;
 import java.time.Duration;
@@ -139,5 +141,20 @@ public sealed class SystemdUnit implements Supervisor permits ContainerUnit {
     @Override
     public List<Step> beforeEdit(Member member) {
         return List.of();
+    }
+
+    @Override
+    public String startCommand(Member member) {
+        String unit = ShellWords.quote(member.unit());
+        boolean masked = member.deployment().state().enablement() == Deployment.Enablement.MASKED;
+        // The operator may have edited the unit since, and a crash loop may reach its start limit at any time.
+        return (masked ? "systemctl unmask " + unit + "; " : "systemctl daemon-reload; ")
+                + (member.activity() == Activity.STOPPED ? "" : "systemctl reset-failed " + unit + "; ")
+                + "systemctl " + (member.activity().isDown() ? "start" : "restart") + " --no-block " + unit;
+    }
+
+    @Override
+    public String stopCommand(Member member) {
+        return "systemctl stop " + ShellWords.quote(member.unit());
     }
 }

@@ -49,7 +49,7 @@ final class ListenUrlsRule implements StartRule {
                         proven,
                         new HostProblem(
                                 "the member is configured to listen on " + where + ", so it would fail to start",
-                                "correct the member's listen-*-urls options")))
+                                "free the port or add the address, or correct the member's listen-*-urls options")))
                 .toList();
     }
 }

@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rappel.engine.module.GuardVerdict;
 import dev.rappel.modules.etcd.Otherwise;
+import dev.rappel.modules.etcd.cluster.ClusterProblem;
 import dev.rappel.modules.etcd.cluster.ClusterState;
 import dev.rappel.modules.etcd.cluster.MemberReason;
 import dev.rappel.modules.etcd.cluster.MemberReport;
@@ -129,7 +130,7 @@ final class RestartPreconditionsTest {
         assertThat(RestartPreconditions.evaluate(without(cluster(5, 1), "h5"), "h2"))
                 .isInstanceOfSatisfying(
                         GuardVerdict.Denied.class,
-                        denied -> assertThat(denied.help()).contains("-e etcd_remove=NAME"));
+                        denied -> assertThat(denied.help()).contains(ClusterProblem.SEE_DIAGNOSIS));
         assertThat(RestartPreconditions.evaluate(cluster(4, 1), "h2")).isInstanceOf(GuardVerdict.Allowed.class);
     }
 

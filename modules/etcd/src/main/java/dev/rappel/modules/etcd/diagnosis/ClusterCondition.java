@@ -1,6 +1,5 @@
-package dev.rappel.modules.etcd.status;
+package dev.rappel.modules.etcd.diagnosis;
 
-import dev.rappel.modules.etcd.cluster.ClusterProblem;
 import dev.rappel.modules.etcd.cluster.ClusterState;
 import dev.rappel.modules.etcd.cluster.MemberReason;
 import dev.rappel.modules.etcd.cluster.MemberReport;
@@ -9,11 +8,11 @@ import dev.rappel.modules.etcd.rpc.MemberAlarm;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
-import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The verdict on a cluster. The names are part of the module's result. */
-enum ClusterCondition {
+public enum ClusterCondition {
     HEALTHY,
     /** It has a quorum, and a problem. */
     DEGRADED,
@@ -22,21 +21,16 @@ enum ClusterCondition {
     /** The check saw neither a quorum nor its loss. */
     UNKNOWN;
 
-    /**
-     * @param listed see {@link KnownMembers#find}
-     * @param unqueriedHosts how many hosts of the play are unreachable or excluded
-     * @param waiting see {@link LeaderlessMembers#waiting}
-     */
-    static ClusterCondition of(
-            ClusterState cluster,
-            List<ListedMember> listed,
-            List<ClusterProblem> problems,
-            int unqueriedHosts,
-            Set<String> waiting) {
-        if (problems.isEmpty()) {
-            return HEALTHY;
+    /** Returns the verdict on a cluster that has a problem. */
+    static ClusterCondition of(ClusterEvidence evidence) {
+        ClusterState cluster = evidence.cluster();
+        List<ListedMember> listed = evidence.listed();
+        if (evidence.peering().split().isPresent()) {
+            return ofSplit(cluster);
         }
-        int members = listed.isEmpty() ? cluster.reports().size() + unqueriedHosts : KnownMembers.countVoters(listed);
+        int members = listed.isEmpty()
+                ? cluster.reports().size() + evidence.reach().unexamined()
+                : KnownMembers.countVoters(listed);
         List<MemberReport.Answered> voters = largestCluster(cluster);
         // A host that runs a cluster of its own proves nothing about the others.
         boolean representative = cluster.isOneCluster() || voters.size() > members / 2;
@@ -44,14 +38,19 @@ enum ClusterCondition {
             return DEGRADED;
         }
         long stopped = cluster.unresponsive().stream()
-                .filter(report -> report.reason() == MemberReason.NOT_RUNNING || waiting.contains(report.host()))
+                .filter(report -> report.reason() == MemberReason.NOT_RUNNING
+                        || report.crashing()
+                        || evidence.peering().waiting().contains(report.host()))
+                .count();
+        long lost = Stream.concat(evidence.reach().excluded().stream(), evidence.reach().unreachable().stream())
+                .filter(evidence.reach().declaredLost()::contains)
                 .count();
         boolean leaderless = !voters.isEmpty() && voters.stream().allMatch(ClusterCondition::lacksLeader);
-        return (representative && leaderless) || members - stopped <= members / 2 ? NO_QUORUM : UNKNOWN;
+        return (representative && leaderless) || members - stopped - lost <= members / 2 ? NO_QUORUM : UNKNOWN;
     }
 
     /** Returns the verdict on hosts that a restore has split: whether any of their clusters has a quorum. */
-    static ClusterCondition ofSplit(ClusterState cluster) {
+    private static ClusterCondition ofSplit(ClusterState cluster) {
         if (cluster.answered().stream().anyMatch(ClusterCondition::provesQuorum)) {
             return DEGRADED;
         }
@@ -81,7 +80,7 @@ enum ClusterCondition {
                         .isPresent();
     }
 
-    String id() {
+    public String id() {
         return name().toLowerCase(Locale.ROOT);
     }
 }

@@ -1,4 +1,4 @@
-package dev.rappel.modules.etcd.status;
+package dev.rappel.modules.etcd.diagnosis;
 
 import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.module.Parallel;
@@ -16,7 +16,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /** Finds the member list, even without a quorum. {@code initial-cluster} is no source: etcd never updates it. */
-final class KnownMembers {
+public final class KnownMembers {
     private KnownMembers() {}
 
     /** Returns the quorum's list, or else the one that the hosts' members agree on; empty if there is none. */
@@ -32,7 +32,7 @@ final class KnownMembers {
     }
 
     /** @param lists one for each host; empty where none could be read */
-    static List<ListedMember> agreed(List<List<ListedMember>> lists) {
+    public static List<ListedMember> agreed(List<List<ListedMember>> lists) {
         List<List<ListedMember>> read =
                 lists.stream().filter(list -> !list.isEmpty()).toList();
         long variants = read.stream()

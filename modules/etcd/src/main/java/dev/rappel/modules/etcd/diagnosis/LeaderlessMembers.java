@@ -1,4 +1,4 @@
-package dev.rappel.modules.etcd.status;
+package dev.rappel.modules.etcd.diagnosis;
 
 import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.module.Parallel;
@@ -24,8 +24,7 @@ import java.util.stream.Stream;
  */
 record LeaderlessMembers(Set<String> waiting, List<ClusterProblem> causes) {
     private static final String HELP =
-            "members connect to the URLs in the member list, whatever their options say: make them reachable there."
-                    + " If the addresses have changed for good, restore the cluster with etcd-restore.yml";
+            "members connect to the URLs in the member list, whatever their options say: make them reachable there";
 
     private record Finding(String host, PeerMemberList.View view, Map<Long, String> unreachable) {}
 

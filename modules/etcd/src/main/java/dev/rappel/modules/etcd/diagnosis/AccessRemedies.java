@@ -1,0 +1,140 @@
+package dev.rappel.modules.etcd.diagnosis;
+
+import static dev.rappel.modules.etcd.diagnosis.Actions.fallback;
+import static dev.rappel.modules.etcd.diagnosis.Actions.list;
+import static dev.rappel.modules.etcd.diagnosis.Actions.repair;
+import static dev.rappel.modules.etcd.diagnosis.Actions.run;
+import static dev.rappel.modules.etcd.diagnosis.ClusterEvidence.names;
+
+import dev.rappel.engine.module.Remedy;
+import dev.rappel.engine.module.RollbackRecipe;
+import dev.rappel.modules.etcd.cluster.ClusterState;
+import dev.rappel.modules.etcd.cluster.MemberReason;
+import dev.rappel.modules.etcd.cluster.MemberReport;
+import dev.rappel.modules.etcd.rpc.ListedMember;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** The rules of a {@link Diagnosis} for a cluster that Rappel cannot see whole. */
+record AccessRemedies(ClusterEvidence evidence) {
+    /** If some members accept the login, the fault is with the others. */
+    List<Remedy> login() {
+        ClusterState cluster = evidence.cluster();
+        boolean rejected = cluster.answered().stream().anyMatch(MemberReport.Answered::requiresLogin)
+                || cluster.unresponsive().stream().anyMatch(report -> report.reason() == MemberReason.LOGIN_NEEDED);
+        if (!rejected || !cluster.healthyVoters().isEmpty()) {
+            return List.of();
+        }
+        var again = new RollbackRecipe(
+                Optional.empty(),
+                List.of("@LOGIN_FILE"),
+                List.of(new RollbackRecipe.Input(
+                        "LOGIN_FILE",
+                        "a YAML file that sets etcd_auth_user and etcd_auth_password to a user with the root role")),
+                List.of("etcd_auth_user", "etcd_auth_password"),
+                Optional.empty());
+        return List.of(repair(
+                List.of(),
+                "etcd needs a valid login; the cluster may well be healthy",
+                List.of(new Remedy.RunsPlaybook(again, Optional.empty()))));
+    }
+
+    List<Remedy> severalClusters() {
+        Map<Long, List<String>> clusters = evidence.cluster().answered().stream()
+                .collect(Collectors.groupingBy(
+                        member -> member.status().cluster(),
+                        LinkedHashMap::new,
+                        Collectors.mapping(MemberReport::host, Collectors.toList())));
+        return clusters.size() <= 1
+                ? List.of()
+                : List.of(
+                        repair(
+                                List.of(),
+                                "the hosts belong to several clusters; check one at a time",
+                                clusters.values().stream()
+                                        .map(run(Actions.HEALTH)::limitedTo)
+                                        .toList()),
+                        fallback(
+                                "they should be one cluster",
+                                List.of(new Remedy.ByHand(
+                                        "stop etcd on the hosts whose data is not needed, and check again"))));
+    }
+
+    List<Remedy> excludedHosts() {
+        ClusterEvidence.Reach reach = evidence.reach();
+        List<String> excluded = reach.excluded().stream()
+                .filter(host -> !reach.declaredLost().contains(host))
+                .toList();
+        List<String> members = evidence.listed().stream()
+                .map(ListedMember::name)
+                .filter(excluded::contains)
+                .toList();
+        int missing = evidence.listed().size()
+                - evidence.hosts().size()
+                - reach.unreachable().size();
+        if (excluded.isEmpty() || (!evidence.listed().isEmpty() && missing <= 0)) {
+            return List.of();
+        }
+        // The group may hold other clusters too.
+        boolean identified = !members.isEmpty() && members.size() >= missing;
+        List<String> all = Stream.of(names(evidence.hosts()), reach.unreachable(), identified ? members : excluded)
+                .flatMap(List::stream)
+                .sorted()
+                .toList();
+        return List.of(repair(
+                List.of(),
+                "the repair depends on hosts that were left out",
+                List.of(run(Actions.HEALTH).limitedTo(all))));
+    }
+
+    /** Applies when all members serve. */
+    List<Remedy> unreachableHosts() {
+        List<String> hosts = evidence.reach().unreachable();
+        boolean former = evidence.cluster().hasQuorum()
+                && evidence.where(evidence::serves).size() == evidence.listed().size();
+        return hosts.isEmpty() || !former
+                ? List.of()
+                : List.of(repair(
+                        hosts,
+                        "unreachable, and not a member; delete it from the inventory, or leave it out",
+                        List.of(run(Actions.HEALTH).limitedTo(names(evidence.hosts())))));
+    }
+
+    List<Remedy> expiredCertificates() {
+        List<HostEvidence> hosts = evidence.where(host -> !host.expired().isEmpty() && !evidence.isOutsider(host));
+        List<HostEvidence.ExpiredFile> files =
+                hosts.stream().flatMap(host -> host.expired().stream()).toList();
+        if (files.isEmpty()) {
+            return List.of();
+        }
+        boolean ca = files.stream().anyMatch(HostEvidence.ExpiredFile::isCa);
+        String issue = "etcd-issue-certificates.yml";
+        Remedy.RunsPlaybook issuing = ca
+                ? run(issue, "etcd_rotate_ca=true")
+                : run(
+                        issue,
+                        List.of("etcd_ca_cert=CA_CERT", "etcd_ca_key=CA_KEY"),
+                        List.of(
+                                new RollbackRecipe.Input("CA_CERT", "the certificate of the members' CA"),
+                                new RollbackRecipe.Input(
+                                        "CA_KEY",
+                                        "its key; omit both if Rappel has created the CA in this directory")));
+        return List.of(repair(
+                names(hosts),
+                "expired: "
+                        + list(files.stream()
+                                .map(HostEvidence.ExpiredFile::path)
+                                .distinct()
+                                .toList())
+                        + (ca ? ". All members will restart at once, and clients will need the new CA" : ""),
+                Stream.of(issuing, run("etcd-renew-certificates.yml"))
+                        .map(step -> evidence.reach().unreachable().isEmpty()
+                                ? step
+                                : step.limitedTo(names(evidence.hosts())))
+                        .toList()));
+    }
+}

@@ -1,0 +1,120 @@
+package dev.rappel.modules.etcd.diagnosis;
+
+import dev.rappel.modules.etcd.cluster.ClusterProblem;
+import dev.rappel.modules.etcd.cluster.ClusterSplit;
+import dev.rappel.modules.etcd.cluster.ClusterState;
+import dev.rappel.modules.etcd.cluster.MemberReport;
+import dev.rappel.modules.etcd.consistency.DataComparison;
+import dev.rappel.modules.etcd.rpc.ListedMember;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+
+/**
+ * What was observed of a cluster and its hosts.
+ *
+ * @param listed the member list; empty if it is unknown
+ * @param problems why it is unhealthy; empty if it is healthy
+ * @param hosts empty for a healthy cluster
+ */
+public record ClusterEvidence(
+        ClusterState cluster,
+        List<ListedMember> listed,
+        List<ClusterProblem> problems,
+        Reach reach,
+        Peering peering,
+        DataComparison comparison,
+        List<HostEvidence> hosts) {
+
+    /**
+     * The hosts that could not be examined.
+     *
+     * @param excluded those that the operator's limit leaves out
+     * @param declaredLost those whose data the operator knows to be gone
+     */
+    public record Reach(List<String> excluded, List<String> unreachable, List<String> declaredLost) {
+        int unexamined() {
+            return excluded.size() + unreachable.size();
+        }
+    }
+
+    /**
+     * How the members relate to each other, by host.
+     *
+     * @param waiting those that have had no leader since they started
+     * @param undialable those that run, but have no new connections with their peers
+     * @param strays those that run a cluster of their own
+     * @param ahead those that do not serve, but have a higher revision than the quorum
+     */
+    public record Peering(
+            Optional<ClusterSplit> split,
+            Set<String> waiting,
+            Set<String> undialable,
+            Set<String> strays,
+            Set<String> ahead) {
+        public static final Peering NONE = new Peering(Optional.empty(), Set.of(), Set.of(), Set.of(), Set.of());
+    }
+
+    List<HostEvidence> where(Predicate<HostEvidence> test) {
+        return hosts.stream().filter(test).toList();
+    }
+
+    HostEvidence on(String host) {
+        return where(each -> each.host().equals(host)).stream()
+                .findFirst()
+                .orElseGet(() -> HostEvidence.without(host, HostEvidence.Presence.UNKNOWN));
+    }
+
+    boolean serves(HostEvidence host) {
+        return cluster.on(host.host()).filter(MemberReport.Answered::isHealthy).isPresent();
+    }
+
+    /** Returns the entry of a host's member in the member list. Names need not be unique, or match the inventory. */
+    Optional<ListedMember> entryOf(HostEvidence host) {
+        Optional<Long> id =
+                cluster.on(host.host()).map(answered -> answered.status().id());
+        if (id.isPresent()) {
+            return listed.stream().filter(member -> member.id() == id.get()).findFirst();
+        }
+        String name = host.name().isEmpty() ? host.host() : host.name();
+        boolean onlySilentHost = cluster.unresponsive().size() == 1 && reach.unexamined() == 0;
+        // A host without data may be a new one, beside a member whose own host is not in the inventory.
+        return only(silent().stream()
+                        .filter(member -> member.name().equals(name))
+                        .toList())
+                .or(() -> only(silent())
+                        .filter(member ->
+                                onlySilentHost && host.data().members().contains(member.id())));
+    }
+
+    /** Whether a host's member, if it has one, is known not to be in the quorum's member list. */
+    boolean isOutsider(HostEvidence host) {
+        return cluster.hasQuorum()
+                && !serves(host)
+                && entryOf(host).isEmpty()
+                && withoutHost().stream().allMatch(member -> member.name().isEmpty());
+    }
+
+    /** Returns the members that neither answer nor belong to an examined host. */
+    List<ListedMember> withoutHost() {
+        Set<ListedMember> found =
+                hosts.stream().flatMap(host -> entryOf(host).stream()).collect(Collectors.toSet());
+        return silent().stream().filter(member -> !found.contains(member)).toList();
+    }
+
+    private List<ListedMember> silent() {
+        return listed.stream()
+                .filter(member -> cluster.byId(member.id()).isEmpty())
+                .toList();
+    }
+
+    private static Optional<ListedMember> only(List<ListedMember> members) {
+        return members.stream().findFirst().filter(_ -> members.size() == 1);
+    }
+
+    static List<String> names(List<HostEvidence> hosts) {
+        return hosts.stream().map(HostEvidence::host).toList();
+    }
+}

@@ -1,0 +1,99 @@
+package dev.rappel.modules.etcd.diagnosis;
+
+import dev.rappel.engine.module.HostAccess;
+import dev.rappel.engine.text.Failure;
+import dev.rappel.modules.KeywordLines;
+import dev.rappel.modules.SafetyQuery;
+import dev.rappel.modules.ScriptFactory;
+import dev.rappel.modules.etcd.database.BackendProgress;
+import dev.rappel.modules.etcd.database.BackendSummary;
+import dev.rappel.modules.etcd.database.HostDatabase;
+import dev.rappel.modules.etcd.host.start.MemberStart;
+import dev.rappel.modules.etcd.rpc.ListedMember;
+import dev.rappel.modules.etcd.version.MinorVersion;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/**
+ * What a member would start with.
+ *
+ * @param directory its data directory on the host; empty if that is unknown
+ * @param revision that of its database; 0 if there is none that can be read
+ * @param members the IDs in that database's member list
+ * @param unmounted the file systems in fstab that should hold the data
+ * @param elsewhere the host's other directories with a WAL, if the member's own data is incomplete
+ */
+public record DataEvidence(
+        State state,
+        String directory,
+        long revision,
+        Set<Long> members,
+        Optional<MinorVersion> version,
+        List<String> unmounted,
+        List<String> elsewhere) {
+    static final DataEvidence UNKNOWN =
+            new DataEvidence(State.UNKNOWN, "", 0, Set.of(), Optional.empty(), List.of(), List.of());
+
+    private static final String SCRIPT = ScriptFactory.text(DataEvidence.class, "find-data.sh");
+
+    enum State {
+        PRESENT,
+        /** The database or the WAL is missing. */
+        MISSING,
+        /** The database of a member that is not running cannot be parsed. */
+        DAMAGED,
+        UNKNOWN
+    }
+
+    static DataEvidence read(HostAccess host, MemberStart.Directories directories, boolean running)
+            throws Failure, InterruptedException {
+        KeywordLines lines =
+                KeywordLines.parse(SafetyQuery.of("the member's data", SCRIPT, directories.data(), directories.wal())
+                        .output(host));
+        var database = HostDatabase.read(
+                host,
+                databaseIn(directories.data()),
+                (source, length) ->
+                        Map.entry(BackendSummary.read(source, length), BackendProgress.read(source, length)));
+        State state;
+        if (lines.all("wal").contains("no")) {
+            state = State.MISSING;
+        } else if (lines.all("database").contains("no")) {
+            state = lines.first("replayable").isPresent() ? State.PRESENT : State.MISSING;
+        } else if (database.isPresent()) {
+            state = State.PRESENT;
+        } else {
+            state = running ? State.UNKNOWN : State.DAMAGED;
+        }
+        // A start without data leaves a database that lists nobody.
+        Optional<BackendSummary> summary = database.map(Map.Entry::getKey)
+                .filter(stored -> !stored.members().isEmpty());
+        return new DataEvidence(
+                state,
+                directories.data(),
+                summary.map(BackendSummary::revision).orElse(0L),
+                summary.stream()
+                        .flatMap(stored -> stored.members().stream())
+                        .map(ListedMember::id)
+                        .collect(Collectors.toSet()),
+                database.flatMap(stored -> stored.getValue().version()),
+                lines.all("unmounted").stream().distinct().toList(),
+                lines.all("elsewhere"));
+    }
+
+    /** Whether the files prove that the member cannot get its data back. */
+    boolean isLost() {
+        return (state == State.MISSING || state == State.DAMAGED) && unmounted.isEmpty() && elsewhere.isEmpty();
+    }
+
+    String database() {
+        return databaseIn(directory);
+    }
+
+    private static String databaseIn(String directory) {
+        return directory + "/member/snap/db";
+    }
+}

@@ -1,0 +1,65 @@
+package dev.rappel.modules.etcd.diagnosis;
+
+import dev.rappel.engine.module.Remedy;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+/**
+ * The condition of a cluster, and what to do next. Performs no I/O.
+ *
+ * <p>The first rule that applies decides, because a later one may see only its consequences. Three invariants hold:
+ *
+ * <ul>
+ *   <li>A remedy does not need what it repairs: members are started by commands on their hosts, and a playbook that needs a
+ *       quorum is named only if there is one.
+ *   <li>A member is replaced only while a quorum has the data.
+ *   <li>A restore is named only if the files, or the operator, show that no quorum has the data. What is unknown counts as
+ *       intact.
+ * </ul>
+ *
+ * @param remedies empty if the cluster is healthy, or if the help of its problems is all that is known
+ */
+public record Diagnosis(ClusterCondition condition, List<Remedy> remedies) {
+    public static Diagnosis of(ClusterEvidence evidence) {
+        if (evidence.problems().isEmpty()) {
+            return new Diagnosis(ClusterCondition.HEALTHY, List.of());
+        }
+        ClusterCondition condition = ClusterCondition.of(evidence);
+        AccessRemedies access = new AccessRemedies(evidence);
+        DataRemedies data = new DataRemedies(evidence, condition);
+        MemberRemedies members = new MemberRemedies(evidence, data);
+        Stream<Supplier<List<Remedy>>> rules = Stream.of(
+                data::split,
+                access::login,
+                access::severalClusters,
+                access::excludedHosts,
+                access::expiredCertificates,
+                data::conflictingHistories,
+                data::lostMajority,
+                members::down,
+                members::undialable,
+                members::forcedNewCluster,
+                data::lostMembers,
+                data::missingHosts,
+                members::silent,
+                data::divergence,
+                data::outsiders,
+                data::noSpace,
+                access::unreachableHosts);
+        return new Diagnosis(
+                condition,
+                rules.map(Supplier::get)
+                        .filter(found -> !found.isEmpty())
+                        .findFirst()
+                        .orElse(List.of()));
+    }
+
+    /** Renders the remedies without the operator's inventory and options. */
+    public Optional<String> help() {
+        return remedies.stream()
+                .flatMap(remedy -> remedy.lines().stream())
+                .reduce((first, second) -> first + "\n" + second);
+    }
+}

@@ -1,0 +1,167 @@
+package dev.rappel.modules.etcd.diagnosis;
+
+import dev.rappel.engine.module.HostAccess;
+import dev.rappel.engine.platform.PemReader;
+import dev.rappel.engine.text.Failure;
+import dev.rappel.modules.BestEffortQuery;
+import dev.rappel.modules.KeywordLines;
+import dev.rappel.modules.ScriptFactory;
+import dev.rappel.modules.etcd.cluster.MemberAccessByHost;
+import dev.rappel.modules.etcd.cluster.PeerListener;
+import dev.rappel.modules.etcd.host.member.Artifact;
+import dev.rappel.modules.etcd.host.member.HostProblem;
+import dev.rappel.modules.etcd.host.member.Member;
+import dev.rappel.modules.etcd.host.member.MemberDiscovery;
+import dev.rappel.modules.etcd.host.member.Supervisor;
+import dev.rappel.modules.etcd.host.peer.PeerUrlCheck;
+import dev.rappel.modules.etcd.host.start.MemberStart;
+import dev.rappel.modules.etcd.host.start.Occasion;
+import dev.rappel.modules.etcd.host.start.StartCheck;
+import dev.rappel.modules.etcd.host.start.StartChecks;
+import dev.rappel.modules.etcd.host.start.StartFindings;
+import dev.rappel.modules.etcd.host.start.TlsFiles;
+import dev.rappel.modules.etcd.probe.Activity;
+import dev.rappel.modules.etcd.probe.Deployment;
+import dev.rappel.modules.etcd.version.MinorVersion;
+import dev.rappel.modules.tls.CertificateChainCheck;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Collects the evidence on one host. What cannot be read is unknown. */
+record HostExaminer(HostAccess host, MemberAccessByHost connections, MemberDiscovery discovery) {
+    /** Their findings about a member that is down are guesses, which {@link DataEvidence} replaces. */
+    private static final Set<StartCheck> DATA_CHECKS = Set.of(StartCheck.DATA_DIR, StartCheck.WAL_DIR);
+
+    /** @param crashing whether a process that is found will not last */
+    HostEvidence examine(boolean crashing) throws InterruptedException {
+        try {
+            Member member = discovery.on(host, connections.of(host).unit());
+            if (!member.host().isRoot() || member.host().otherInstances().anyOnHost()) {
+                return HostEvidence.without(host.name(), HostEvidence.Presence.UNKNOWN);
+            } else if (member.deployment() instanceof Deployment.Absent) {
+                return HostEvidence.without(host.name(), HostEvidence.Presence.ABSENT);
+            }
+            return examine(member, crashing || member.process().isEmpty());
+        } catch (Failure unreadable) {
+            return HostEvidence.without(host.name(), HostEvidence.Presence.UNKNOWN);
+        }
+    }
+
+    private HostEvidence examine(Member member, boolean down) throws Failure, InterruptedException {
+        MemberStart start = MemberStart.of(Occasion.HEALTH, down ? member.stopped() : member)
+                .with(MemberStart.Trait.STRICT);
+        // Without an option, the directory is a guess: the file that sets it may be what is missing.
+        Optional<MemberStart.Directories> directories = start.directories()
+                .filter(next -> !next.wal().isEmpty()
+                        && Stream.of("data-dir", "name")
+                                .anyMatch(name -> start.config().value(name).isPresent()));
+        Optional<Long> suspended = down
+                ? Optional.empty()
+                : suspended(member.process().orElseThrow().pid());
+        HostEvidence.Presence running =
+                suspended.isPresent() ? HostEvidence.Presence.SUSPENDED : HostEvidence.Presence.RUNNING;
+        Supervisor supervisor = member.supervisor();
+        return new HostEvidence(
+                host.name(),
+                start.config().value("name").orElse(""),
+                down ? HostEvidence.Presence.DOWN : running,
+                directories.isEmpty() ? DataEvidence.UNKNOWN : DataEvidence.read(host, directories.get(), !down),
+                suspended.isPresent() || !member.isDeployed() ? List.of() : faults(start, down),
+                down ? exit(member) : Optional.empty(),
+                expired(member),
+                down
+                        ? List.of()
+                        : PeerListener.of(host, connections.of(host).unit()).listenUrls(),
+                new HostEvidence.Controls(
+                        suspended.map(pid -> "kill -CONT " + pid).orElseGet(() -> supervisor.startCommand(member)),
+                        supervisor.stopCommand(member),
+                        supervisor.log(member.unit()),
+                        member.etcd().map(Artifact::location).orElse("its binary"),
+                        member.etcd().stream()
+                                .flatMap(etcd -> etcd.kept().stream())
+                                .map(MinorVersion::of)
+                                .collect(Collectors.toSet()),
+                        member.container().isEmpty()));
+    }
+
+    private List<StartFindings.Finding> faults(MemberStart start, boolean down) throws Failure, InterruptedException {
+        return Stream.concat(
+                        StartChecks.run(host, start, connections).all().stream(),
+                        foreignPeerCertificate(start).stream())
+                .filter(finding ->
+                        finding.blocks() && (down ? !DATA_CHECKS.contains(finding.check()) : finding.checked()))
+                .toList();
+    }
+
+    /** The start checks ask a healthy peer about the certificate, and there may be none. */
+    private Optional<StartFindings.Finding> foreignPeerCertificate(MemberStart start)
+            throws Failure, InterruptedException {
+        return TlsFiles.load(host, start)
+                .serving()
+                .filter(own -> PeerUrlCheck.listenUrls(start.config()).contains("https://")
+                        && !own.trusted().isEmpty()
+                        && !CertificateChainCheck.of(own.chain(), own.trusted()))
+                .map(_ -> new HostProblem(
+                        start.config().value("peer-cert-file").orElseThrow()
+                                + " is not valid under the member's own peer CA",
+                        "install a peer certificate from the CA that the members trust"))
+                .map(problem -> new StartFindings.Finding(StartCheck.PEER_TLS, problem, true, true));
+    }
+
+    private Optional<Long> suspended(long pid) throws Failure, InterruptedException {
+        String state = BestEffortQuery.output(
+                host, ScriptFactory.reading("grep '^State:.T' \"/proc/$1/status\"", Long.toString(pid)));
+        return Optional.of(pid).filter(_ -> !state.isBlank());
+    }
+
+    /** The log of a member that was stopped on request may still have the errors of earlier starts. */
+    private Optional<Failure> exit(Member member) throws Failure, InterruptedException {
+        if (member.pod()
+                .map(pod -> pod.parked() || !pod.node().kubeletRuns())
+                .orElse(member.activity() == Activity.STOPPED)) {
+            return Optional.empty();
+        }
+        Supervisor supervisor = member.supervisor();
+        String start = KeywordLines.parse(BestEffortQuery.output(host, supervisor.crashQuery(member.unit())))
+                .first("restarting")
+                .orElse("");
+        return Optional.of(supervisor.crashFailure(host, member.unit(), start, "etcd has exited"));
+    }
+
+    /** Returns the expired files that the member's TLS listeners use. */
+    List<HostEvidence.ExpiredFile> expired(Member member) throws InterruptedException {
+        List<HostEvidence.ExpiredFile> expired = new ArrayList<>();
+        for (String option : List.of(
+                "cert-file", "trusted-ca-file", "peer-cert-file", "peer-client-cert-file", "peer-trusted-ca-file")) {
+            boolean forPeers = option.startsWith("peer-");
+            boolean isCa = option.endsWith("ca-file");
+            Optional<String> path = member.option(forPeers ? "listen-peer-urls" : "listen-client-urls")
+                    .filter(urls -> urls.contains("https://"))
+                    .flatMap(_ -> member.hostPath(option));
+            if (path.isPresent() && hasExpired(path.get(), isCa)) {
+                expired.add(new HostEvidence.ExpiredFile(path.get(), isCa, forPeers));
+            }
+        }
+        return expired;
+    }
+
+    /** A chain needs all of its certificates, and a bundle of CAs only one. */
+    private boolean hasExpired(String path, boolean isCa) throws InterruptedException {
+        try {
+            List<Boolean> ended = new PemReader(
+                            path, host.read(path, PemReader.MAX_FILE_BYTES).orElseGet(() -> new byte[0]))
+                    .certificates().stream()
+                            .map(certificate ->
+                                    certificate.getNotAfter().toInstant().isBefore(Instant.now()))
+                            .toList();
+            return ended.contains(true) && !(isCa && ended.contains(false));
+        } catch (Failure unusable) {
+            return false; // The start checks report it.
+        }
+    }
+}

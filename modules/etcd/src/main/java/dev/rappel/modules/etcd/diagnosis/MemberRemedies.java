@@ -1,0 +1,224 @@
+package dev.rappel.modules.etcd.diagnosis;
+
+import static dev.rappel.modules.etcd.diagnosis.Actions.fallback;
+import static dev.rappel.modules.etcd.diagnosis.Actions.list;
+import static dev.rappel.modules.etcd.diagnosis.Actions.repair;
+import static dev.rappel.modules.etcd.diagnosis.Actions.run;
+import static dev.rappel.modules.etcd.diagnosis.ClusterEvidence.names;
+
+import dev.rappel.engine.module.Remedy;
+import dev.rappel.engine.text.syntax.ShellWords;
+import dev.rappel.modules.etcd.cluster.ExitExplainer;
+import dev.rappel.modules.etcd.cluster.MemberReason;
+import dev.rappel.modules.etcd.host.peer.PeerUrlCheck;
+import dev.rappel.modules.etcd.host.start.StartCheck;
+import dev.rappel.modules.etcd.host.start.StartFindings;
+import dev.rappel.modules.etcd.rpc.ListedMember;
+import dev.rappel.modules.etcd.version.MinorVersion;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** The rules of a {@link Diagnosis} that bring a member back with its own data. */
+record MemberRemedies(ClusterEvidence evidence, DataRemedies data) {
+    List<Remedy> down() {
+        List<HostEvidence> down =
+                evidence.where(host -> (host.isDown() || host.presence() == HostEvidence.Presence.SUSPENDED)
+                        && !data.needsReplacement(host)
+                        && !evidence.isOutsider(host));
+        List<HostEvidence> ready =
+                down.stream().filter(host -> obstacles(host).isEmpty()).toList();
+        List<HostEvidence> broken =
+                down.stream().filter(host -> !ready.contains(host)).toList();
+        List<Remedy> remedies = new ArrayList<>();
+        if (!ready.isEmpty()) {
+            remedies.add(repair(
+                    names(ready),
+                    "not running, and nothing was found that prevents a start",
+                    ready.stream().map(HostEvidence::start).toList()));
+        }
+        for (HostEvidence host : broken) {
+            List<Obstacle> obstacles = obstacles(host);
+            remedies.add(repair(
+                    List.of(host.host()),
+                    obstacles.stream().map(Obstacle::finding).collect(Collectors.joining("; ")),
+                    Stream.concat(obstacles.stream().map(Obstacle::fix).distinct(), Stream.of(host.start()))
+                            .toList()));
+        }
+        List<HostEvidence> doubtful =
+                broken.stream().filter(host -> host.faults().isEmpty()).toList();
+        if (!doubtful.isEmpty()) {
+            remedies.add(data.giveUp(doubtful));
+        }
+        return remedies;
+    }
+
+    private record Obstacle(String finding, Remedy.Action fix) {}
+
+    private List<Obstacle> obstacles(HostEvidence host) {
+        DataEvidence stored = host.data();
+        List<Obstacle> obstacles = new ArrayList<>();
+        if (stored.state() == DataEvidence.State.MISSING) {
+            stored.unmounted()
+                    .forEach(target -> obstacles.add(new Obstacle(
+                            target + " is not mounted",
+                            new Remedy.OnHost(host.host(), "mount " + ShellWords.quote(target)))));
+            if (stored.unmounted().isEmpty()) {
+                obstacles.add(
+                        new Obstacle(
+                                "its data is not in " + stored.directory() + ", but there is a WAL in "
+                                        + list(stored.elsewhere()),
+                                host.byHand(
+                                        "if that is the member's latest data, move it back, or correct data-dir and wal-dir; otherwise do not start the member")));
+            }
+        }
+        host.faults()
+                .forEach(fault -> obstacles.add(new Obstacle(fault.problem().what(), fix(host, fault))));
+        // Neither of these says anything about the next start, now that the data is there.
+        boolean passed = host.hasExitedWith(ExitExplainer.KILLED)
+                || (host.hasExitedWith(ExitExplainer.NO_DATA) && stored.state() == DataEvidence.State.PRESENT);
+        if (obstacles.isEmpty() && !passed) {
+            host.exit()
+                    .ifPresent(exit -> obstacles.add(new Obstacle(
+                            exit.why(),
+                            host.byHand("fix that, unless it is fixed already; see "
+                                    + host.controls().log()))));
+        }
+        return obstacles;
+    }
+
+    /** A start check's own help is for a member that still runs, and may name a playbook that needs it. */
+    private Remedy.Action fix(HostEvidence host, StartFindings.Finding fault) {
+        Optional<MinorVersion> version = host.data().version().filter(_ -> fault.checked());
+        return host.byHand(
+                switch (fault.check()) {
+                    case BINARY, VERSION, V2_DATA, WAL_ENTRIES, ACCESS_CONTROL ->
+                        version.map(minor -> "install etcd %s, the version of its data, in place of %s%s"
+                                        .formatted(
+                                                minor,
+                                                host.controls().artifact(),
+                                                host.controls().kept().contains(minor)
+                                                        ? "; the host has kept that version"
+                                                        : ""))
+                                .orElse(fault.problem().help());
+                    default -> fault.problem().help();
+                });
+    }
+
+    List<Remedy> undialable() {
+        List<HostEvidence> hosts =
+                evidence.where(host -> evidence.peering().undialable().contains(host.host()));
+        List<Remedy> remedies =
+                new ArrayList<>(hosts.stream().map(this::reconnect).toList());
+        // Members that serve are restarted only under the guard, and the roll ends well only if all are corrected.
+        List<HostEvidence> serving = hosts.stream()
+                .filter(host -> evidence.serves(host)
+                        && (listensElsewhere(host) || !host.faults().isEmpty()))
+                .toList();
+        if (!serving.isEmpty()) {
+            remedies.add(repair(names(serving), "then apply the change", List.of(run("etcd-rolling-restart.yml"))));
+        }
+        if (hosts.stream().anyMatch(this::listensElsewhere)) {
+            remedies.add(fallback(
+                    "the new addresses are intended",
+                    List.of(
+                            new Remedy.ByHand("set each moved host's etcd_address in the inventory"),
+                            run("etcd-change-address.yml"))));
+        }
+        return remedies;
+    }
+
+    private Remedy reconnect(HostEvidence host) {
+        List<String> name = List.of(host.host());
+        String urls = String.join(",", peerUrls(host));
+        if (listensElsewhere(host)) {
+            return repair(
+                    name,
+                    "it listens at " + list(host.listenUrls()) + ", but its peers connect to " + urls,
+                    thenRestart(host, host.byHand("make listen-peer-urls include the address of " + urls)));
+        } else if (!host.faults().isEmpty()) {
+            return repair(
+                    name,
+                    host.faults().getFirst().problem().what(),
+                    thenRestart(host, fix(host, host.faults().getFirst())));
+        }
+        return repair(
+                name,
+                "new peer connections fail",
+                List.of(host.byHand("let the peers connect to " + urls
+                        + ", and the member to them: check the firewall, the routes and the peer certificates; see "
+                        + host.controls().log())));
+    }
+
+    /** A member that only Rappel cannot query may be serving, and the quorum may need it. */
+    private List<Remedy.Action> thenRestart(HostEvidence host, Remedy.Action fix) {
+        boolean harmless = !evidence.serves(host)
+                && (evidence.cluster().hasQuorum() || data.condition() == ClusterCondition.NO_QUORUM);
+        return harmless ? List.of(fix, host.start()) : List.of(fix);
+    }
+
+    private List<String> peerUrls(HostEvidence host) {
+        return evidence.entryOf(host).map(ListedMember::peerUrls).orElse(List.of());
+    }
+
+    private boolean listensElsewhere(HostEvidence host) {
+        return !host.listenUrls().isEmpty()
+                && !peerUrls(host).isEmpty()
+                && !PeerUrlCheck.serves(String.join(",", host.listenUrls()), peerUrls(host));
+    }
+
+    /** A new member would copy the option, and the next restart would remove that member again. */
+    List<Remedy> forcedNewCluster() {
+        return evidence.where(evidence::serves).stream()
+                .flatMap(host -> host.faults().stream()
+                        .filter(fault -> fault.check() == StartCheck.FORCE_NEW_CLUSTER)
+                        .map(fault ->
+                                repair(List.of(host.host()), fault.problem().what(), List.of(fix(host, fault)))))
+                .toList();
+    }
+
+    /** A member that runs without answering may be loading its data, or still be voting. */
+    List<Remedy> silent() {
+
+        List<HostEvidence> silent = evidence.where(host -> host.presence() == HostEvidence.Presence.RUNNING
+                && !evidence.serves(host)
+                && !evidence.isOutsider(host));
+        List<Remedy> explained = silent.stream()
+                .filter(host -> listensElsewhere(host) || !host.faults().isEmpty())
+                .map(this::reconnect)
+                .toList();
+        if (!explained.isEmpty()) {
+            return explained;
+        }
+        List<HostEvidence> stalled = silent.stream().filter(this::isStalled).toList();
+        List<Remedy> remedies = new ArrayList<>();
+        for (HostEvidence host : stalled) {
+            remedies.add(
+                    repair(
+                            List.of(host.host()),
+                            "it runs, but does not serve",
+                            List.of(
+                                    host.byHand(
+                                            "see " + host.controls().log()
+                                                    + ": wait if it is loading or receiving data; if it cannot reach its peers, check the firewall and the peer certificates"))));
+        }
+        if (!stalled.isEmpty() && evidence.cluster().hasQuorum()) {
+            remedies.add(fallback(
+                    "its log shows no progress",
+                    stalled.stream().map(HostEvidence::start).toList()));
+        }
+        return remedies;
+    }
+
+    private boolean isStalled(HostEvidence host) {
+        return evidence.cluster()
+                        .on(host.host())
+                        .filter(member -> member.status().leader() == 0)
+                        .isPresent()
+                || evidence.cluster().unresponsive().stream()
+                        .anyMatch(
+                                report -> report.host().equals(host.host()) && report.reason() == MemberReason.TIMEOUT);
+    }
+}

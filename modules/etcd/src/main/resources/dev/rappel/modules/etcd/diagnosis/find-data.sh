@@ -1,0 +1,27 @@
+# shellcheck shell=sh
+# Describes a member's data, and where it may be if it is missing. $1 the data directory, $2 the WAL directory
+exists() { [ -e "$1" ]; }
+database='' wal=''
+[ ! -s "$1/member/snap/db" ] || database=yes
+! exists "$2"/*.wal || wal=yes
+echo "database ${database:-no}"
+echo "wal ${wal:-no}"
+# Until its first raft snapshot, a member rebuilds the database from the WAL.
+if exists "$2"/0000000000000000-*.wal && ! exists "$1"/member/snap/*.snap; then echo "replayable yes"; fi
+
+for directory in "$1" "$2"; do
+  real=$(readlink -m -- "$directory")
+  findmnt --fstab -n -l -o TARGET 2>/dev/null | while read -r target; do
+    case $real/ in "${target%/}"/*) mountpoint -q -- "$target" || echo "unmounted $target" ;; esac
+  done
+done
+
+[ -z "$database" ] || [ -z "$wal" ] || exit 0
+# What Rappel has moved aside belongs to a former member or cluster.
+timeout 10 find "${1%/*}/" "$1/" /var/lib/ /var/tmp/ /srv/ /mnt/* /data*/ /opt/ /root/ /home/ /tmp/ /*.etcd/ -xdev -maxdepth 5 \
+  \( -name 'member.before-*' -o -name '*removed-*' -o -name rappel -o -name overlay2 -o -name containerd \) -prune \
+  -o -name '????????????????-????????????????.wal' -printf '%h\n' 2>/dev/null | sort -u | while read -r other; do
+  # shellcheck disable=SC3013 # dash, bash and busybox have it
+  [ "$other" -ef "$2" ] || echo "elsewhere $other"
+done
+exit 0
