@@ -132,7 +132,7 @@ final class DivergedDataIT {
         awaitNewAlarm(roll);
 
         assertThat(run(roll, REFUSED, HEALTH))
-                .contains("etcd-replace-member.yml")
+                .contains("rappel run etcd-replace-member")
                 .doesNotContain("etcd_remove");
         String remove = remedy(run(roll, REFUSED, REPLACE), REMOVE).group(1);
         assertThat(remove).isEqualTo("etcd_remove=etcd1");

@@ -7,6 +7,7 @@ import dev.rappel.e2e.etcd.Operator;
 import dev.rappel.e2e.etcd.SharedLab;
 import dev.rappel.e2e.etcd.TestRoll;
 import dev.rappel.e2e.etcd.TestSite;
+import dev.rappel.e2e.etcd.advice.AdviceFollower;
 import dev.rappel.engine.platform.LocalCommand;
 import dev.rappel.lab.cluster.ClusterSpec;
 import dev.rappel.lab.host.HostFault;
@@ -78,16 +79,9 @@ final class RestoreSplitIT {
             assertThat(output).containsPattern("on etcd3 \\(stopped, takes no writes\\)" + FROM_OLD);
         }
 
-        onHosts(roll, advice, "stop and disable etcd on", "systemctl disable --now etcd");
-        onHosts(roll, advice, "start it on", "systemctl start etcd");
-        run(roll, 0, "backup");
-        run(
-                roll,
-                0,
-                "replace-member",
-                "-e",
-                Operator.remedy(advice, "etcd_remove=[\\w,]*\\w").group());
-        run(roll, 0, "replace-member");
+        assertThat(new AdviceFollower(roll, new Command(roll.directory()), new AdviceFollower.Person() {}, true)
+                        .repair(List.of()))
+                .isOne();
         assertThat(run(roll, 0, "health")).contains("healthy: 3 members");
         assertThat(Operator.exec(roll, "etcd1", "etcdctl get k --print-value-only"))
                 .isEqualTo("restored");
@@ -135,10 +129,13 @@ final class RestoreSplitIT {
         assertThat(advice)
                 .containsPattern(
                         "on etcd2, etcd3 \\(takes writes\\) was restored from cluster \\w+ on etcd1 \\(takes no")
-                .contains("then run rappel resume");
+                .contains("continue the restore with `rappel resume`");
         LocalCommand.Result unapproved = new Command(roll.directory()).run(List.of("resume"));
         assertThat(unapproved.out() + unapproved.err()).contains("requires approval");
-        onHosts(roll, advice, "stop etcd on", "systemctl stop etcd");
+        Operator.exec(
+                roll,
+                "etcd1",
+                Operator.remedy(advice, "on etcd1 as root: (.*?) by hand").group(1));
         LocalCommand.Result resumed = roll.resume();
         assertThat(resumed.status()).as(resumed.out() + resumed.err()).isZero();
         assertThat(run(roll, 0, "health")).contains("healthy: 3 members");
@@ -160,15 +157,6 @@ final class RestoreSplitIT {
         Operator.exec(roll, "etcd1", "systemctl start --no-block etcd");
         Operator.exec(roll, "etcd2", "systemctl start etcd");
         Operator.exec(roll, "etcd1", "systemctl start etcd");
-    }
-
-    /** Runs a command on the hosts that the advice names after these words. */
-    private static void onHosts(TestRoll roll, String advice, String words, String command) throws Exception {
-        for (String host : Operator.remedy(advice, words + " (etcd\\d(, etcd\\d)*)")
-                .group(1)
-                .split(", ", -1)) {
-            Operator.exec(roll, host, command);
-        }
     }
 
     private static Path playbook(String name) {

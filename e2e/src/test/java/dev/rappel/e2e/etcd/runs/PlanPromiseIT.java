@@ -5,10 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.rappel.e2e.etcd.Command;
 import dev.rappel.e2e.etcd.OddCluster;
 import dev.rappel.e2e.etcd.TestRoll;
+import dev.rappel.e2e.etcd.advice.AdviceFollower;
 import dev.rappel.e2e.etcd.runs.PlanPromiseScenario.Damage;
 import dev.rappel.e2e.etcd.runs.PlanPromiseScenario.Job;
 import dev.rappel.e2e.etcd.runs.PlanPromiseScenario.Oddity;
 import dev.rappel.engine.platform.LocalCommand;
+import dev.rappel.engine.text.Failure;
 import dev.rappel.shards.Seed;
 import dev.rappel.testkit.LabTest;
 import java.util.ArrayList;
@@ -58,6 +60,43 @@ final class PlanPromiseIT {
                 cluster.assertServes(cluster.roll().hosts(), "saved", "later");
             }
             System.out.println("seed " + seed + (ran ? " ran" : " was blocked"));
+        }
+    }
+
+    static LongStream damagedSeeds() {
+        return seeds().filter(seed -> {
+                    try {
+                        return PlanPromiseScenario.of(seed).isRepairable();
+                    } catch (Failure invalid) {
+                        throw new AssertionError(invalid);
+                    }
+                })
+                .limit(System.getProperty("promise.seeds") == null ? SAMPLE / 4 : Long.MAX_VALUE);
+    }
+
+    @ParameterizedTest(allowZeroInvocations = true)
+    @MethodSource("damagedSeeds")
+    void the_advice_of_the_health_check_repairs_the_damage(long seed) throws Exception {
+        PlanPromiseScenario scenario = PlanPromiseScenario.of(seed);
+        System.out.println("seed " + seed + " begins: " + scenario);
+        try (OddCluster cluster = OddCluster.up("advice", scenario.spec(), false)) {
+            String snapshot = prepare(cluster, scenario).replace("etcd_snapshot=", "");
+            AdviceFollower.Person withBackup = new AdviceFollower.Person() {
+                @Override
+                public String supply(String placeholder) {
+                    return snapshot;
+                }
+            };
+            boolean quorumHasData = scenario.hasQuorum() || !scenario.destroysData();
+
+            int steps = new AdviceFollower(
+                            cluster.roll(), new Command(cluster.roll().directory()), withBackup, quorumHasData)
+                    .repair(List.of());
+
+            assertThat(steps).isPositive();
+            cluster.assertServes(
+                    cluster.roll().hosts(),
+                    scenario.needsBackup() ? new String[] {"saved"} : new String[] {"saved", "later"});
         }
     }
 

@@ -94,6 +94,23 @@ record PlanPromiseScenario(
         return damage == Damage.NONE || (spec.members() > 1 && damage.compareTo(Damage.EMPTY_DISK) <= 0);
     }
 
+    boolean destroysData() {
+        return damage != Damage.NONE && damage != Damage.STOPPED && damage != Damage.ALL_STOPPED;
+    }
+
+    boolean needsBackup() {
+        return destroysData() && (damage == Damage.ALL_DISKS_EMPTY || spec.members() == 1);
+    }
+
+    /** Whether there is damage, and nothing that the manual leaves to a person. */
+    boolean isRepairable() {
+        boolean joinsInContainer =
+                hasQuorum() && (spec.style() == ConfigStyle.DOCKER || spec.style() == ConfigStyle.PODMAN);
+        return damage != Damage.NONE
+                && (job == Job.RESTORE || !needsBackup())
+                && !(destroysData() && (joinsInContainer || oddities.contains(Oddity.DUPLICATE_NAMES)));
+    }
+
     /** Whether a blocked plan keeps the promise. */
     boolean mayBeBlocked() {
         if (job == Job.RESTORE) {

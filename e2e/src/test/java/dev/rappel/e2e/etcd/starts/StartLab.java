@@ -19,7 +19,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** A cluster that has the key {@code kept}, and whose member etcd1 the tests break and start. */
-final class StartLab {
+public final class StartLab {
     static final int BLOCKED = 4;
     static final int ROLLED_BACK = 8;
     static final int NEEDS_ATTENTION = 9;
@@ -50,25 +50,25 @@ final class StartLab {
     }
 
     /** Returns a cluster whose options are in {@code /etc/etcd.env}. */
-    static ClusterSpec spec(int members, EtcdVersion version) throws Failure {
+    public static ClusterSpec spec(int members, EtcdVersion version) throws Failure {
         return ClusterSpec.of(members, version).style(ConfigStyle.ENV);
     }
 
     /** Creates a cluster that is stopped until the first {@link #reset}. */
-    static StartLab withCheckpoint(TestSite site, ClusterSpec spec) throws Exception {
+    public static StartLab withCheckpoint(TestSite site, ClusterSpec spec) throws Exception {
         StartLab lab = new StartLab(site.cluster(spec));
         lab.execOnAll("kill_member; save_checkpoint");
         return lab;
     }
 
     /** Returns the cluster to its checkpoint, which is faster than creating one, and forgets all runs. */
-    void reset() throws Exception {
+    public void reset() throws Exception {
         execOnAll("kill_member; restore_checkpoint");
         execOnAll("mark_log; start; serves kept");
         command = new Command(Files.createTempDirectory(roll.directory(), "test"));
     }
 
-    TestRoll roll() {
+    public TestRoll roll() {
         return roll;
     }
 
@@ -77,7 +77,7 @@ final class StartLab {
     }
 
     /** Runs a script with the functions of {@code member.sh}, and asserts that it succeeds. */
-    String exec(String host, String script) throws Failure, InterruptedException {
+    public String exec(String host, String script) throws Failure, InterruptedException {
         LocalCommand.Result result = roll.host(host).exec(SCRIPT, script);
         assertThat(result.ok())
                 .as("%s on %s: %s%s", script, host, result.out(), result.err())
@@ -85,7 +85,7 @@ final class StartLab {
         return result.out().strip();
     }
 
-    void execOnAll(String script) throws Failure, InterruptedException {
+    public void execOnAll(String script) throws Failure, InterruptedException {
         Parallel.untilFailure(roll.hosts(), host -> exec(host, script));
     }
 

@@ -2,7 +2,7 @@
 # Functions that break, examine and reset a lab's member without Rappel. $1 the commands to run with them
 set -e
 PATH=/opt/rappel-lab:/usr/local/bin:$PATH
-checkpoint=/var/lib/checkpoint
+checkpoint=/var/checkpoint
 dropins=/etc/systemd/system/etcd.service.d
 pki=/etc/etcd/pki
 pod_pki=/etc/kubernetes/pki/etcd

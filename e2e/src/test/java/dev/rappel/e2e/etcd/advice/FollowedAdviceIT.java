@@ -1,0 +1,204 @@
+package dev.rappel.e2e.etcd.advice;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.rappel.e2e.etcd.Command;
+import dev.rappel.e2e.etcd.SharedLab;
+import dev.rappel.e2e.etcd.TestRoll;
+import dev.rappel.e2e.etcd.TestSite;
+import dev.rappel.e2e.etcd.starts.StartLab;
+import dev.rappel.engine.module.Parallel;
+import dev.rappel.engine.module.ShellResource;
+import dev.rappel.lab.cluster.ClusterSpec;
+import dev.rappel.lab.cluster.KeyFormat;
+import dev.rappel.lab.cluster.TlsMode;
+import dev.rappel.lab.release.EtcdVersion;
+import dev.rappel.shards.Seed;
+import dev.rappel.testkit.LabTest;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.Random;
+import java.util.SplittableRandom;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/**
+ * Following the advice of {@code etcd-health} repairs each {@link Damage}, and etcdctl then finds the keys. The seed
+ * chooses a sample, and one member, a majority or all for each.
+ *
+ * <p>{@code -Dadvice.damages=REGEX} selects damages by name, and {@code -Dadvice.members=N} how many members they affect.
+ */
+@LabTest
+@ExtendWith(SharedLab.class)
+@Tag("maintenance")
+@Tag("slow")
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+final class FollowedAdviceIT {
+    private static final int SAMPLE = 20;
+    private static final String FUNCTIONS = ShellResource.text(FollowedAdviceIT.class, "damages.sh");
+    private static final EtcdVersion OLDER = new EtcdVersion(3, 5, 33);
+
+    private final TestSite site;
+    private StartLab lab;
+
+    FollowedAdviceIT(TestSite site) throws Exception {
+        this.site = site;
+        this.lab = create(TestSite.NEW);
+    }
+
+    private StartLab create(EtcdVersion version) throws Exception {
+        ClusterSpec spec = StartLab.spec(3, version).tls(TlsMode.mutual(KeyFormat.PKCS8));
+        return StartLab.withCheckpoint(site, version.equals(OLDER) ? spec.flag("enable-v2", "true") : spec);
+    }
+
+    static Stream<Arguments> damages() {
+        List<Damage> sample = new ArrayList<>(Damage.ALL);
+        Collections.shuffle(sample, new Random(Seed.value()));
+        String wanted = System.getProperty("advice.damages");
+        return Damage.ALL.stream()
+                .filter(damage -> wanted == null
+                        ? sample.indexOf(damage) < SAMPLE
+                        : damage.name().matches(wanted))
+                .map(damage -> {
+                    int chosen = new SplittableRandom(
+                                    Seed.value() + damage.name().hashCode())
+                            .nextInt(damage.extents().size());
+                    return Arguments.of(
+                            damage,
+                            Optional.ofNullable(Integer.getInteger("advice.members"))
+                                    .filter(damage.extents()::contains)
+                                    .orElse(damage.extents().get(chosen)));
+                });
+    }
+
+    @AfterEach
+    void cleanUp() throws Exception {
+        lab.execOnAll(FUNCTIONS + "clean_up");
+    }
+
+    @ParameterizedTest(name = "{0} on {1}")
+    @MethodSource("damages")
+    void the_advice_repairs_the_cluster(Damage damage, int members) throws Exception {
+        List<String> victims = lab.roll().hosts().subList(0, members);
+        inflict(damage, victims);
+        TestRoll roll = lab.roll();
+        boolean hostsAreGone = damage.name().equals("host-lost");
+        List<String> remaining = roll.hosts().subList(hostsAreGone ? members : 0, 3);
+
+        Command rappel = new Command(Files.createTempDirectory(roll.directory(), "advice"));
+        TestPerson operator = new TestPerson(damage, victims, rappel);
+        boolean quorumHasData = members == 1 || !damage.has(Damage.Trait.DESTROYS_DATA);
+
+        int steps = new AdviceFollower(roll, rappel, operator, quorumHasData).repair(options(damage));
+
+        assertThat(steps).as("the damage was noticed").isPositive();
+        for (String host : remaining) {
+            lab.exec(
+                    host,
+                    (damage.has(Damage.Trait.WRONG_PASSWORD) ? "export ETCDCTL_USER=root:lab-only; " : "")
+                            + "serves kept; put later; lists_members %1$d; test $(ctl member list | wc -l) = %1$d"
+                                    .formatted(remaining.size()));
+        }
+        System.out.printf(
+                "%s on %d: %d steps%s%n", damage, members, steps, operator.wasNeeded ? ", with a person" : "");
+    }
+
+    private void inflict(Damage damage, List<String> victims) throws Exception {
+        EtcdVersion version = damage.has(Damage.Trait.NEWER_BINARY) ? OLDER : TestSite.NEW;
+        if (!lab.roll().cluster().spec().version().equals(version)) {
+            lab = create(version);
+        }
+        lab.reset();
+        lab.exec("etcd3", "ctl snapshot save /srv/backup.db");
+        for (String host : victims) {
+            site.host(host).put(ca().resolveSibling("ca-key.pem"), "/srv/ca-key.pem", "0600", "root");
+            if (damage.has(Damage.Trait.OLDER_BINARY) || damage.has(Damage.Trait.NEWER_BINARY)) {
+                site.host(host)
+                        .put(
+                                site.release(version.equals(OLDER) ? TestSite.NEW : OLDER)
+                                        .etcd(),
+                                "/srv/other-etcd",
+                                "0755",
+                                "root");
+            }
+        }
+        for (String script : damage.scripts()) {
+            Parallel.untilFailure(victims, host -> lab.exec(host, FUNCTIONS + script));
+        }
+    }
+
+    private Path ca() {
+        return lab.roll().cluster().pki().orElseThrow().ca();
+    }
+
+    private static List<String> options(Damage damage) {
+        if (damage.has(Damage.Trait.LIMITED)) {
+            return List.of("-l", "etcd1");
+        } else if (damage.has(Damage.Trait.WRONG_PASSWORD)) {
+            return List.of("-e", "etcd_auth_user=root", "-e", "etcd_auth_password=forgotten");
+        }
+        return damage.has(Damage.Trait.HASHES) ? List.of("-e", "etcd_compare_hashes=true") : List.of();
+    }
+
+    /** Does only what the advice asks for, and only if it names the cause. */
+    private final class TestPerson implements AdviceFollower.Person {
+        private final Damage damage;
+        private final List<String> victims;
+        private final Command rappel;
+        private boolean wasNeeded;
+
+        TestPerson(Damage damage, List<String> victims, Command rappel) {
+            this.damage = damage;
+            this.victims = victims;
+            this.rappel = rappel;
+        }
+
+        @Override
+        public void follow(String finding, String instruction) throws Exception {
+            String advice = finding + " " + instruction;
+            wasNeeded = true;
+            assertThat(damage.need())
+                    .as("no person should be needed: %s", advice)
+                    .isNotEmpty();
+            assertThat(advice).containsPattern(damage.need());
+            for (String host : victims) {
+                if (finding.substring(0, finding.indexOf(':')).contains(host)) {
+                    lab.exec(host, FUNCTIONS + damage.fix());
+                }
+            }
+        }
+
+        @Override
+        public String supply(String placeholder) throws Exception {
+            wasNeeded = true;
+            return switch (placeholder) {
+                case "CA_CERT" -> ca().toString();
+                case "CA_KEY" -> ca().resolveSibling("ca-key.pem").toString();
+                case "SNAPSHOT" -> AdviceFollower.copy(site.host("etcd3"), "/srv/backup.db", rappel);
+                case "LOGIN_FILE" ->
+                    lab.roll()
+                            .written("login.yml", "{etcd_auth_user: root, etcd_auth_password: lab-only}")
+                            .toString();
+                default -> throw new AssertionError("unexpected " + placeholder);
+            };
+        }
+
+        @Override
+        public boolean confirms(String condition) {
+            boolean lost = damage.has(Damage.Trait.PERMANENT)
+                    && (condition.contains("lost for good") || condition.contains("they do not"));
+            wasNeeded |= lost;
+            return lost;
+        }
+    }
+}
