@@ -7,6 +7,7 @@
 # listens at its host's etcd_address, or else at ansible_host.
 #
 # It never bootstraps over or beside a cluster. If it is interrupted, run it again; nothing is rolled back or undone.
+# If it fails before any write, correct the cause and run it again: the members' data is set aside.
 
 - name: Create
   hosts: etcd
@@ -17,6 +18,24 @@
         archive: "{{etcd_archive}}"
       run_once: true
       register: creation
+
+    - name: Stop the member of the failed creation
+      etcd.create_reset:
+        step: stop
+        hosts: "{{creation.reset}}"
+      when: has(creation.reset) && creation.reset != '' # an older run's result lacks it
+
+    - name: Confirm that nothing was written
+      etcd.create_reset:
+        step: check
+        hosts: "{{creation.reset}}"
+      when: has(creation.reset) && creation.reset != ''
+
+    - name: Set its data aside
+      etcd.create_reset:
+        step: set_aside
+        hosts: "{{creation.reset}}"
+      when: has(creation.reset) && creation.reset != ''
 
     - name: Install the member
       etcd.install:
@@ -34,9 +53,16 @@
       etcd.bootstrap:
       when: creation.needed
 
+    - name: Wait until the member serves
+      etcd.first_quorum:
+      when: creation.needed
+
 - name: After
   hosts: etcd
   become: true
+  defaults: # the inventory or -e can override these
+    etcd_bin_dir: /usr/local/bin
+    etcd_config_dir: /etc/etcd
   tasks:
     - name: Verify a write
       etcd.serving:
@@ -59,7 +85,7 @@
       debug:
         msg: |-
           on any of its hosts:
-          sudo /usr/local/bin/etcdctl --endpoints='{{creation.endpoints}}' --cacert=/etc/etcd/pki/ca.pem --cert=/etc/etcd/pki/peer.pem --key=/etc/etcd/pki/peer-key.pem endpoint health
+          sudo {{etcd_bin_dir}}/etcdctl --endpoints='{{creation.endpoints}}' --cacert={{etcd_config_dir}}/pki/ca.pem --cert={{etcd_config_dir}}/pki/peer.pem --key={{etcd_config_dir}}/pki/peer-key.pem endpoint health
       run_once: true
       when: creation.needed && creation.endpoints.startsWith('https:')
 
@@ -67,6 +93,6 @@
       debug:
         msg: |-
           on any of its hosts:
-          /usr/local/bin/etcdctl --endpoints='{{creation.endpoints}}' endpoint health
+          {{etcd_bin_dir}}/etcdctl --endpoints='{{creation.endpoints}}' endpoint health
       run_once: true
       when: creation.needed && creation.endpoints.startsWith('http:')

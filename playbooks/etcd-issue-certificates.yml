@@ -8,7 +8,7 @@
 # etcd-renew-certificates.yml install the files.
 #
 # Members that use TLS must trust the CA. To replace theirs, add -e etcd_rotate_ca=true, then run
-# etcd-renew-certificates.yml.
+# etcd-renew-certificates.yml. For a new CA in `certificates-ca`, rename that directory first, unless its CA has expired.
 
 - name: Issue
   hosts: etcd

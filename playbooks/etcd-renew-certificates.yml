@@ -9,6 +9,7 @@
 #   2. the members get the new certificates; clients must trust the new CA by then
 #   3. -e etcd_drop_old_authority=true removes the old CA; clients need certificates from the new CA by then
 # An expired CA is replaced in a single run. All members restart at the same time, which causes a short outage.
+# -e etcd_replace_ca_at_once=true does the same for a valid CA, as when certificates have expired and its key is lost.
 #
 # On a kubeadm node, apiserver-etcd-client and healthcheck-client are renewed too, and the API server is restarted when
 # the CA changes.
@@ -100,7 +101,13 @@
   tasks:
     - name: Restart all members with the new CA
       etcd.expired_ca_restart:
+        restart: changed
       when: renewal.step == 'replace'
+
+    - name: Start the stopped members
+      etcd.expired_ca_restart:
+        restart: none
+      when: renewal.step == 'certificates' && has(renewal.expired) && renewal.expired # an older run's result lacks it
 
     - name: Check the cluster health
       etcd.health:

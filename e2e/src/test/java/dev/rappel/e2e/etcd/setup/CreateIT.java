@@ -206,9 +206,35 @@ final class CreateIT {
         assertThat(exec(roll, "etcd3", "cat /etc/etcd/bootstrap.env")).isEqualTo(token);
 
         Map<String, String> before = roll.processes();
-        LocalCommand.Result _ = new Command(roll.directory()).run(List.of("undo", "-y"));
+        LocalCommand.Result undo = new Command(roll.directory()).run(List.of("undo", "-y"));
+        assertThat(undo.status()).as(undo.out() + undo.err()).isEqualTo(BLOCKED);
         assertThat(roll.processes()).isEqualTo(before);
         assertThat(urls.etcdctl("etcd1", "get probe --print-value-only")).isEqualTo("etcd3");
+    }
+
+    @Test
+    void a_failed_creation_is_corrected_until_the_first_write() throws Exception {
+        TestRoll roll = withCertificates(3);
+        ClusterUrls urls = new ClusterUrls(roll);
+        var failed = roll.rappel(
+                "run",
+                CREATE,
+                "-y",
+                "-e",
+                "{etcd_options: {auth-token: 'jwt,priv-key=/etc/passwd,sign-method=RS256'}}");
+        assertThat(failed.status()).isNotZero();
+        assertThat(failed.out() + failed.err()).contains("PEM", "run etcd-create.yml again");
+        run(roll, 0, CREATE);
+        exec(roll, "etcd2", "test -d /var/lib/etcd/member.failed-*/wal && grep -q ALLOWED_CN /etc/etcd/etcd.env");
+        urls.etcdctl("etcd1", "put k kept");
+        assertThat(run(
+                        roll,
+                        BLOCKED,
+                        CREATE,
+                        "-e",
+                        "etcd_archive=" + site.release(TestSite.OLD).archive()))
+                .contains("etcd-change-version.yml");
+        assertThat(urls.etcdctl("etcd3", "get k --print-value-only")).isEqualTo("kept");
     }
 
     @Test

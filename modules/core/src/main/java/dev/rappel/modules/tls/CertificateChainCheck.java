@@ -30,8 +30,12 @@ public final class CertificateChainCheck {
         if (trusted.contains(chain.getFirst())) {
             return true;
         }
-        List<X509Certificate> caCertificates =
-                trusted.stream().filter(CertificateChainCheck::canSign).toList();
+        // Java ignores the name constraints of a trust anchor.
+        List<String> names = CertificateNames.of(chain.getFirst()).names();
+        List<X509Certificate> caCertificates = trusted.stream()
+                .filter(CertificateChainCheck::canSign)
+                .filter(ca -> names.stream().allMatch(name -> CaConstraints.permits(ca, name)))
+                .toList();
         if (caCertificates.isEmpty()) {
             return false;
         }

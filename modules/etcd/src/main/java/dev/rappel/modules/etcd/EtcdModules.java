@@ -12,7 +12,9 @@ import dev.rappel.modules.etcd.certificates.RenewalPreflightModule;
 import dev.rappel.modules.etcd.consistency.CompareModule;
 import dev.rappel.modules.etcd.creation.BootstrapModule;
 import dev.rappel.modules.etcd.creation.CreationPreflightModule;
+import dev.rappel.modules.etcd.creation.FirstQuorumModule;
 import dev.rappel.modules.etcd.creation.InstallModule;
+import dev.rappel.modules.etcd.creation.ResetModule;
 import dev.rappel.modules.etcd.downgrade.DowngradeModule;
 import dev.rappel.modules.etcd.downgrade.RaftSnapshotModule;
 import dev.rappel.modules.etcd.health.CertificateExpiryModule;
@@ -98,6 +100,8 @@ public final class EtcdModules implements ModuleSource {
                         () -> new CreationPreflightModule(host.discovery(), host.releases())),
                 new ModuleRegistration(InstallModule.SPEC, () -> new InstallModule(host.discovery(), host.releases())),
                 new ModuleRegistration(BootstrapModule.SPEC, () -> new BootstrapModule(host.discovery())),
+                new ModuleRegistration(ResetModule.SPEC, () -> new ResetModule(host.discovery())),
+                new ModuleRegistration(FirstQuorumModule.SPEC, () -> new FirstQuorumModule(host.discovery())),
                 new ModuleRegistration(TlsPlanModule.SPEC, () -> new TlsPlanModule(host.discovery())),
                 new ModuleRegistration(AddressPlanModule.SPEC, () -> new AddressPlanModule(host.discovery())),
                 new ModuleRegistration(ServingModule.SPEC, ServingModule::new),

@@ -239,11 +239,12 @@ final class SafetyQueriesTest {
                         "token=x.*",
                         false),
                 row(
-                        "traces",
-                        MEMBER + "put etc/passwd; tool getent 'exit 2'; tool df 'echo a 1 1 5'",
-                        script("creation/traces.sh", "data", "", "data"),
-                        "data data.*",
+                        "new member's paths",
+                        MEMBER + "tool getent 'exit 2'; tool findmnt 'echo 5 rw /'",
+                        script("creation/paths.sh", "data", "data"),
+                        "entry:data member.*mount:data 5 rw /.*",
                         false),
+                row("traces", MEMBER, script("creation/traces.sh", "data", "", "data"), "data data.*", false),
                 row(
                         "packages",
                         "put var/lib/dpkg/info/a.list /a; tool dpkg-query 'echo etcd: /a'",

@@ -31,14 +31,25 @@ import javax.security.auth.x500.X500Principal;
 
 /** Finds the certificates that the hosts of a play need, and the names under which their members expect them. */
 final class CertificateSubjects {
+    /** Shared by new peer certificates, so that a member can tell them from those of clients. */
+    private static final String PEER_COMMON_NAME = "etcd-peer";
+
     private static final List<String> URL_OPTIONS =
             List.of("advertise-client-urls", "initial-advertise-peer-urls", "listen-client-urls", "listen-peer-urls");
 
     /**
      * @param addresses those that it has, and those that the inventory gives it
      * @param peerAddresses those among them at which peers connect
+     * @param required those among them that are advertised, or that the operator has asked for
+     * @param options those for a new cluster
      */
-    private record Subject(HostAccess host, MemberTlsFiles tls, List<String> addresses, List<String> peerAddresses) {}
+    private record Subject(
+            HostAccess host,
+            MemberTlsFiles tls,
+            List<String> addresses,
+            List<String> peerAddresses,
+            List<String> required,
+            Map<String, String> options) {}
 
     private final List<Subject> subjects;
     private final Path folder;
@@ -61,16 +72,26 @@ final class CertificateSubjects {
         SystemdUnit.requireUnlessAbsent(member, "issuing certificates");
         List<String> peer = new ArrayList<>(routableHosts(member, "initial-advertise-peer-urls"));
         peer.addAll(routableHosts(member, "listen-peer-urls"));
+        List<String> required = new ArrayList<>(routableHosts(member, "initial-advertise-peer-urls"));
+        required.addAll(routableHosts(member, "advertise-client-urls"));
         if (peer.isEmpty() || args.addresses().address().isPresent()) {
             peer.add(args.addresses().ofNewMember(host));
+            required.add(peer.getLast());
         }
         List<String> all = new ArrayList<>(peer);
         for (String option : URL_OPTIONS) {
             all.addAll(routableHosts(member, option));
         }
-        args.addresses().clientAddress().ifPresent(all::add);
-        all.addAll(args.names().orElse(List.of()));
-        return new Subject(host, MemberTlsFiles.on(host, discovery, args.unit()), all, peer);
+        args.addresses().clientAddress().ifPresent(required::add);
+        required.addAll(args.names().orElse(List.of()));
+        all.addAll(required);
+        return new Subject(
+                host,
+                MemberTlsFiles.on(host, discovery, args.unit()),
+                all,
+                peer,
+                required,
+                args.options().orElse(Map.of()));
     }
 
     private static Set<String> routableHosts(Member member, String option) throws Failure {
@@ -105,6 +126,24 @@ final class CertificateSubjects {
         }
         X500Principal issuer = own.get().certificates().getFirst().getIssuerX500Principal();
         return issuer.equals(ca.get().certificate().getSubjectX500Principal());
+    }
+
+    /** Returns the names without which the certificates would be useless. */
+    List<String> requiredNames() {
+        return subjects.stream().flatMap(subject -> subject.required().stream()).toList();
+    }
+
+    /** Whether a member has a certificate from another CA, or still trusts one, as during a rotation. */
+    boolean usesOtherCa(SigningCa ca) throws Failure {
+        for (Subject subject : subjects) {
+            for (String option : MemberTlsFiles.CA_OPTIONS) {
+                Optional<HostFile> file = subject.tls().file(option);
+                if (file.isPresent() && !ca.chain().containsAll(file.get().certificates())) {
+                    return true;
+                }
+            }
+        }
+        return !distrusting(Optional.of(ca)).isEmpty();
     }
 
     /** Returns the files that must hold the CA's certificate: one for all hosts, and one for each other name in use. */
@@ -149,7 +188,14 @@ final class CertificateSubjects {
             SequencedSet<Path> files = new LinkedHashSet<>(List.of(localFile(subject, certificate, paths.values())));
             SequencedSet<String> own = new LinkedHashSet<>(names);
             Optional<HostFile> present = subject.tls().file(prefix + "cert-file");
-            X500Principal name = newSubject(subject, prefix);
+            boolean isPeer = prefix.startsWith("peer-");
+            List<String> allowed = isPeer ? allowedPeerNames() : List.of();
+            X500Principal name = newSubject(allowed.stream()
+                    .findFirst()
+                    .orElse(
+                            isPeer && !byKey.containsKey(keyFile)
+                                    ? PEER_COMMON_NAME
+                                    : subject.host().name()));
             // Clients may use any name of the present certificate, and its subject may be a user's name.
             if (present.isPresent()) {
                 X509Certificate leaf = present.get().certificates().getFirst();
@@ -162,31 +208,54 @@ final class CertificateSubjects {
                 files.addAll(sharing.files());
                 own.addAll(sharing.names());
             }
-            byKey.put(keyFile, new WantedCertificate(List.copyOf(files), keyFile, name, List.copyOf(own)));
+            Optional<HostFile> predecessor = model(subject).tls().file(prefix + "cert-file");
+            KeyType keyType = predecessor.isPresent()
+                    ? KeyType.of(predecessor.get().certificates().getFirst())
+                    : KeyType.ECDSA;
+            Optional<String> suites = option(subject, "cipher-suites");
+            byKey.put(
+                    keyFile,
+                    new WantedCertificate(
+                            List.copyOf(files),
+                            keyFile,
+                            name,
+                            List.copyOf(own),
+                            keyType.suitedTo(suites),
+                            suites,
+                            allowed));
         }
         return List.copyOf(byKey.values());
     }
 
-    private X500Principal newSubject(Subject subject, String prefix) {
-        String commonName = subjects.stream()
-                .filter(_ -> prefix.startsWith("peer-"))
-                .flatMap(other ->
-                        CommaSeparated.split(other.tls().option("peer-cert-allowed-cn").stream()
-                                        .toList())
-                                .stream())
-                .findFirst()
-                .orElse(subject.host().name());
-        return new X500Principal("CN=" + commonName.replaceAll("[^\\w .:@-]", "\\\\$0"));
+    private List<String> allowedPeerNames() {
+        return CommaSeparated.split(subjects.stream()
+                .flatMap(subject -> option(subject, "peer-cert-allowed-cn").stream())
+                .toList());
     }
 
-    /** Returns the paths of a host's certificates and keys by option. A joining host gets those of a member. */
-    private Map<String, String> paths(Subject subject) {
-        Subject model = subject.tls().member().isDeployed()
+    /** Returns an option that the host's member has or will get. */
+    private Optional<String> option(Subject subject, String name) {
+        return Optional.ofNullable(subject.options().get(name))
+                .or(() -> model(subject).tls().option(name));
+    }
+
+    /** Returns the host itself, or for a joining host the member whose setup it gets. */
+    private Subject model(Subject subject) {
+        return subject.tls().member().isDeployed()
                 ? subject
                 : subjects.stream()
                         .filter(other -> !other.tls().files().isEmpty())
                         .findFirst()
                         .orElse(subject);
+    }
+
+    private static X500Principal newSubject(String commonName) {
+        return new X500Principal("CN=" + commonName.replaceAll("[^\\w .:@-]", "\\\\$0"));
+    }
+
+    /** Returns the paths of a host's certificates and keys by option. A joining host gets those of a member. */
+    private Map<String, String> paths(Subject subject) {
+        Subject model = model(subject);
         Map<String, String> paths = new HashMap<>();
         for (MemberCertificate.Side side : MemberCertificate.Side.values()) {
             paths.put(side.option("cert-file"), MemberCertificate.DIRECTORY + side.certificateName());

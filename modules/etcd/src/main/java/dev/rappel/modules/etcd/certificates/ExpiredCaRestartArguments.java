@@ -19,4 +19,16 @@ public record ExpiredCaRestartArguments(
         @Doc("The timeout for stopping the member, and for starting it.")
         @DefaultFromVariable("etcd_start_deadline")
         @ExampleValue("10m")
-        Optional<Duration> deadline) {}
+        Optional<Duration> deadline,
+
+        @Doc(
+                "Which running members to restart. `expired`: those that have loaded an expired CA; `changed`: also those whose CA file has changed; `none`: only start stopped members, which causes no outage.")
+        @DefaultValue("expired")
+        @ExampleValue("changed")
+        String restart) {
+    public ExpiredCaRestartArguments {
+        if (!restart.matches("expired|changed|none")) {
+            throw new IllegalArgumentException("`restart` must be expired, changed or none");
+        }
+    }
+}

@@ -2,10 +2,12 @@ package dev.rappel.modules.etcd.certificates;
 
 import dev.rappel.engine.module.Act;
 import dev.rappel.engine.module.Change;
+import dev.rappel.engine.module.Disruption;
 import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.module.ModuleCall;
 import dev.rappel.engine.module.ModuleSpec;
 import dev.rappel.engine.module.ObservationMethod;
+import dev.rappel.engine.module.Step;
 import dev.rappel.engine.module.Undo;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.value.Value;
@@ -28,17 +30,18 @@ public record ExpiredCaRestartModule(MemberDiscovery discovery)
     /**
      * The member and the state of its CAs.
      *
-     * @param expired whether the member has loaded an expired CA
+     * @param due whether a running member must restart
+     * @param watched the CA files whose change makes a restart due
      * @param unreplaced the CA files that hold no valid CA
      */
-    record State(Member member, boolean expired, List<String> unreplaced) {}
+    record State(Member member, boolean due, List<String> watched, List<String> unreplaced) {}
 
     public static final ModuleSpec<ExpiredCaRestartArguments> SPEC =
             ModuleSpec.of("etcd.expired_ca_restart", ExpiredCaRestartArguments.class, """
                 Restarts a member that still runs with an expired CA after \
                 `etcd.certificate_files` has replaced it, and starts a stopped member. Run \
                 it on all members at once: the cluster is unavailable until a majority is \
-                running. A running member with a valid CA is not restarted.\
+                running. By default, a running member with a valid CA is not restarted.\
                 """, """
                 - name: Restart all members with the new CA
                   etcd.expired_ca_restart:
@@ -63,7 +66,19 @@ public record ExpiredCaRestartModule(MemberDiscovery discovery)
                     unreplaced.add(file.path());
                 }
             }
-            return new State(files.member(), !expired.isEmpty(), unreplaced);
+            return switch (call.args().restart()) {
+                case "none" -> new State(files.member(), false, List.of(), unreplaced);
+                case "changed" ->
+                    new State(
+                            files.member(),
+                            !expired.isEmpty() || files.waitsForRestart(),
+                            MemberTlsFiles.CA_OPTIONS.stream()
+                                    .flatMap(option -> files.file(option).stream())
+                                    .map(HostFile::path)
+                                    .toList(),
+                            unreplaced);
+                default -> new State(files.member(), !expired.isEmpty(), List.of(), unreplaced);
+            };
         });
     }
 
@@ -71,7 +86,9 @@ public record ExpiredCaRestartModule(MemberDiscovery discovery)
     public State predict(State observed, ModuleCall<ExpiredCaRestartArguments> call, List<Act> earlier) {
         return new State(
                 observed.member(),
-                observed.expired(),
+                observed.due()
+                        || earlier.stream().anyMatch(act -> observed.watched().contains(act.subject())),
+                observed.watched(),
                 observed.unreplaced().stream()
                         .filter(path ->
                                 earlier.stream().noneMatch(act -> act.subject().equals(path)))
@@ -80,7 +97,7 @@ public record ExpiredCaRestartModule(MemberDiscovery discovery)
 
     @Override
     public Change<State> diff(State state, ModuleCall<ExpiredCaRestartArguments> call) {
-        if (!state.expired() && state.member().process().isPresent()) {
+        if (!state.due() && state.member().process().isPresent()) {
             return new Change.None<>();
         }
         if (!state.unreplaced().isEmpty()) {
@@ -92,13 +109,19 @@ public record ExpiredCaRestartModule(MemberDiscovery discovery)
         if (blocker.isPresent()) {
             return blocker.get().blocked();
         }
-        return new Change.Some<>(
-                List.of(OutageRestart.act(
-                        state.member(),
-                        call.args().deadline(),
-                        "restart with the new CA, together with all other members")),
-                new State(state.member(), false, List.of()),
-                Set.of());
+        Act act = OutageRestart.act(
+                state.member(), call.args().deadline(), "restart with the new CA, together with all other members");
+        if (call.args().restart().equals("none")) {
+            act = Act.quiet(
+                            Act.Kind.CHANGE,
+                            act.subject(),
+                            "start, together with the other stopped members",
+                            act.steps().toArray(Step[]::new))
+                    .withEffects(act.effects().stream()
+                            .filter(effect -> !(effect instanceof Disruption))
+                            .toList());
+        }
+        return new Change.Some<>(List.of(act), new State(state.member(), false, List.of(), List.of()), Set.of());
     }
 
     @Override
@@ -110,6 +133,6 @@ public record ExpiredCaRestartModule(MemberDiscovery discovery)
 
     @Override
     public Undo undo(State before, ModuleCall<ExpiredCaRestartArguments> call, Change.Some<State> change) {
-        return new Undo.Impossible("members cannot connect with the expired CA");
+        return new Undo.Impossible("members cannot connect with the previous certificates");
     }
 }

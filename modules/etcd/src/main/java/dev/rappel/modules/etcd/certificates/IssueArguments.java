@@ -10,6 +10,7 @@ import dev.rappel.modules.etcd.cluster.MemberAccess;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.bouncycastle.util.IPAddress;
 
@@ -31,7 +32,8 @@ public record IssueArguments(
         @ExampleValue("/srv/pki/ca-key.pem")
         Optional<Path> caKey,
 
-        @Doc("Issue certificates although the members do not trust this CA yet.")
+        @Doc(
+                "Issue certificates although the members do not trust this CA yet, and replace the CA in `FOLDER-ca` if it has expired.")
         @DefaultFromVariable("etcd_rotate_ca")
         @DefaultValue("false")
         @ExampleValue("true")
@@ -53,6 +55,12 @@ public record IssueArguments(
         @DefaultFromVariable("etcd_certificate_names")
         @ExampleValue("[etcd.example.com]")
         Optional<List<String>> names,
+
+        @Doc(
+                "The options of a cluster that is yet to be created. Its certificates suit `cipher-suites` and `peer-cert-allowed-cn`.")
+        @DefaultFromVariable("etcd_options")
+        @ExampleValue("{cipher-suites: TLS_ECDHE_RSA_WITH_AES_128_GCM_SHA256}")
+        Optional<Map<String, String>> options,
 
         @FlattenedRecord AddressSettings addresses,
 

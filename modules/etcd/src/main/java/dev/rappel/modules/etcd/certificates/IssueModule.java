@@ -25,6 +25,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.cert.X509Certificate;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -39,12 +40,18 @@ public record IssueModule(MemberDiscovery discovery)
                 LocalFileWriter<IssueArguments, IssueModule.State> {
 
     /** @param left the acts that remain, each with its {@link Work} */
-    record State(List<Act> left, Optional<HostProblem> blocker) {}
+    record State(List<Act> left, Optional<HostProblem> blocker, List<String> warnings) {
+        static State blocked(HostProblem problem) {
+            return new State(List.of(), Optional.of(problem), List.of());
+        }
+    }
 
     /** What an act writes. Keys are generated during the act, so none enters a plan or a journal. */
     private sealed interface Work extends Effect {}
 
     private record CreateCa() implements Work {}
+
+    private record RetireCa(Path target) implements Work {}
 
     private record CopyCa(Path file) implements Work {}
 
@@ -60,7 +67,7 @@ public record IssueModule(MemberDiscovery discovery)
                     Issues certificates for the hosts of the play, and one for clients, into a directory on the machine \
                     that runs rappel. A member's files get the names that its options have. A certificate is issued only \
                     if it is missing, does not cover the member's addresses, is from another CA, or expires soon; the \
-                    previous files are kept as `.NAME.DIGEST.rappel-before`. A CA is never replaced, and no host is changed.\
+                    previous files are kept as `.NAME.DIGEST.rappel-before`. A CA's key is never overwritten, and no host is changed.\
                     """, """
                     - name: Issue certificates
                       etcd.issue_certificates:
@@ -86,15 +93,98 @@ public record IssueModule(MemberDiscovery discovery)
 
     @Override
     public ObservationMethod<State> observe(ModuleCall<IssueArguments> call) {
-        return new ObservationMethod.Direct<>(host -> {
-            IssueArguments args = call.args();
-            boolean exists = args.caCert().isPresent() || Files.exists(args.caDirectory());
-            Optional<SigningCa> ca =
-                    exists ? Optional.of(SigningCa.read(args.caCertFile(), args.caKeyFile())) : Optional.empty();
-            CertificateSubjects subjects = CertificateSubjects.of(host, call, discovery);
-            Optional<HostProblem> blocker = blocker(args, ca, subjects);
-            return new State(blocker.isPresent() ? List.of() : acts(args, ca, subjects), blocker);
-        });
+        return new ObservationMethod.Direct<>(host -> observe(host, call));
+    }
+
+    private State observe(HostAccess host, ModuleCall<IssueArguments> call) throws Failure, InterruptedException {
+        IssueArguments args = call.args();
+        Optional<X509Certificate> own = args.caCert().isEmpty() && Files.exists(args.caDirectory())
+                ? Optional.of(PemReader.read(args.caCertFile()).certificates().getFirst())
+                : Optional.empty();
+        Optional<X509Certificate> expired = own.filter(MemberTlsFiles::isExpired);
+        if (expired.isPresent() && !args.rotate()) {
+            return State.blocked(new HostProblem(
+                    "the CA in %s expired on %s"
+                            .formatted(
+                                    args.caDirectory(),
+                                    expired.get().getNotAfter().toInstant()),
+                    "to create a new one, add -e etcd_rotate_ca=true"));
+        }
+        boolean exists = args.caCert().isPresent() || (own.isPresent() && expired.isEmpty());
+        Optional<SigningCa> ca =
+                exists ? Optional.of(SigningCa.read(args.caCertFile(), args.caKeyFile())) : Optional.empty();
+        CertificateSubjects subjects = CertificateSubjects.of(host, call, discovery);
+        Optional<HostProblem> blocker = blocker(args, ca, subjects)
+                .or(() -> ca.isPresent() ? ca.get().refusal(subjects.requiredNames()) : secondCaRisk(call));
+        if (blocker.isPresent()) {
+            return State.blocked(blocker.get());
+        }
+        List<WantedCertificate> wanted = subjects.wanted();
+        List<Act> acts = new ArrayList<>();
+        expired.map(old -> retiredDirectory(args, old))
+                .ifPresent(target ->
+                        acts.add(act(target, "the expired CA, moved here with its key", new RetireCa(target))));
+        acts.addAll(acts(args, ca, subjects.caFiles(), wanted));
+        if (ca.isEmpty()) {
+            return new State(acts, Optional.empty(), List.of());
+        }
+        List<String> warnings = warnings(args, ca.get(), wanted);
+        if (args.rotate()
+                && call.done().isEmpty()
+                && holds(subjects.caFiles().getFirst(), ca)
+                && !subjects.usesOtherCa(ca.get())) {
+            HostProblem unchanged = new HostProblem(
+                    "etcd_rotate_ca is set, but the CA in " + args.caCertFile() + " is the one already in use",
+                    own.map(old -> "for a new CA, rename %s to %s and run this again; otherwise omit etcd_rotate_ca"
+                                    .formatted(args.caDirectory(), retiredDirectory(args, old)))
+                            .orElse("set etcd_ca_cert and etcd_ca_key to the new CA"));
+            if (own.isPresent() && acts.isEmpty()) {
+                return State.blocked(unchanged);
+            }
+            warnings.add(unchanged.toString());
+        }
+        return new State(acts, Optional.empty(), warnings);
+    }
+
+    private static Path retiredDirectory(IssueArguments args, X509Certificate ca) {
+        return args.caDirectory()
+                .resolveSibling(
+                        "%s.old-%.8s".formatted(args.caDirectory().getFileName(), Sha256.of(ca.getSignature())));
+    }
+
+    private static Optional<HostProblem> secondCaRisk(ModuleCall<IssueArguments> call) {
+        Set<String> excluded = call.excludedHosts().get().keySet();
+        return excluded.isEmpty() || call.args().rotate()
+                ? Optional.empty()
+                : Optional.of(new HostProblem(
+                        "there is no CA in %s, and a new one may be a second: the play leaves out %s"
+                                .formatted(call.args().caDirectory(), String.join(", ", excluded)),
+                        "run it without -l, or set etcd_ca_cert and etcd_ca_key to the CA in use"));
+    }
+
+    private static List<String> warnings(IssueArguments args, SigningCa ca, List<WantedCertificate> wanted)
+            throws Failure {
+        Path file = args.folder().resolve(MemberCertificate.CA);
+        List<String> warnings = new ArrayList<>(CaWarnings.ofSigner(
+                ca, file, holds(file, Optional.of(ca)) ? PemReader.read(file).certificates() : ca.chain()));
+        List<String> omitted = wanted.stream()
+                .flatMap(certificate -> certificate.names().stream())
+                .filter(name -> !ca.maySign(name))
+                .distinct()
+                .toList();
+        if (!omitted.isEmpty()) {
+            warnings.add("the certificates omit names that the CA's name constraints do not permit: "
+                    + String.join(", ", omitted));
+        }
+        return warnings;
+    }
+
+    @Override
+    public Optional<Message> message(State state, ModuleCall<IssueArguments> call) {
+        return state.warnings().stream()
+                .map("warning: "::concat)
+                .reduce((first, second) -> first + "\n" + second)
+                .map(text -> new Message(new Value.Text(text), 0));
     }
 
     private static Optional<HostProblem> blocker(
@@ -134,18 +224,21 @@ public record IssueModule(MemberDiscovery discovery)
                 && PemReader.read(file).certificates().contains(ca.get().certificate());
     }
 
-    private static List<Act> acts(IssueArguments args, Optional<SigningCa> ca, CertificateSubjects subjects)
-            throws Failure, InterruptedException {
+    private static List<Act> acts(
+            IssueArguments args, Optional<SigningCa> ca, List<Path> caFiles, List<WantedCertificate> ofMembers)
+            throws Failure {
         List<Act> acts = new ArrayList<>();
         if (ca.isEmpty()) {
             acts.add(act(args.caDirectory(), "a new CA; keep this directory secret, and back it up", new CreateCa()));
         }
-        for (Path file : subjects.caFiles()) {
+        for (Path file : caFiles) {
             if (!holds(file, ca)) {
                 acts.add(act(file, "the CA's certificate", new CopyCa(file)));
             }
         }
-        List<WantedCertificate> wanted = new ArrayList<>(subjects.wanted());
+        List<WantedCertificate> wanted = new ArrayList<>();
+        ofMembers.forEach(
+                certificate -> wanted.add(ca.map(certificate::restrictedTo).orElse(certificate)));
         wanted.add(WantedCertificate.ofClient(args.folder()));
         Instant renewUntil = Instant.now().plus(args.renewBefore());
         String shortened = ca.map(SigningCa::end)
@@ -176,7 +269,7 @@ public record IssueModule(MemberDiscovery discovery)
         }
         return state.left().isEmpty()
                 ? new Change.None<>()
-                : new Change.Some<>(state.left(), new State(List.of(), Optional.empty()), Set.of());
+                : new Change.Some<>(state.left(), new State(List.of(), Optional.empty(), state.warnings()), Set.of());
     }
 
     @Override
@@ -184,11 +277,12 @@ public record IssueModule(MemberDiscovery discovery)
         IssueArguments args = call.args();
         try {
             switch (act.effects(Work.class).findFirst().orElseThrow()) {
+                case RetireCa(Path target) -> DurableFiles.replace(args.caDirectory(), target);
                 case CreateCa() -> createCa(args);
                 case CopyCa(Path file) -> replace(file, ca(args).certificatesAsPem(), AtomicFile.PUBLIC);
                 case Issue(WantedCertificate wanted) -> {
-                    SigningCa.Issued issued =
-                            ca(args).issue(wanted.subject(), wanted.names(), Instant.now(), args.validity());
+                    SigningCa.Issued issued = ca(args).issue(
+                                    wanted.subject(), wanted.names(), wanted.keyType(), Instant.now(), args.validity());
                     for (Path file : wanted.files()) {
                         if (!file.equals(wanted.key())) {
                             replace(file, issued.certificate(), AtomicFile.PUBLIC);

@@ -3,8 +3,11 @@ package dev.rappel.modules.etcd.certificates;
 import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.platform.PemReader;
 import dev.rappel.engine.text.Failure;
+import dev.rappel.modules.CommaSeparated;
 import dev.rappel.modules.etcd.cluster.AddressSettings;
+import dev.rappel.modules.etcd.cluster.CommonName;
 import dev.rappel.modules.etcd.cluster.HostRoute;
+import dev.rappel.modules.tls.CaConstraints;
 import dev.rappel.modules.tls.CertificateChainCheck;
 import dev.rappel.modules.tls.CertificateNames;
 import dev.rappel.modules.tls.KeyPairCheck;
@@ -14,6 +17,8 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
  * A member's certificate with its key, as PEM.
@@ -24,8 +29,8 @@ public record MemberCertificate(PemReader certificate, PemReader key) {
     public static final String DIRECTORY = "/etc/etcd/pki/";
     public static final String CA = "ca.pem";
 
-    private static final String SERVER_AUTH = "1.3.6.1.5.5.7.3.1";
-    private static final String CLIENT_AUTH = "1.3.6.1.5.5.7.3.2";
+    static final String SERVER_AUTH = "1.3.6.1.5.5.7.3.1";
+    static final String CLIENT_AUTH = "1.3.6.1.5.5.7.3.2";
 
     /** The two ends at which a member listens. */
     public enum Side {
@@ -76,16 +81,42 @@ public record MemberCertificate(PemReader certificate, PemReader key) {
         } else if (now.isBefore(leaf.getNotBefore().toInstant())) {
             return Optional.of("is not valid before " + leaf.getNotBefore().toInstant());
         } else if (!cas.isEmpty() && !CertificateChainCheck.of(chain, cas)) {
-            return Optional.of(
-                    "is signed by another CA, " + leaf.getIssuerX500Principal().getName());
+            return constraintViolation(chain, cas)
+                    .or(() -> Optional.of("is signed by another CA, "
+                            + leaf.getIssuerX500Principal().getName()));
         } else if (!uncovered.isEmpty()) {
             return Optional.of("is not valid for " + String.join(", ", uncovered));
         } else if (!names.isEmpty() && !CertificateChainCheck.permits(leaf, SERVER_AUTH)) {
             return Optional.of("is not valid for servers");
         } else if (asClient && !CertificateChainCheck.permits(leaf, CLIENT_AUTH)) {
             return Optional.of("is not valid for clients, and a member acts as one");
+        } else if (!cas.isEmpty()
+                && ((!names.isEmpty() && !CertificateChainCheck.of(chain, cas, SERVER_AUTH))
+                        || (asClient && !CertificateChainCheck.of(chain, cas, CLIENT_AUTH)))) {
+            return Optional.of("is from a CA whose extended key usage does not permit both serverAuth and clientAuth");
         }
         return Optional.empty();
+    }
+
+    /** Returns why a certificate is not trusted, if the cause is a name that its CA may not sign. */
+    static Optional<String> constraintViolation(List<X509Certificate> chain, List<X509Certificate> cas) {
+        return CaConstraints.violation(
+                        CaConstraints.issuers(
+                                chain.getFirst(),
+                                Stream.concat(cas.stream(), chain.stream()).toList()),
+                        CertificateNames.of(chain.getFirst()).names())
+                .filter(_ -> !CertificateChainCheck.of(chain, cas))
+                .map("is invalid: "::concat);
+    }
+
+    /** Whether a member with these options accepts the certificate's name from a peer. */
+    public static boolean isAllowedPeer(X509Certificate leaf, Function<String, Optional<String>> option) {
+        List<String> common = CommaSeparated.split(
+                option.apply("peer-cert-allowed-cn").stream().toList());
+        List<String> hosts = CommaSeparated.split(
+                option.apply("peer-cert-allowed-hostname").stream().toList());
+        return (common.isEmpty() || common.contains(CommonName.of(leaf.getSubjectX500Principal())))
+                && (hosts.isEmpty() || hosts.stream().anyMatch(CertificateNames.of(leaf)::has));
     }
 
     /**

@@ -4,7 +4,6 @@ import dev.rappel.engine.platform.PemReader;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.modules.CommaSeparated;
 import dev.rappel.modules.etcd.cluster.ClusterProblem;
-import dev.rappel.modules.etcd.cluster.CommonName;
 import dev.rappel.modules.etcd.cluster.InitialCluster;
 import dev.rappel.modules.etcd.rpc.Endpoint;
 import dev.rappel.modules.tls.CertificateChainCheck;
@@ -137,9 +136,26 @@ final class NewCertificateCheck {
                     "provide a certificate together with its key");
         }
         checkValidity(member, name, leaf);
+        Optional<String> violation = MemberCertificate.constraintViolation(
+                chain, member.caCertificates((prefix.startsWith(PEER) ? PEER : "") + "trusted-ca-file"));
+        if (violation.isPresent()) {
+            add(
+                    member,
+                    name + " " + violation.get(),
+                    "issue it without those names, as etcd-issue-certificates.yml does");
+            return;
+        }
         if (prefix.isEmpty() || prefix.equals(PEER)) {
             checkKeyUsage(member, name, chain, prefix, SERVER, "servers");
             checkNames(member, name, leaf, prefix);
+            Optional<String> suites = member.current().option("cipher-suites");
+            if (KeyType.mismatch(currentCertificate(member, prefix), suites).isEmpty()) {
+                KeyType.mismatch(leaf, suites)
+                        .ifPresent(why -> add(
+                                member,
+                                name + " " + why,
+                                "issue it with such a key, as etcd-issue-certificates.yml does"));
+            }
         }
         if (prefix.endsWith("client-")
                 || (prefix.equals(PEER)
@@ -252,8 +268,7 @@ final class NewCertificateCheck {
             List<String> common = listed(other, "peer-cert-allowed-cn");
             List<String> hosts = listed(other, "peer-cert-allowed-hostname");
 
-            if ((!common.isEmpty() && !common.contains(CommonName.of(leaf.getSubjectX500Principal())))
-                    || (!hosts.isEmpty() && hosts.stream().noneMatch(CertificateNames.of(leaf)::has))) {
+            if (!MemberCertificate.isAllowedPeer(leaf, other.current()::option)) {
                 add(
                         member,
                         "%s is issued to %s, but %s accepts only %s"

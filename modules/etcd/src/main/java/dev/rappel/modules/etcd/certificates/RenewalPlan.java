@@ -3,6 +3,7 @@ package dev.rappel.modules.etcd.certificates;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.modules.etcd.cluster.ClusterProblem;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
@@ -12,8 +13,9 @@ import java.util.Optional;
  * @param step the next step
  * @param later whether the old CA remains to be dropped after that step
  * @param working whether all members are running with unexpired certificates
+ * @param expired whether a member has an expired certificate
  */
-record RenewalPlan(RenewalStep step, boolean later, boolean working, List<ClusterProblem> problems) {
+record RenewalPlan(RenewalStep step, boolean later, boolean working, boolean expired, List<ClusterProblem> problems) {
     RenewalPlan {
         problems = List.copyOf(problems);
     }
@@ -22,19 +24,53 @@ record RenewalPlan(RenewalStep step, boolean later, boolean working, List<Cluste
      * Determines the next step.
      *
      * @param drop whether the old CA may be dropped once it is no longer needed
+     * @param atOnce whether a new CA replaces one that has not expired in a single step, with an outage
      * @param resumed the step of the run being resumed, which limits how far this run goes
      */
-    static RenewalPlan of(List<RenewedMember> members, boolean drop, Optional<RenewalStep> resumed, Instant now)
+    static RenewalPlan of(
+            List<RenewedMember> members, boolean drop, boolean atOnce, Optional<RenewalStep> resumed, Instant now)
             throws Failure {
         boolean old = any(members, RenewalStep.DROP);
-        RenewalStep needed = needed(members, drop, old || resumed.equals(Optional.of(RenewalStep.DROP)));
+        boolean expired = false;
+        for (RenewedMember member : members) {
+            expired |= member.current().hasExpiredCertificate(now);
+        }
+        RenewalStep staged = needed(members, drop, old || resumed.equals(Optional.of(RenewalStep.DROP)));
+        RenewalStep needed = staged == RenewalStep.TRUST ? insteadOfRoll(members, atOnce, expired) : staged;
         RenewalStep step =
                 resumed.filter(earlier -> earlier.compareTo(needed) < 0).orElse(needed);
+        List<ClusterProblem> problems = new ArrayList<>(NewCertificateCheck.problems(members, step, now));
+        if (step == RenewalStep.TRUST) {
+            for (RenewedMember member : members) {
+                if (member.current().hasExpiredCertificate(now)) {
+                    problems.add(
+                            new ClusterProblem(
+                                    member.current().host(),
+                                    "a certificate has expired, so the members cannot restart one at a time to trust a new CA",
+                                    "renew it from the present CA first; or restart all members together, with an outage: -e etcd_replace_ca_at_once=true"));
+                }
+            }
+        }
         return new RenewalPlan(
                 step,
                 old && step != RenewalStep.DROP,
-                isWorking(members, now),
-                NewCertificateCheck.problems(members, step, now));
+                !expired
+                        && members.stream()
+                                .allMatch(member ->
+                                        member.current().member().process().isPresent()),
+                expired,
+                problems);
+    }
+
+    /** A rolling restart needs a healthy cluster, so it must not precede the repair of expired certificates. */
+    private static RenewalStep insteadOfRoll(List<RenewedMember> members, boolean atOnce, boolean expired)
+            throws Failure {
+        if (atOnce) {
+            return RenewalStep.REPLACE;
+        }
+        return expired && !any(members, RenewalStep.TRUST) && any(members, RenewalStep.CERTIFICATES)
+                ? RenewalStep.CERTIFICATES
+                : RenewalStep.TRUST;
     }
 
     /**
@@ -77,7 +113,7 @@ record RenewalPlan(RenewalStep step, boolean later, boolean working, List<Cluste
 
     /** Returns a copy with the given problems. */
     RenewalPlan with(List<ClusterProblem> all) {
-        return new RenewalPlan(step, later, working, all);
+        return new RenewalPlan(step, later, working, expired, all);
     }
 
     private static boolean any(List<RenewedMember> members, RenewalStep step) throws Failure {
@@ -89,21 +125,11 @@ record RenewalPlan(RenewalStep step, boolean later, boolean working, List<Cluste
         return false;
     }
 
-    private static boolean isWorking(List<RenewedMember> members, Instant now) throws Failure {
-        for (RenewedMember member : members) {
-            if (member.current().member().process().isEmpty()
-                    || member.current().hasExpiredCertificate(now)) {
-                return false;
-            }
-        }
-        return true;
-    }
-
     /** Describes the step for a plan. */
     String description() {
         return switch (step) {
             case REPLACE ->
-                "the CA has expired, so a restarted member could not rejoin the cluster; all members receive the new CA and certificates and restart at the same time, which causes an outage";
+                "the CA has expired or is replaced at once, so a restarted member could not rejoin the cluster; all members receive the new CA and certificates and restart at the same time, which causes an outage";
             case TRUST ->
                 "all members are restarted to trust the new CA in addition to the old one; the new certificates are installed in the next run";
             case CERTIFICATES -> "new certificates are installed without a restart";

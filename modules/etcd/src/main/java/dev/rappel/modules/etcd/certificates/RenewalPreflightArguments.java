@@ -1,5 +1,6 @@
 package dev.rappel.modules.etcd.certificates;
 
+import dev.rappel.engine.value.DefaultFromVariable;
 import dev.rappel.engine.value.DefaultValue;
 import dev.rappel.engine.value.Doc;
 import dev.rappel.engine.value.ExampleValue;
@@ -18,5 +19,12 @@ public record RenewalPreflightArguments(
         @DefaultValue("false")
         @ExampleValue("true")
         boolean dropOldAuthority,
+
+        @Doc(
+                "Whether to install a new CA and its certificates in one step, with an outage, although the old CA has not expired.")
+        @DefaultFromVariable("etcd_replace_ca_at_once")
+        @DefaultValue("false")
+        @ExampleValue("true")
+        boolean atOnce,
 
         @FlattenedRecord MemberAccess access) {}

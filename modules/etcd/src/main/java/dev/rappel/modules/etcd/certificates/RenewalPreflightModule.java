@@ -57,10 +57,11 @@ public record RenewalPreflightModule(MemberDiscovery discovery)
             .results(
                     Outputs.text(
                             "step",
-                            "`trust`: members start trusting the new CA too; `certificates`: new certificates are installed; `drop`: the old CA is removed; `replace`: the CA has expired, and"
+                            "`trust`: members start trusting the new CA too; `certificates`: new certificates are installed; `drop`: the old CA is removed; `replace`: the CA has expired or `at_once` is set, and"
                                     + " everything is replaced at once; `none`: nothing is left to do."),
                     Outputs.bool("restarts", "Whether the next step requires a rolling restart."),
                     Outputs.bool("working", "Whether all members are running with unexpired certificates."),
+                    Outputs.bool("expired", "Whether a member had an expired certificate when the renewal began."),
                     Outputs.text("excluded", "The hosts that the play leaves out, separated by commas."),
                     Outputs.text("next", "The action required after the next step; empty if there is none."));
 
@@ -104,6 +105,7 @@ public record RenewalPreflightModule(MemberDiscovery discovery)
         RenewalPlan renewal = RenewalPlan.of(
                 members,
                 call.args().dropOldAuthority(),
+                call.args().atOnce(),
                 call.resumedText("step").map(RenewalStep::of),
                 Instant.now());
         List<ClusterProblem> problems = new ArrayList<>(renewal.problems());
@@ -161,6 +163,13 @@ public record RenewalPreflightModule(MemberDiscovery discovery)
                 .put("step", step.toString())
                 .put("restarts", step == RenewalStep.TRUST || step == RenewalStep.DROP)
                 .put("working", state.renewal.working())
+                .put(
+                        "expired",
+                        state.renewal.expired()
+                                || call.resumed()
+                                        .filter(earlier -> new Value.Bool(true)
+                                                .equals(earlier.fields().get("expired")))
+                                        .isPresent())
                 .put("excluded", String.join(", ", call.excludedHosts().get().keySet()))
                 .put("next", state.renewal.next())
                 .fields();

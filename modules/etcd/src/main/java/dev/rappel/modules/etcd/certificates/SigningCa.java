@@ -2,6 +2,8 @@ package dev.rappel.modules.etcd.certificates;
 
 import dev.rappel.engine.platform.PemReader;
 import dev.rappel.engine.text.Failure;
+import dev.rappel.modules.etcd.host.member.HostProblem;
+import dev.rappel.modules.tls.CaConstraints;
 import dev.rappel.modules.tls.CertificateChainCheck;
 import dev.rappel.modules.tls.KeyPairCheck;
 import java.io.IOException;
@@ -10,16 +12,16 @@ import java.math.BigInteger;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyPair;
-import java.security.KeyPairGenerator;
 import java.security.PrivateKey;
 import java.security.SecureRandom;
 import java.security.cert.X509Certificate;
-import java.security.spec.ECGenParameterSpec;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.Date;
 import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
 import javax.security.auth.x500.X500Principal;
 import org.bouncycastle.asn1.x509.AuthorityKeyIdentifier;
 import org.bouncycastle.asn1.x509.BasicConstraints;
@@ -69,7 +71,8 @@ record SigningCa(List<X509Certificate> chain, PrivateKey key) {
         if (!CertificateChainCheck.canSign(ca.certificate())) {
             throw Failure.of(Failure.Kind.INVALID, certificate + " cannot sign certificates")
                     .why("it is not a CA, or is not valid now; it ends on " + ca.end())
-                    .help("use another CA, or another etcd_certificates directory to create one");
+                    .help(
+                            "set etcd_ca_cert and etcd_ca_key to a valid CA, or unset both to have one created; if it replaces the members' CA, add -e etcd_rotate_ca=true");
         }
         return ca;
     }
@@ -78,7 +81,7 @@ record SigningCa(List<X509Certificate> chain, PrivateKey key) {
     static Issued generate(Instant now) throws Failure {
         X500Principal name = new X500Principal("CN=etcd CA " + Long.toHexString(new SecureRandom().nextLong()));
         try {
-            KeyPair pair = newKey();
+            KeyPair pair = KeyType.ECDSA.generate();
             JcaX509v3CertificateBuilder builder = builder(name, name, pair, now, now.plus(VALIDITY));
             builder.addExtension(Extension.basicConstraints, true, new BasicConstraints(0));
             builder.addExtension(Extension.keyUsage, true, new KeyUsage(KeyUsage.keyCertSign | KeyUsage.cRLSign));
@@ -92,6 +95,34 @@ record SigningCa(List<X509Certificate> chain, PrivateKey key) {
         return chain.getFirst();
     }
 
+    /** Returns its certificate and the CAs above it, whose constraints all apply to what it signs. */
+    List<X509Certificate> path() {
+        return Stream.concat(Stream.of(certificate()), CaConstraints.issuers(certificate(), chain).stream())
+                .toList();
+    }
+
+    boolean maySign(String name) {
+        return CaConstraints.violation(path(), List.of(name)).isEmpty();
+    }
+
+    /** Returns why it cannot issue a member's certificate for these names. */
+    Optional<HostProblem> refusal(List<String> names) {
+        return path().stream()
+                .filter(ca -> !CertificateChainCheck.permits(ca, MemberCertificate.SERVER_AUTH)
+                        || !CertificateChainCheck.permits(ca, MemberCertificate.CLIENT_AUTH))
+                .findFirst()
+                .map(ca -> new HostProblem(
+                        "the extended key usage of %s does not permit both serverAuth and clientAuth, which a member needs"
+                                .formatted(ca.getSubjectX500Principal().getName()),
+                        "set etcd_ca_cert and etcd_ca_key to a CA that permits both"))
+                .or(
+                        () -> CaConstraints.violation(path(), names)
+                                .map(
+                                        why -> new HostProblem(
+                                                why,
+                                                "use permitted names in etcd_address, etcd_client_address and etcd_certificate_names, or another CA")));
+    }
+
     Instant end() {
         return certificate().getNotAfter().toInstant();
     }
@@ -102,9 +133,10 @@ record SigningCa(List<X509Certificate> chain, PrivateKey key) {
      * @param names empty for a client. A member's certificate also permits client authentication, because it dials
      *     its peers and its own gateway with it
      */
-    Issued issue(X500Principal subject, List<String> names, Instant now, Duration validity) throws Failure {
+    Issued issue(X500Principal subject, List<String> names, KeyType keyType, Instant now, Duration validity)
+            throws Failure {
         try {
-            KeyPair pair = newKey();
+            KeyPair pair = keyType.generate();
             JcaX509v3CertificateBuilder builder = builder(
                     certificate().getSubjectX500Principal(),
                     subject,
@@ -112,7 +144,10 @@ record SigningCa(List<X509Certificate> chain, PrivateKey key) {
                     now,
                     Collections.min(List.of(now.plus(validity), end())));
             builder.addExtension(Extension.basicConstraints, true, new BasicConstraints(false));
-            builder.addExtension(Extension.keyUsage, true, new KeyUsage(KeyUsage.digitalSignature));
+            builder.addExtension(
+                    Extension.keyUsage,
+                    true,
+                    new KeyUsage(KeyUsage.digitalSignature | (keyType.isRsa() ? KeyUsage.keyEncipherment : 0)));
             builder.addExtension(
                     Extension.extendedKeyUsage,
                     false,
@@ -159,12 +194,6 @@ record SigningCa(List<X509Certificate> chain, PrivateKey key) {
             throw failure(e);
         }
         return text.toString();
-    }
-
-    private static KeyPair newKey() throws GeneralSecurityException {
-        KeyPairGenerator generator = KeyPairGenerator.getInstance("EC");
-        generator.initialize(new ECGenParameterSpec("secp256r1"));
-        return generator.generateKeyPair();
     }
 
     private static JcaX509v3CertificateBuilder builder(

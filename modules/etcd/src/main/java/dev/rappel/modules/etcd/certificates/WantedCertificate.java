@@ -2,8 +2,12 @@ package dev.rappel.modules.etcd.certificates;
 
 import dev.rappel.engine.platform.PemReader;
 import dev.rappel.engine.text.Failure;
+import dev.rappel.modules.etcd.cluster.CommonName;
+import dev.rappel.modules.tls.CaConstraints;
+import dev.rappel.modules.tls.CertificateNames;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.cert.X509Certificate;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -14,8 +18,17 @@ import javax.security.auth.x500.X500Principal;
  *
  * @param files more than one if several options share the key
  * @param names empty for the client certificate
+ * @param cipherSuites those of the member that serves with it
+ * @param allowedCommonNames those that the peers accept; empty for any
  */
-record WantedCertificate(List<Path> files, Path key, X500Principal subject, List<String> names) {
+record WantedCertificate(
+        List<Path> files,
+        Path key,
+        X500Principal subject,
+        List<String> names,
+        KeyType keyType,
+        Optional<String> cipherSuites,
+        List<String> allowedCommonNames) {
     /**
      * The client certificate has no common name, because with authentication etcd's HTTP gateway, which Patroni uses,
      * rejects one that has.
@@ -25,7 +38,26 @@ record WantedCertificate(List<Path> files, Path key, X500Principal subject, List
                 List.of(folder.resolve("client.pem")),
                 folder.resolve("client-key.pem"),
                 new X500Principal("O=etcd client"),
+                List.of(),
+                KeyType.ECDSA,
+                Optional.empty(),
                 List.of());
+    }
+
+    /** Returns it without the names that the CA may not sign. */
+    WantedCertificate restrictedTo(SigningCa ca) {
+        return new WantedCertificate(
+                files,
+                key,
+                subject,
+                names.stream().filter(ca::maySign).toList(),
+                keyType,
+                cipherSuites,
+                allowedCommonNames);
+    }
+
+    private boolean isAllowed(X500Principal name) {
+        return allowedCommonNames.isEmpty() || allowedCommonNames.contains(CommonName.of(name));
     }
 
     /** Returns why it must be issued; empty if the present files will do. */
@@ -36,12 +68,15 @@ record WantedCertificate(List<Path> files, Path key, X500Principal subject, List
             }
             try {
                 MemberCertificate present = new MemberCertificate(PemReader.read(file), PemReader.read(key));
-                Instant end = present.certificate()
-                        .certificates()
-                        .getFirst()
-                        .getNotAfter()
-                        .toInstant();
+                X509Certificate leaf = present.certificate().certificates().getFirst();
+                Instant end = leaf.getNotAfter().toInstant();
                 Optional<String> why = present.problem(List.of(ca.certificate()), names, true)
+                        .or(() -> CaConstraints.violation(
+                                        ca.path(), CertificateNames.of(leaf).names())
+                                .map("is invalid: "::concat))
+                        .or(() -> KeyType.mismatch(leaf, cipherSuites))
+                        .or(() -> Optional.of("has a common name that the peers do not accept")
+                                .filter(_ -> isAllowed(subject) && !isAllowed(leaf.getSubjectX500Principal())))
                         // A certificate that ends with its CA cannot be extended.
                         .or(() -> Optional.of("expires on " + end)
                                 .filter(_ -> end.isBefore(renewUntil) && end.isBefore(ca.end())));

@@ -131,7 +131,7 @@ public final class JournalExplainer {
     }
 
     /** Returns the messages of a log, without JSON, etcd's usage and the source positions of a stack trace. */
-    private static List<String> readable(List<String> log) {
+    public static List<String> readable(List<String> log) {
         return log.stream()
                 .filter(line -> !isFiller(line))
                 .map(JournalExplainer::text)

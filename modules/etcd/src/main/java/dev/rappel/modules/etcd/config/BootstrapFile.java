@@ -11,7 +11,7 @@ import java.util.regex.Pattern;
  * @param isNew whether the member may still bootstrap. That ends once it has data, so that it can never do so again
  */
 public record BootstrapFile(String token, boolean isNew) {
-    public static final String PATH = "/etc/etcd/bootstrap.env";
+    public static final String NAME = "bootstrap.env";
 
     private static final String HEADING = "# Written by rappel. etcd ignores these options once the member has data.\n";
     private static final Pattern TEXT = Pattern.compile(Pattern.quote(HEADING)

@@ -17,15 +17,14 @@ import dev.rappel.engine.value.DefaultValue;
 import dev.rappel.engine.value.Doc;
 import dev.rappel.engine.value.ExampleValue;
 import dev.rappel.engine.value.Value;
+import dev.rappel.modules.KeywordLines;
 import dev.rappel.modules.ResultlessModule;
 import dev.rappel.modules.ScriptFactory;
-import dev.rappel.modules.etcd.cluster.JournalExplainer;
 import dev.rappel.modules.etcd.cluster.MemberAccess;
 import dev.rappel.modules.etcd.config.BootstrapFile;
-import dev.rappel.modules.etcd.host.member.ConfigFileInstaller;
 import dev.rappel.modules.etcd.host.member.Member;
 import dev.rappel.modules.etcd.host.member.MemberDiscovery;
-import dev.rappel.modules.etcd.host.member.Supervisor;
+import dev.rappel.modules.etcd.host.member.MemberFile;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -52,7 +51,7 @@ public record BootstrapModule(MemberDiscovery discovery)
             String unit) {}
 
     /** @param file empty unless {@code etcd.install} has installed the member */
-    record State(Optional<BootstrapFile> file, String walDirectory) {}
+    record State(Optional<BootstrapFile> file, String path, String walDirectory) {}
 
     public static final ModuleSpec<Arguments> SPEC = ModuleSpec.of("etcd.bootstrap", Arguments.class, """
             Enables and starts a member that `etcd.install` has installed, without waiting for a quorum. As soon as \
@@ -73,11 +72,18 @@ public record BootstrapModule(MemberDiscovery discovery)
     public ObservationMethod<State> observe(ModuleCall<Arguments> call) {
         return new ObservationMethod.Direct<>(host -> {
             Member member = discovery.on(host, call.args().unit());
+            Optional<MemberFile> file = bootstrapFile(member);
             return new State(
-                    ConfigFileInstaller.found(member, BootstrapFile.PATH)
-                            .flatMap(found -> BootstrapFile.parse(found.text())),
+                    file.flatMap(found -> BootstrapFile.parse(found.text())),
+                    file.map(MemberFile::path).orElse(""),
                     walDirectory(member));
         });
+    }
+
+    static Optional<MemberFile> bootstrapFile(Member member) {
+        return member.files().stream()
+                .filter(file -> BootstrapFile.parse(file.text()).isPresent())
+                .findFirst();
     }
 
     static String walDirectory(Member member) {
@@ -86,11 +92,21 @@ public record BootstrapModule(MemberDiscovery discovery)
 
     @Override
     public State predict(State observed, ModuleCall<Arguments> call, List<Act> earlier) {
+        boolean isReset = earlier.stream().anyMatch(act -> act.effects().contains(new ResetModule.DataSetAside()));
         return earlier.stream()
                 .flatMap(act -> act.effects(InstallModule.Installed.class))
                 .findFirst()
-                .map(installed -> new State(Optional.of(new BootstrapFile("later", true)), installed.walDirectory()))
-                .orElse(observed);
+                .map(installed -> new State(
+                        Optional.of(new BootstrapFile("later", true)),
+                        installed.bootstrapFile(),
+                        installed.walDirectory()))
+                .orElse(
+                        isReset
+                                ? new State(
+                                        observed.file().map(file -> new BootstrapFile(file.token(), true)),
+                                        observed.path(),
+                                        observed.walDirectory())
+                                : observed);
     }
 
     @Override
@@ -111,13 +127,13 @@ public record BootstrapModule(MemberDiscovery discovery)
                                 call.args().deadline().plus(SCRIPT_MARGIN),
                                 unit,
                                 state.walDirectory(),
-                                BootstrapFile.PATH,
+                                state.path(),
                                 started.text(),
                                 Long.toString(call.args().deadline().toSeconds())))
                 .withDetails(Map.of("action", "bootstrap"));
         return new Change.Some<>(
                 List.of(act.withAddedEffects(List.of(new MayStart(new Disruption.Unit(unit), false)))),
-                new State(Optional.of(started), state.walDirectory()),
+                new State(Optional.of(started), state.path(), state.walDirectory()),
                 Set.of());
     }
 
@@ -126,7 +142,10 @@ public record BootstrapModule(MemberDiscovery discovery)
             throws Failure, InterruptedException {
         ScriptResult reply = StepRunner.run(host, act.steps().getFirst());
         if (!reply.ok()) {
-            throw JournalExplainer.failure(host.name(), act.subject(), Supervisor.UNIT.log(act.subject()), reply);
+            throw FirstQuorumModule.failure(
+                    host,
+                    act.subject(),
+                    KeywordLines.parse(reply.out()).first("why").orElse(String.join(" ", reply.lastLines())));
         }
         return ModuleCall.nothing();
     }

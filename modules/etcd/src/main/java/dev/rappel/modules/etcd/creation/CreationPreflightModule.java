@@ -18,17 +18,18 @@ import dev.rappel.modules.etcd.cluster.ClusterQuery;
 import dev.rappel.modules.etcd.cluster.ClusterState;
 import dev.rappel.modules.etcd.cluster.InitialCluster;
 import dev.rappel.modules.etcd.cluster.MemberAccessByHost;
+import dev.rappel.modules.etcd.config.BootstrapFile;
 import dev.rappel.modules.etcd.host.binary.ArchiveRequest;
 import dev.rappel.modules.etcd.host.binary.LocalReleaseCache;
 import dev.rappel.modules.etcd.host.member.HostProblem;
 import dev.rappel.modules.etcd.host.member.MemberDiscovery;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 
 /** Decides whether the hosts of a play get a new cluster, and checks all that its members will need. */
 public record CreationPreflightModule(MemberDiscovery discovery, LocalReleaseCache releases)
@@ -39,20 +40,29 @@ public record CreationPreflightModule(MemberDiscovery discovery, LocalReleaseCac
     /**
      * @param members the value of {@code initial-cluster}; empty if there is nothing to create
      * @param endpoints the members' client URLs
+     * @param reset the hosts whose members have failed, and start again with empty data
      */
-    record State(String members, String token, String endpoints, Optional<HostProblem> blocker, List<String> warnings) {
-        static final State EXISTS = new State("", "", "", Optional.empty(), List.of());
-
+    record State(
+            String members,
+            String token,
+            String endpoints,
+            List<String> reset,
+            Optional<HostProblem> blocker,
+            List<String> warnings) {
         static State refused(HostProblem problem) {
-            return new State("", "", "", Optional.of(problem), List.of());
+            return new State("", "", "", List.of(), Optional.of(problem), List.of());
+        }
+
+        static State refused(List<ClusterProblem> problems) {
+            return refused(new HostProblem(ClusterProblem.seen(problems), ClusterProblem.help(problems)));
         }
     }
 
     public static final ModuleSpec<CreationPreflightArguments> SPEC = ModuleSpec.of(
                     "etcd.create_preflight", CreationPreflightArguments.class, """
-                    Checks that a cluster can be created on the hosts of the play: their addresses, ports, free space, \
+                    Checks that a cluster can be created on the hosts of the play: their addresses, ports, directories, \
                     options and certificates. Data or a member on any host blocks it, unless that belongs to the same \
-                    unfinished creation, or all hosts are already members of one cluster.\
+                    unfinished or failed creation, or all hosts already form one cluster with the requested version and TLS.\
                     """, """
                     - name: Check the hosts
                       etcd.create_preflight:
@@ -65,6 +75,7 @@ public record CreationPreflightModule(MemberDiscovery discovery, LocalReleaseCac
                     Outputs.bool("needed", "Whether members have yet to be installed or started."),
                     Outputs.text("members", "The value of `initial-cluster`."),
                     Outputs.text("token", "The token of the unfinished creation, or a new one."),
+                    Outputs.text("reset", "The hosts for `etcd.create_reset`, separated by commas."),
                     Outputs.text("endpoints", "The client URLs of the new members."));
 
     @Override
@@ -114,16 +125,41 @@ public record CreationPreflightModule(MemberDiscovery discovery, LocalReleaseCac
             CreationPreflightArguments args = call.on(each.name());
             return HostTraces.on(each, discovery, args.access().unit(), args.member());
         });
-        List<CreationRules.Host> summaries = IntStream.range(0, hosts.size())
-                .mapToObj(i -> traces.get(i).summary(hosts.get(i).name()))
-                .toList();
-        return switch (CreationRules.decide(summaries)) {
-            case CreationRules.Finished() -> State.EXISTS;
+        List<ResetRules.Evidence> evidence =
+                Parallel.all(hosts, each -> traces.get(hosts.indexOf(each)).evidence(each));
+        if (!ResetRules.resettable(evidence).isEmpty()) {
+            return check(hosts, traces, evidence, call);
+        }
+        return switch (decide(evidence, List.of())) {
+            case CreationRules.Finished() -> existing(hosts, traces, call);
             case CreationRules.Refused(HostProblem problem) ->
-                formOneCluster(host, call) ? State.EXISTS : State.refused(problem);
-            case CreationRules.Proceed(Optional<String> token) ->
-                check(hosts, traces, call, token.orElseGet(() -> "rappel-" + RandomHex.of(8)));
+                formOneCluster(host, call) ? existing(hosts, traces, call) : State.refused(problem);
+            case CreationRules.Proceed _ -> check(hosts, traces, evidence, call);
         };
+    }
+
+    private static CreationRules.Verdict decide(List<ResetRules.Evidence> evidence, List<String> reset) {
+        return CreationRules.decide(evidence.stream()
+                .map(ResetRules.Evidence::host)
+                .map(host -> reset.contains(host.name()) ? host.afterReset() : host)
+                .toList());
+    }
+
+    private State existing(List<HostAccess> hosts, List<HostTraces> traces, ModuleCall<CreationPreflightArguments> call)
+            throws Failure, InterruptedException {
+        NewRelease release = NewRelease.of(hosts.getFirst(), archiveRequest(call), releases);
+        List<ClusterProblem> problems = new ArrayList<>();
+        List<ClusterProblem> warnings = new ArrayList<>();
+        for (int i = 0; i < hosts.size(); i++) {
+            String name = hosts.get(i).name();
+            ExistingMemberCheck check = new ExistingMemberCheck(
+                    name, traces.get(i).member(), call.on(name).member());
+            problems.addAll(check.problems(release.version()));
+            check.warning().ifPresent(warnings::add);
+        }
+        return problems.isEmpty()
+                ? new State("", "", "", List.of(), Optional.empty(), NewClusterCheck.warningLines(warnings))
+                : State.refused(problems);
     }
 
     private static boolean formOneCluster(HostAccess host, ModuleCall<CreationPreflightArguments> call)
@@ -140,7 +176,10 @@ public record CreationPreflightModule(MemberDiscovery discovery, LocalReleaseCac
     }
 
     private State check(
-            List<HostAccess> hosts, List<HostTraces> traces, ModuleCall<CreationPreflightArguments> call, String token)
+            List<HostAccess> hosts,
+            List<HostTraces> traces,
+            List<ResetRules.Evidence> evidence,
+            ModuleCall<CreationPreflightArguments> call)
             throws Failure, InterruptedException {
         NewRelease release = NewRelease.of(hosts.getFirst(), archiveRequest(call), releases);
         List<NewClusterCheck.Candidate> candidates = Parallel.all(hosts, each -> {
@@ -151,16 +190,44 @@ public record CreationPreflightModule(MemberDiscovery discovery, LocalReleaseCac
                     NewMember.on(each, args.access().unit(), args.member()),
                     args);
         });
-        NewClusterCheck check =
-                new NewClusterCheck(candidates, release.minor(), release.architecture(), release.binaries());
+        String members = candidates.stream()
+                .map(each ->
+                        each.member().name() + "=" + each.member().peerUrl().written())
+                .collect(Collectors.joining(","));
+        NewCluster cluster =
+                NewCluster.of(members, release, name -> call.on(name).member());
+        Set<String> outdated = new HashSet<>();
+        for (NewClusterCheck.Candidate candidate : candidates) {
+            if (candidate.hasStarted() && !candidate.missingFiles(cluster).isEmpty()) {
+                outdated.add(candidate.host().name());
+            }
+        }
+        List<String> reset = ResetRules.toReset(evidence, outdated);
+        Optional<String> token;
+        switch (decide(evidence, reset)) {
+            case CreationRules.Refused(HostProblem problem) -> {
+                return State.refused(problem);
+            }
+            case CreationRules.Proceed(Optional<String> unfinished) -> token = unfinished;
+            // All have started, but the creation has not been verified.
+            case CreationRules.Finished() ->
+                token = traces.getFirst().bootstrap().map(BootstrapFile::token);
+        }
+        NewClusterCheck check = new NewClusterCheck(candidates, cluster, reset);
         List<ClusterProblem> problems = check.problems();
         if (!problems.isEmpty()) {
-            return State.refused(new HostProblem(ClusterProblem.seen(problems), ClusterProblem.help(problems)));
+            return State.refused(problems);
         }
         String endpoints = candidates.stream()
                 .map(candidate -> candidate.member().clientUrl().written())
                 .collect(Collectors.joining(","));
-        return new State(check.members(), token, endpoints, Optional.empty(), check.warnings());
+        return new State(
+                members,
+                token.orElseGet(() -> "rappel-" + RandomHex.of(8)),
+                endpoints,
+                reset,
+                Optional.empty(),
+                check.warnings());
     }
 
     @Override
@@ -172,6 +239,10 @@ public record CreationPreflightModule(MemberDiscovery discovery, LocalReleaseCac
     public Optional<Message> message(State state, ModuleCall<CreationPreflightArguments> call) {
         int size = InitialCluster.peerUrls(state.members()).size();
         List<String> lines = new ArrayList<>(state.warnings());
+        if (!state.reset().isEmpty()) {
+            lines.add("an earlier creation failed before any write reached %s; the data there is set aside"
+                    .formatted(String.join(", ", state.reset())));
+        }
         if (state.blocker().isEmpty() && size % 2 == 0) {
             lines.add(
                     size == 0
@@ -189,6 +260,7 @@ public record CreationPreflightModule(MemberDiscovery discovery, LocalReleaseCac
                 .put("needed", !state.members().isEmpty())
                 .put("members", state.members())
                 .put("token", state.token())
+                .put("reset", String.join(",", state.reset()))
                 .put("endpoints", state.endpoints())
                 .fields();
     }

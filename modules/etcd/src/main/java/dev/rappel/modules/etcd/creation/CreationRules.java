@@ -18,7 +18,7 @@ import java.util.stream.Collectors;
  */
 final class CreationRules {
     static final String START_OVER = "to start over with an empty cluster, stop etcd and delete its data and "
-            + BootstrapFile.PATH + " on every host";
+            + BootstrapFile.NAME + " (in /etc/etcd, or etcd_config_dir) on every host";
 
     /**
      * @param foreign what it has of an etcd that Rappel has not created
@@ -28,6 +28,10 @@ final class CreationRules {
             String name, Optional<String> foreign, boolean hasData, boolean runs, Optional<BootstrapFile> bootstrap) {
         boolean hasStarted() {
             return hasData || runs || bootstrap.filter(file -> !file.isNew()).isPresent();
+        }
+
+        Host afterReset() {
+            return new Host(name, foreign, false, false, bootstrap.map(file -> new BootstrapFile(file.token(), true)));
         }
 
         boolean isUnfinished() {

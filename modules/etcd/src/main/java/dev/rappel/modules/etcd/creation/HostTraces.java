@@ -1,17 +1,20 @@
 package dev.rappel.modules.etcd.creation;
 
 import dev.rappel.engine.module.HostAccess;
+import dev.rappel.engine.module.Upload;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.modules.KeywordLines;
 import dev.rappel.modules.SafetyQuery;
 import dev.rappel.modules.ScriptFactory;
+import dev.rappel.modules.etcd.cluster.InitialCluster;
 import dev.rappel.modules.etcd.config.BootstrapFile;
+import dev.rappel.modules.etcd.database.BackendSummary;
+import dev.rappel.modules.etcd.database.HostDatabase;
 import dev.rappel.modules.etcd.host.member.DataDirectory;
 import dev.rappel.modules.etcd.host.member.Member;
 import dev.rappel.modules.etcd.host.member.MemberDiscovery;
 import dev.rappel.modules.etcd.probe.OtherEtcdInstances;
 import java.nio.charset.StandardCharsets;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -22,23 +25,19 @@ import java.util.stream.Stream;
  * What a host has of etcd, before or during a creation.
  *
  * @param data the directories that hold a member's data
- * @param hasLog whether the installed member has a WAL
+ * @param walSegments those of the installed member
  * @param files the SHA-256 of the files that exist among those that a creation writes, by path
- * @param freeBytes the free space for the data directory and for the binaries, by directory
- * @param isPrepared whether the account and the directories exist
  * @param isRappels whether {@code etcd.install} has written the configuration
  */
 record HostTraces(
         Member member,
         List<String> data,
-        boolean hasLog,
+        List<String> walSegments,
         Map<String, String> files,
-        Map<String, Long> freeBytes,
-        boolean isPrepared,
+        MemberLayout layout,
         boolean isRappels,
         Optional<BootstrapFile> bootstrap) {
     private static final long MAX_FILE_BYTES = 1 << 20;
-    private static final long KIB = 1024;
 
     static HostTraces on(HostAccess host, MemberDiscovery discovery, String unit, NewMemberSettings settings)
             throws Failure, InterruptedException {
@@ -56,12 +55,11 @@ record HostTraces(
                                                 settings.dataDir(),
                                                 wal.orElse(""),
                                                 BootstrapModule.walDirectory(member)),
-                                        NewMember.paths(unit))
+                                        NewMember.paths(unit, settings.layout()))
                                 .toArray(String[]::new))
                 .output(host));
         Map<String, String> files = byPath(lines.all("file"));
-        Map<String, Long> free = new HashMap<>();
-        byPath(lines.all("free")).forEach((path, kib) -> free.put(path, Long.parseLong(kib) * KIB));
+
         return new HostTraces(
                 member,
                 Stream.concat(
@@ -71,12 +69,11 @@ record HostTraces(
                                         .map(DataDirectory::path))
                         .distinct()
                         .toList(),
-                lines.first("log").isPresent(),
+                lines.all("log"),
                 files,
-                free,
-                lines.first("user").isPresent() && lines.all("directory").size() == (wal.isPresent() ? 3 : 2),
-                text(host, files, NewMember.ENVIRONMENT_FILE).startsWith(NewMember.HEADING),
-                BootstrapFile.parse(text(host, files, BootstrapFile.PATH)));
+                settings.layout(),
+                text(host, files, settings.layout().environmentFile()).startsWith(NewMember.HEADING),
+                BootstrapFile.parse(text(host, files, settings.layout().bootstrapFile())));
     }
 
     private static Map<String, String> byPath(List<String> lines) {
@@ -92,6 +89,45 @@ record HostTraces(
                 : "";
     }
 
+    boolean has(Upload file) {
+        return file.content().sha256().equals(files.get(file.target()));
+    }
+
+    /** Reads what {@link ResetRules} decide on. */
+    ResetRules.Evidence evidence(HostAccess host) throws Failure, InterruptedException {
+        return new ResetRules.Evidence(
+                summary(host.name()),
+                history(host),
+                InitialCluster.peerUrls(member.option("initial-cluster").orElse(""))
+                        .keySet());
+    }
+
+    private WalHistory history(HostAccess host) throws Failure, InterruptedException {
+        CreationRules.Host summary = summary(host.name());
+        String dataDir = member.option("data-dir").orElse("");
+        if (!summary.hasStarted()) {
+            return WalHistory.NONE;
+        } else if (summary.bootstrap().isEmpty()
+                || dataDir.isEmpty()
+                || !List.of(dataDir, BootstrapModule.walDirectory(member)).containsAll(data)) {
+            return WalHistory.USED;
+        } else if (walSegments.isEmpty()) {
+            return summary.isUnfinished() && !mayHaveKeys(host, dataDir) ? WalHistory.NONE : WalHistory.USED;
+        }
+        WalHistory history = walSegments.size() == 1 && walSegments.getFirst().endsWith(WalHistory.FIRST_SEGMENT)
+                ? WalHistory.read(host, walSegments.getFirst())
+                : WalHistory.USED;
+        return history == WalHistory.USED || mayHaveKeys(host, dataDir) ? WalHistory.USED : history;
+    }
+
+    /** The WAL may have been deleted or replaced by hand. */
+    private boolean mayHaveKeys(HostAccess host, String dataDir) throws Failure, InterruptedException {
+        return member.data().stream().anyMatch(directory -> directory.dbBytes() > 0)
+                && HostDatabase.read(host, dataDir + "/member/snap/db", BackendSummary::read)
+                        .filter(database -> database.revision() <= 1)
+                        .isEmpty();
+    }
+
     /** Returns what {@link CreationRules} decide on. */
     CreationRules.Host summary(String name) {
         OtherEtcdInstances others = member.host().otherInstances();
@@ -104,15 +140,21 @@ record HostTraces(
         } else if (member.isContained()) {
             foreign = Optional.of("it has a member in a container");
         } else if (!isRappels && member.isDeployed()) {
-            foreign = Optional.of("it has the unit " + member.unit());
+            foreign = Optional.of("it has the unit " + member.unit()
+                    + BootstrapModule.bootstrapFile(member)
+                            .filter(file -> !file.path().equals(layout.bootstrapFile()))
+                            .map(file -> ", whose " + file.path() + " is not in etcd_config_dir")
+                            .orElse(""));
         } else if (!isRappels && !data.isEmpty()) {
             foreign = Optional.of("it has etcd data in " + data.getFirst());
-        } else if (isRappels && files.containsKey(BootstrapFile.PATH) && bootstrap.isEmpty()) {
-            foreign = Optional.of("its " + BootstrapFile.PATH + " was edited");
+        } else if (isRappels && files.containsKey(layout.bootstrapFile()) && bootstrap.isEmpty()) {
+            foreign = Optional.of("its " + layout.bootstrapFile() + " was edited");
         }
         Optional<BootstrapFile> own = bootstrap.filter(_ -> isRappels);
         // A wiped member creates an empty database each time that it fails to start, but no WAL.
-        boolean hasData = own.filter(file -> !file.isNew()).isPresent() ? hasLog : !data.isEmpty();
+        boolean hasData = own.filter(file -> !file.isNew()).isPresent()
+                ? !walSegments.isEmpty()
+                : !data.isEmpty() || !walSegments.isEmpty();
         return new CreationRules.Host(name, foreign, hasData, member.process().isPresent(), own);
     }
 }

@@ -13,13 +13,13 @@ import dev.rappel.engine.module.Undo;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.value.Value;
 import dev.rappel.modules.ResultlessModule;
-import dev.rappel.modules.ScriptFactory;
 import dev.rappel.modules.etcd.config.BootstrapFile;
 import dev.rappel.modules.etcd.host.binary.ArchiveRequest;
 import dev.rappel.modules.etcd.host.binary.LocalReleaseCache;
 import dev.rappel.modules.etcd.host.member.ConfigFileInstaller;
 import dev.rappel.modules.etcd.host.member.HostProblem;
 import dev.rappel.modules.etcd.host.member.MemberDiscovery;
+import dev.rappel.modules.etcd.host.member.MemberFile;
 import dev.rappel.modules.etcd.host.member.MemberScripts;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -35,18 +35,25 @@ public record InstallModule(MemberDiscovery discovery, LocalReleaseCache release
                 LocalFileReader<InstallArguments, InstallModule.State> {
     private static final Duration TIMEOUT = Duration.ofMinutes(1);
 
-    /** @param left the acts that remain */
-    record State(List<Act> left, Optional<HostProblem> blocker) {
-        static final State DONE = new State(List.of(), Optional.empty());
+    /**
+     * @param left the acts that remain, once a member that has started is reset
+     * @param hasStarted whether the member is left as it is
+     */
+    record State(List<Act> left, boolean hasStarted, Optional<HostProblem> blocker) {
+        static final State DONE = new State(List.of(), false, Optional.empty());
+
+        static State blocked(HostProblem problem) {
+            return new State(List.of(), false, Optional.of(problem));
+        }
     }
 
     /** Declares that the member will be ready for its first start. */
-    record Installed(String walDirectory) implements Effect {}
+    record Installed(String bootstrapFile, String walDirectory) implements Effect {}
 
     public static final ModuleSpec<InstallArguments> SPEC =
             ModuleSpec.of("etcd.install", InstallArguments.class, """
             Installs a member of a new cluster without starting it: the user `etcd`, the binaries in \
-            `/usr/local/bin`, the options and certificates in `/etc/etcd`, and a hardened unit. A member that has \
+            `bin_dir`, the options and certificates in `config_dir`, and a hardened unit. A member that has \
             already started with this token is left as it is; any other etcd on the host blocks the task.\
             """, """
             - name: Install the member
@@ -89,47 +96,48 @@ public record InstallModule(MemberDiscovery discovery, LocalReleaseCache release
             HostTraces traces = HostTraces.on(host, discovery, args.unit(), args.member());
             CreationRules.Host summary = traces.summary(host.name());
             if (summary.foreign().isEmpty() && !summary.hasStarted()) {
-                return new State(acts(host, traces, call), Optional.empty());
+                return remaining(host, traces, call, false);
             }
             boolean isOwn = summary.foreign().isEmpty()
                     && summary.bootstrap().map(BootstrapFile::token).equals(Optional.of(args.token()));
-            return isOwn
+            if (!isOwn) {
+                return State.blocked(new HostProblem(
+                        summary.foreign().orElse("it has run a member of another cluster"),
+                        "a member is installed only on a host without etcd"));
+            }
+            return traces.evidence(host).history() == WalHistory.USED
                     ? State.DONE
-                    : new State(
-                            List.of(),
-                            Optional.of(new HostProblem(
-                                    summary.foreign().orElse("it has run a member of another cluster"),
-                                    "a member is installed only on a host without etcd")));
+                    : remaining(host, traces, call, true);
         });
     }
 
-    private List<Act> acts(HostAccess host, HostTraces traces, ModuleCall<InstallArguments> call)
+    @Override
+    public State predict(State observed, ModuleCall<InstallArguments> call, List<Act> earlier) {
+        boolean isReset = earlier.stream().anyMatch(act -> act.effects().contains(new ResetModule.DataSetAside()));
+        return isReset ? new State(observed.left(), false, observed.blocker()) : observed;
+    }
+
+    private State remaining(HostAccess host, HostTraces traces, ModuleCall<InstallArguments> call, boolean hasStarted)
             throws Failure, InterruptedException {
         InstallArguments args = call.args();
         NewRelease release = NewRelease.of(host, archiveRequest(call), releases);
         NewMember member = NewMember.on(host, args.unit(), args.member());
         String dataDir = args.member().dataDir();
         Optional<String> walDir = args.member().option("wal-dir");
-        List<Act> acts = new ArrayList<>();
-        if (!traces.isPrepared() || !traces.isRappels()) {
-            acts.add(Act.quiet(
-                    Act.Kind.CREATE,
-                    dataDir,
-                    "0700, for the user etcd",
-                    ScriptFactory.step(
-                            ScriptFactory.text(InstallModule.class, "prepare.sh"), dataDir, walDir.orElse(""))));
-        }
-        for (NewMember.File file : member.files(args.members(), args.token(), release.binaries())) {
-            if (!file.upload()
-                    .content()
-                    .sha256()
-                    .equals(traces.files().get(file.upload().target()))) {
-                acts.add(write(file, traces));
-            }
-        }
+        MemberLayout layout = args.member().layout();
+        NewCluster cluster =
+                NewCluster.of(args.members(), release, name -> call.on(name).member());
+        List<NewMember.File> files = member.files(cluster, args.token()).stream()
+                .filter(file -> !traces.has(file.upload()))
+                // The reset writes this one.
+                .filter(file -> !hasStarted || !file.upload().target().equals(layout.bootstrapFile()))
+                .toList();
+        HostDirectories directories = HostDirectories.on(host, args.member(), List.of());
+        List<Act> acts = new ArrayList<>(directories.acts());
+        files.forEach(file -> acts.add(write(file, traces)));
         if (!acts.isEmpty()) {
             acts.addFirst(release.archive().notice());
-            Stream<String> flags = member.options(args.members()).entrySet().stream()
+            Stream<String> flags = member.options(cluster).entrySet().stream()
                     .map(option -> "--" + option.getKey() + "=" + option.getValue());
             acts.add(Act.quiet(
                             Act.Kind.CHECK,
@@ -138,18 +146,24 @@ public record InstallModule(MemberDiscovery discovery, LocalReleaseCache release
                             MemberScripts.run(
                                     "oracle.sh",
                                     TIMEOUT,
-                                    Stream.concat(Stream.of(NewMember.BINARIES + "/etcd"), flags)
+                                    Stream.concat(Stream.of(layout.binary("etcd")), flags)
                                             .toArray(String[]::new)))
-                    .withEffects(List.of(new Installed(walDir.orElse(dataDir + "/member/wal")))));
+                    .withEffects(
+                            List.of(new Installed(layout.bootstrapFile(), walDir.orElse(dataDir + "/member/wal")))));
         }
-        return acts;
+        return new State(
+                acts,
+                hasStarted,
+                directories
+                        .problem(files.stream().map(NewMember.File::upload).toList())
+                        .filter(_ -> !acts.isEmpty()));
     }
 
     private static Act write(NewMember.File file, HostTraces traces) {
         String path = file.upload().target();
         List<Step> steps = new ArrayList<>();
         // A plan and its run each draw a token, so a saved plan would be stale at once if the act had it.
-        if (!path.equals(BootstrapFile.PATH)) {
+        if (!path.equals(traces.layout().bootstrapFile())) {
             steps.add(new Step.Put(file.upload()));
         }
         if (path.endsWith(".service")) {
@@ -159,14 +173,21 @@ public record InstallModule(MemberDiscovery discovery, LocalReleaseCache release
                 traces.files().containsKey(path) ? Act.Kind.CHANGE : Act.Kind.CREATE,
                 path,
                 file.description(),
-                file.text().map(text -> new Act.Difference(new Value.Text(""), ConfigFileInstaller.text(text))),
+                file.text()
+                        .map(text -> new Act.Difference(
+                                ConfigFileInstaller.text(ConfigFileInstaller.found(traces.member(), path)
+                                        .map(MemberFile::text)
+                                        .orElse("")),
+                                ConfigFileInstaller.text(text))),
                 false,
                 steps);
     }
 
     @Override
     public Change<State> diff(State state, ModuleCall<InstallArguments> call) {
-        if (state.blocker().isPresent()) {
+        if (state.hasStarted()) {
+            return new Change.None<>();
+        } else if (state.blocker().isPresent()) {
             return state.blocker().get().blocked();
         }
         return state.left().isEmpty() ? new Change.None<>() : new Change.Some<>(state.left(), State.DONE, Set.of());
@@ -175,9 +196,11 @@ public record InstallModule(MemberDiscovery discovery, LocalReleaseCache release
     @Override
     public Value.MapValue act(HostAccess host, ModuleCall<InstallArguments> call, Act act)
             throws Failure, InterruptedException {
-        if (act.subject().equals(BootstrapFile.PATH)) {
-            Step put = new Step.Put(NewMember.bootstrapFile(call.args().token()).upload());
-            MemberScripts.all(host, BootstrapFile.PATH + " was not written", List.of(put));
+        MemberLayout layout = call.args().member().layout();
+        if (act.subject().equals(layout.bootstrapFile())) {
+            Step put = new Step.Put(
+                    NewMember.bootstrapFile(layout, call.args().token()).upload());
+            MemberScripts.all(host, act.subject() + " was not written", List.of(put));
             return ModuleCall.nothing();
         }
         return ConfigFileInstaller.act(host, act);

@@ -1,14 +1,16 @@
 package dev.rappel.modules.etcd.creation;
 
-import dev.rappel.engine.module.FileContent;
 import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.module.Parallel;
+import dev.rappel.engine.module.Upload;
 import dev.rappel.engine.platform.PemReader;
 import dev.rappel.engine.text.Failure;
-import dev.rappel.engine.text.QuantityText;
+import dev.rappel.modules.etcd.certificates.CaWarnings;
+import dev.rappel.modules.etcd.certificates.KeyType;
 import dev.rappel.modules.etcd.certificates.MemberCertificate;
 import dev.rappel.modules.etcd.cluster.ClusterProblem;
 import dev.rappel.modules.etcd.cluster.InitialCluster;
+import dev.rappel.modules.etcd.config.ReferencedFiles;
 import dev.rappel.modules.etcd.host.member.HostProblem;
 import dev.rappel.modules.etcd.host.peer.PeerReachability;
 import dev.rappel.modules.etcd.host.start.MemberStart;
@@ -16,32 +18,43 @@ import dev.rappel.modules.etcd.host.start.StartCheck;
 import dev.rappel.modules.etcd.host.start.StartChecks;
 import dev.rappel.modules.etcd.host.start.StartFindings;
 import dev.rappel.modules.etcd.rpc.Endpoint;
-import dev.rappel.modules.etcd.version.MinorVersion;
+import dev.rappel.modules.etcd.version.EtcdVersions;
 import java.security.cert.X509Certificate;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
  * Finds what would keep new members from starting, or from reaching each other.
  *
- * @param architecture that of the release, as {@code uname -m} prints it
+ * @param reset the hosts whose data is set aside first
  */
-record NewClusterCheck(
-        List<Candidate> candidates, MinorVersion minor, String architecture, Map<String, FileContent.Local> binaries) {
-    /** etcd preallocates two WAL segments of 64 MB, and its database needs room to grow. */
-    private static final long MIN_DATA_BYTES = 512L << 20;
+record NewClusterCheck(List<Candidate> candidates, NewCluster cluster, List<String> reset) {
+    record Candidate(HostAccess host, HostTraces traces, NewMember member, CreationPreflightArguments args) {
+        boolean hasStarted() {
+            return traces.summary(host.name()).hasStarted();
+        }
 
-    record Candidate(HostAccess host, HostTraces traces, NewMember member, CreationPreflightArguments args) {}
+        /** Returns the files that the host lacks, or has with other content. Its own bootstrap file is never among them. */
+        List<Upload> missingFiles(NewCluster cluster) throws Failure {
+            return member.files(cluster, "unused").stream()
+                    .map(NewMember.File::upload)
+                    .filter(file -> !traces.has(file)
+                            && !(traces.isRappels()
+                                    && file.target().equals(traces.layout().bootstrapFile())))
+                    .toList();
+        }
 
-    /** Returns the value of {@code initial-cluster}. */
-    String members() {
-        return candidates.stream()
-                .map(each ->
-                        each.member().name() + "=" + each.member().peerUrl().written())
-                .collect(Collectors.joining(","));
+        ExistingMemberCheck asExisting() {
+            return new ExistingMemberCheck(host.name(), traces.member(), member.settings());
+        }
+    }
+
+    private boolean isKept(Candidate candidate) {
+        return candidate.hasStarted() && !reset.contains(candidate.host().name());
     }
 
     List<ClusterProblem> problems() throws Failure, InterruptedException {
@@ -61,42 +74,101 @@ record NewClusterCheck(
     }
 
     private Optional<HostProblem> ofHost(Candidate candidate) throws Failure, InterruptedException {
-        NewMember member = candidate.member();
-        HostTraces traces = candidate.traces();
-        Optional<HostProblem> problem =
-                member.settingsProblem(minor).or(() -> ofAddress(candidate)).or(() -> ofResources(candidate));
-        if (problem.isEmpty() && !traces.data().isEmpty()) {
-            problem = ofStarted(candidate);
-        } else if (problem.isEmpty()) {
-            problem = member.files(members(), "unused", binaries).stream()
-                    .map(NewMember.File::upload)
-                    .filter(file -> !traces.isRappels()
-                            && !traces.files()
-                                    .getOrDefault(file.target(), file.content().sha256())
-                                    .equals(file.content().sha256()))
-                    .findFirst()
-                    .map(file -> new HostProblem(file.target() + " exists with other content", "move it away"));
+        Optional<HostProblem> problem = candidate
+                .member()
+                .settingsProblem(cluster.release().minor())
+                .or(() -> ofAddress(candidate))
+                .or(() -> ofArchitecture(candidate));
+        if (problem.isEmpty()) {
+            problem = isKept(candidate) ? ofStarted(candidate) : ofFiles(candidate);
         }
         return problem.isPresent()
                 ? problem
                 : checkStart(candidate).blocker(candidate.args().waivers());
     }
 
-    /** Returns the warnings of the start checks. */
-    List<String> warnings() throws Failure, InterruptedException {
-        return Parallel.all(
-                        candidates,
-                        each -> checkStart(each).warnings(each.args().waivers()).stream()
-                                .map(warning -> each.host().name() + ": " + warning)
-                                .toList())
-                .stream()
+    private Optional<HostProblem> ofFiles(Candidate candidate) throws Failure, InterruptedException {
+        HostTraces traces = candidate.traces();
+        NewMember member = candidate.member();
+        List<Upload> missing = candidate.missingFiles(cluster);
+        // What is in another etcd_bin_dir than the earlier attempt's is not Rappel's.
+        boolean movesBinaries = traces.member().isDeployed()
+                && !traces.member()
+                        .serviceSettings()
+                        .execStart()
+                        .contains(traces.layout().binary("etcd"));
+        for (Upload file : missing) {
+            if (traces.files().containsKey(file.target())
+                    && (!traces.isRappels()
+                            || (movesBinaries && cluster.release().binaries().containsValue(file.content())))) {
+                return Optional.of(new HostProblem(file.target() + " exists with other content", "move it away"));
+            }
+        }
+        ReferencedFiles referenced = new ReferencedFiles(member.config(cluster), "/");
+        Set<String> installed = member.files(cluster, "unused").stream()
+                .map(file -> file.upload().target())
+                .collect(Collectors.toSet());
+        List<String> named = Stream.of(
+                        referenced.tokenKeys(), referenced.trust(), referenced.identity(), referenced.logs())
                 .flatMap(List::stream)
+                .filter(path -> !installed.contains(path))
+                .toList();
+        HostDirectories directories = HostDirectories.on(candidate.host(), member.settings(), named);
+        return directories
+                .problem(missing)
+                .or(() -> named.stream()
+                        .flatMap(path -> directories
+                                .accessProblem(path, referenced.logs().contains(path))
+                                .stream())
+                        .findFirst());
+    }
+
+    List<String> warnings() throws Failure, InterruptedException {
+        return warningLines(Parallel.all(candidates, this::warnings).stream()
+                .flatMap(List::stream)
+                .toList());
+    }
+
+    static List<String> warningLines(List<ClusterProblem> warnings) {
+        return ClusterProblem.merged(warnings).stream()
+                .map(each -> "warning: " + each.who() + ": " + each.seen()
+                        + (each.help().isEmpty() ? "" : "; " + each.help()))
+                .toList();
+    }
+
+    private List<ClusterProblem> warnings(Candidate candidate) throws Failure, InterruptedException {
+        NewMember member = candidate.member();
+        List<String> warnings =
+                new ArrayList<>(checkStart(candidate).warnings(candidate.args().waivers()));
+        EtcdVersions.inconsistencyWarning(cluster.release().version())
+                .ifPresent(warning -> warnings.add(warning + "; use the latest patch release"));
+        if (member.settings().option("auto-compaction-retention").isEmpty()) {
+            warnings.add(
+                    "etcd keeps every revision until its quota is full; unless the clients compact, as Kubernetes does, set auto-compaction-retention in etcd_options");
+        }
+        if (member.settings().tls()) {
+            if (cluster.peerName().isEmpty() && !member.settings().choosesPeerNames()) {
+                warnings.add(
+                        "any client's certificate is also accepted as a peer's, because the peer certificates do not share a common name of their own; to prevent that, delete each peer.pem and run etcd-issue-certificates.yml");
+            }
+            CaWarnings.ofTrustedRoot(
+                            member.localCertificate(MemberCertificate.CA),
+                            cas(member),
+                            PemReader.read(member.localCertificate(MemberCertificate.Side.PEER.certificateName()))
+                                    .certificates())
+                    .ifPresent(warnings::add);
+        }
+        return Stream.concat(
+                        warnings.stream().map(warning -> new ClusterProblem(member.name(), warning, "")),
+                        candidate.asExisting().warning().filter(_ -> isKept(candidate)).stream())
                 .toList();
     }
 
     private StartFindings checkStart(Candidate candidate) throws Failure, InterruptedException {
         MemberStart start = MemberStart.ofNewMember(
-                candidate.traces().member(), candidate.member().config(members(), minor), minor);
+                candidate.traces().member(),
+                candidate.member().config(cluster),
+                cluster.release().minor());
         return StartChecks.run(candidate.host(), start, candidate.args().access())
                 .withHelp(
                         StartCheck.LISTEN_URLS,
@@ -107,8 +179,11 @@ record NewClusterCheck(
     private Optional<HostProblem> ofStarted(Candidate candidate) {
         String configured =
                 candidate.traces().member().option("initial-cluster").orElse("");
-        return InitialCluster.peerUrls(configured).equals(InitialCluster.peerUrls(members()))
-                ? Optional.empty()
+        return InitialCluster.peerUrls(configured).equals(InitialCluster.peerUrls(cluster.members()))
+                ? candidate.asExisting().problems(cluster.release().version()).stream()
+                        .findFirst()
+                        .map(problem -> new HostProblem(
+                                problem.seen(), "finish the creation with the same etcd_archive and etcd_tls"))
                 : Optional.of(new HostProblem(
                         "its member has started in an unfinished cluster of " + configured,
                         "use the same hosts and addresses again; " + CreationRules.START_OVER));
@@ -132,7 +207,8 @@ record NewClusterCheck(
                         "list each machine once, and give each its own etcd_address"));
     }
 
-    private Optional<HostProblem> ofResources(Candidate candidate) {
+    private Optional<HostProblem> ofArchitecture(Candidate candidate) {
+        String architecture = cluster.release().architecture();
         HostTraces traces = candidate.traces();
         if (!traces.member().host().arch().equals(architecture)) {
             return Optional.of(new HostProblem(
@@ -140,16 +216,7 @@ record NewClusterCheck(
                             .formatted(architecture, traces.member().host().arch()),
                     "set etcd_archive to the release for that architecture"));
         }
-        long binaryBytes =
-                binaries.values().stream().mapToLong(FileContent::size).sum();
-        return Stream.of(
-                        Map.entry(candidate.member().settings().dataDir(), MIN_DATA_BYTES),
-                        Map.entry(NewMember.BINARIES, binaryBytes))
-                .filter(need -> traces.freeBytes().getOrDefault(need.getKey(), 0L) < need.getValue())
-                .findFirst()
-                .map(need -> new HostProblem(
-                        "%s needs %s of free space".formatted(need.getKey(), QuantityText.size(need.getValue())),
-                        "free some disk space"));
+        return Optional.empty();
     }
 
     private Optional<HostProblem> ofConnections(Candidate candidate) throws Failure, InterruptedException {
@@ -187,7 +254,19 @@ record NewClusterCheck(
             boolean isPeer = side == MemberCertificate.Side.PEER;
             List<String> names = List.of((isPeer ? member.peerUrl() : member.clientUrl()).host());
             Optional<String> problem = certificate.problem(cas(member), names, true);
+            X509Certificate leaf = certificate.certificate().certificates().getFirst();
+            Optional<String> mismatch = KeyType.mismatch(leaf, member.settings().option("cipher-suites"));
+            if (problem.isEmpty() && mismatch.isPresent()) {
+                return Optional.of(new HostProblem(
+                        certificate.certificate().name() + " " + mismatch.get(),
+                        "run etcd-issue-certificates.yml with the same etcd_options"));
+            }
             for (Candidate peer : isPeer ? peers : List.<Candidate>of()) {
+                if (!MemberCertificate.isAllowedPeer(leaf, peer.member().settings()::option)) {
+                    return Optional.of(new HostProblem(
+                            certificate.certificate().name() + " has none of the names that its peers allow",
+                            "correct peer-cert-allowed-cn or peer-cert-allowed-hostname in etcd_options"));
+                }
                 if (problem.isEmpty()) {
                     problem = certificate.problemAsPeer(
                             candidate.host(),

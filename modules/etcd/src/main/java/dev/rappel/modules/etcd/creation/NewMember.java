@@ -17,6 +17,7 @@ import dev.rappel.modules.etcd.host.member.ConfigFileInstaller;
 import dev.rappel.modules.etcd.host.member.HostProblem;
 import dev.rappel.modules.etcd.host.member.MemberDiscovery;
 import dev.rappel.modules.etcd.rpc.Endpoint;
+import dev.rappel.modules.etcd.version.EtcdVersions;
 import dev.rappel.modules.etcd.version.MinorVersion;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -43,9 +44,11 @@ record NewMember(
         Endpoint.Url peerUrl,
         Endpoint.Url clientUrl,
         SequencedMap<String, String> urls) {
-    static final String ENVIRONMENT_FILE = "/etc/etcd/etcd.env";
+
     static final String HEADING = "# Written by rappel for a new cluster.\n";
-    static final String BINARIES = "/usr/local/bin";
+
+    private static final int FIRST_UNPRIVILEGED_PORT = 1024;
+    private static final Pattern PORT = Pattern.compile(":([0-9]{1,5})(?=,|$)");
 
     /** The options that a creation sets itself, or that would defeat it. */
     private static final Pattern RESERVED = Pattern.compile(
@@ -81,16 +84,16 @@ record NewMember(
     }
 
     /** Returns every path that {@link #files} may have. */
-    static Stream<String> paths(String unit) {
+    static Stream<String> paths(String unit, MemberLayout layout) {
         return Stream.of(
-                        Stream.of(ENVIRONMENT_FILE, BootstrapFile.PATH, unitFile(unit)),
-                        Stream.of("etcd", "etcdctl", "etcdutl").map(binary -> BINARIES + "/" + binary),
-                        certificateNames().map(MemberCertificate.DIRECTORY::concat))
+                        Stream.of(layout.environmentFile(), layout.bootstrapFile(), unitFile(unit)),
+                        Stream.of("etcd", "etcdctl", "etcdutl").map(layout::binary),
+                        certificateNames().map(layout::pkiFile))
                 .flatMap(paths -> paths);
     }
 
     private static String unitFile(String unit) {
-        return "/etc/systemd/system/" + MemberDiscovery.fullName(unit);
+        return MemberLayout.UNIT_DIRECTORY + "/" + MemberDiscovery.fullName(unit);
     }
 
     private static Stream<String> certificateNames() {
@@ -121,7 +124,7 @@ record NewMember(
                 return problem;
             }
             String owned = key.equals("wal-dir") ? value.replaceFirst("/[^/]*$", "") : value;
-            if (key.matches("(data|wal)-dir") && (!value.matches("(/[\\w@+-][\\w.@+-]*)+") || isUnusable(owned))) {
+            if (key.matches("(data|wal)-dir") && (!value.matches(MemberLayout.PLAIN_PATH) || isUnusable(owned))) {
                 return Optional.of(new HostProblem(
                         "%s: the member cannot have %s to itself".formatted(key, owned.isEmpty() ? value : owned),
                         "use a directory of its own, such as /srv/etcd" + (key.equals("wal-dir") ? "-wal/wal" : "")));
@@ -135,32 +138,34 @@ record NewMember(
         return directory.isEmpty() || (UNUSABLE.matcher(directory).matches() && !directory.matches("/[^/]*etcd[^/]*"));
     }
 
-    /** @param members the value of {@code initial-cluster} */
-    SequencedMap<String, String> options(String members) {
+    SequencedMap<String, String> options(NewCluster cluster) {
         SequencedMap<String, String> options = new LinkedHashMap<>();
         options.put("name", name);
         options.put("data-dir", settings.dataDir());
         options.putAll(urls);
-        options.put("initial-cluster", members);
+        options.put("initial-cluster", cluster.members());
         for (MemberCertificate.Side side :
                 settings.tls() ? MemberCertificate.Side.values() : new MemberCertificate.Side[0]) {
-            options.put(side.option("cert-file"), MemberCertificate.DIRECTORY + side.certificateName());
-            options.put(side.option("key-file"), MemberCertificate.DIRECTORY + side.keyName());
-            options.put(side.option("trusted-ca-file"), MemberCertificate.DIRECTORY + MemberCertificate.CA);
+            options.put(side.option("cert-file"), settings.layout().pkiFile(side.certificateName()));
+            options.put(side.option("key-file"), settings.layout().pkiFile(side.keyName()));
+            options.put(side.option("trusted-ca-file"), settings.layout().pkiFile(MemberCertificate.CA));
             options.put(side.option("client-cert-auth"), "true");
         }
+        cluster.peerName()
+                .filter(_ -> !settings.choosesPeerNames())
+                .ifPresent(peerName -> options.put("peer-cert-allowed-cn", peerName));
         // etcd 3.4 logs plain text by default, in which Rappel could not find why a start has failed.
         options.put("logger", "zap");
         options.putAll(new TreeMap<>(settings.options().orElse(Map.of())));
         return options;
     }
 
-    MemberConfig config(String members, MinorVersion minor) {
+    MemberConfig config(NewCluster cluster) {
         return MemberConfig.of(
                 new ConfigSources(
                         unit,
                         List.of(new ConfigSources.TextFile(unitFile(unit), unitText())),
-                        List.of(new ConfigSources.TextFile(ENVIRONMENT_FILE, environment(members))),
+                        List.of(new ConfigSources.TextFile(settings.layout().environmentFile(), environment(cluster))),
                         Map.of(),
                         Optional.empty(),
                         Map.of(),
@@ -168,18 +173,42 @@ record NewMember(
                         Map.of(),
                         Optional.empty(),
                         Optional.empty()),
-                minor);
+                cluster.release().minor());
     }
 
-    private String environment(String members) {
-        return HEADING + EnvironmentText.of(options(members));
+    private String environment(NewCluster cluster) {
+        String architecture = cluster.release().architecture();
+        return HEADING
+                + EnvironmentText.of(options(cluster))
+                + (EtcdVersions.needsUnsupportedArch(cluster.release().minor(), architecture)
+                        ? "ETCD_UNSUPPORTED_ARCH=" + architecture.replace("aarch64", "arm64") + "\n"
+                        : "");
     }
 
     private String unitText() {
+        MemberLayout layout = settings.layout();
         return ShellResource.text(NewMember.class, "etcd.service")
-                .replace(
-                        "DIRECTORIES",
-                        (settings.dataDir() + " " + settings.option("wal-dir").orElse("")).strip());
+                .formatted(
+                        Stream.of(
+                                        Stream.of(settings.dataDir()),
+                                        settings.option("wal-dir").stream(),
+                                        // These two file systems are mounted before any unit starts.
+                                        Stream.of(layout.binDir(), layout.configDir())
+                                                .filter(path -> !path.matches("/(usr|etc)/.*")))
+                                .flatMap(paths -> paths)
+                                .collect(Collectors.joining(" ")),
+                        layout.environmentFile(),
+                        layout.bootstrapFile(),
+                        layout.binary("etcd"),
+                        bindsPrivilegedPort() ? "CAP_NET_BIND_SERVICE\nAmbientCapabilities=CAP_NET_BIND_SERVICE" : "");
+    }
+
+    private boolean bindsPrivilegedPort() {
+        return Stream.of(urls, settings.options().orElse(Map.of()))
+                .flatMap(options -> options.entrySet().stream())
+                .filter(option -> option.getKey().startsWith("listen-"))
+                .flatMap(option -> PORT.matcher(option.getValue()).results())
+                .anyMatch(port -> Integer.parseInt(port.group(1)) < FIRST_UNPRIVILEGED_PORT);
     }
 
     Path localCertificate(String fileName) throws Failure {
@@ -190,31 +219,31 @@ record NewMember(
      * Returns the files in the order in which they are written. The environment file comes first, because it marks the
      * others as Rappel's; the unit comes last, because it needs them all.
      */
-    List<File> files(String members, String token, Map<String, FileContent.Local> binaries) throws Failure {
+    List<File> files(NewCluster cluster, String token) throws Failure {
         List<File> files = new ArrayList<>();
-        files.add(textFile(ENVIRONMENT_FILE, environment(members)));
-        new TreeMap<>(binaries)
-                .forEach((binary, content) ->
-                        files.add(file(content, BINARIES + "/" + binary, "755", "root:root", "from the archive")));
+        files.add(textFile(settings.layout().environmentFile(), environment(cluster)));
+        new TreeMap<>(cluster.release().binaries())
+                .forEach((binary, content) -> files.add(
+                        file(content, settings.layout().binary(binary), "755", "root:root", "from the archive")));
         for (String fileName : settings.tls() ? certificateNames().toList() : List.<String>of()) {
             Path local = localCertificate(fileName);
             boolean isKey = fileName.endsWith("-key.pem");
             files.add(file(
                     LocalCertificateDirectory.content(local),
-                    MemberCertificate.DIRECTORY + fileName,
+                    settings.layout().pkiFile(fileName),
                     isKey ? "600" : "644",
                     isKey ? "etcd:etcd" : "root:root",
                     "from " + local));
         }
-        files.add(bootstrapFile(token));
+        files.add(bootstrapFile(settings.layout(), token));
         files.add(textFile(unitFile(unit), unitText()));
         return files;
     }
 
-    static File bootstrapFile(String token) {
+    static File bootstrapFile(MemberLayout layout, String token) {
         return file(
                 FileContent.Inline.of(new Value.Text(new BootstrapFile(token, true).text())),
-                BootstrapFile.PATH,
+                layout.bootstrapFile(),
                 "644",
                 "root:root",
                 "the cluster's own token");

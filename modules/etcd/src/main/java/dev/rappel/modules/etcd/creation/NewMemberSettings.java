@@ -38,6 +38,7 @@ public record NewMemberSettings(
         @Doc("The port for peers.") @DefaultFromVariable("etcd_peer_port") @DefaultValue("2380") @ExampleValue("12380")
         int peerPort,
 
+        @FlattenedRecord MemberLayout layout,
         @FlattenedRecord AddressSettings addresses) {
     private static final int MAX_PORT = 65_535;
 
@@ -49,6 +50,11 @@ public record NewMemberSettings(
 
     Optional<String> option(String name) {
         return options.map(given -> given.get(name)).filter(value -> !value.isEmpty());
+    }
+
+    /** Whether the operator has decided which certificates count as peers. An empty value accepts all. */
+    boolean choosesPeerNames() {
+        return options.orElse(Map.of()).keySet().stream().anyMatch(name -> name.startsWith("peer-cert-allowed-"));
     }
 
     String dataDir() {

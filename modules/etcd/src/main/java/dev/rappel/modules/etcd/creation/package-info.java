@@ -1,7 +1,7 @@
 /**
  * Creates a cluster on empty hosts.
  *
- * <p>It never changes a member that has data. That is left to the {@code host}, {@code membership} and {@code restore}
+ * <p>It never changes a member that has received a write. That is left to the {@code host}, {@code membership} and {@code restore}
  * packages.
  */
 @NullMarked

@@ -19,9 +19,6 @@ final class HostChecks {
      */
     private static final Set<String> UNIT_TYPES = Set.of("notify", "notify-reload", "simple", "exec", "");
 
-    /** The architectures on which etcd 3.4 starts without {@code ETCD_UNSUPPORTED_ARCH}. */
-    private static final Set<String> ARCHITECTURES_OF_OLDEST = Set.of("x86_64", "ppc64le");
-
     private final PreflightContext context;
     private final PreflightArguments args;
     private final VersionStep step;
@@ -93,9 +90,7 @@ final class HostChecks {
                                         .arch()
                                         .replace("x86_64", "amd64")
                                         .replace("aarch64", "arm64"))));
-        if (EtcdVersions.FEWER_ARCHITECTURES.includes(step.to())
-                && !ARCHITECTURES_OF_OLDEST.contains(member.host().arch())
-                && !setsUnsupportedArch(member)) {
+        if (EtcdVersions.needsUnsupportedArch(step.to(), member.host().arch()) && !setsUnsupportedArch(member)) {
             found.add(new ClusterProblem(
                     seen.host(),
                     "etcd 3.4 does not start on " + member.host().arch() + " by default",

@@ -15,6 +15,7 @@ import dev.rappel.engine.module.Undo;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.text.QuantityText;
 import dev.rappel.engine.value.Value;
+import dev.rappel.engine.value.VersionNumber;
 import dev.rappel.modules.DisruptingModule;
 import dev.rappel.modules.Outputs;
 import dev.rappel.modules.ResultBuilder;
@@ -29,6 +30,7 @@ import dev.rappel.modules.etcd.rpc.EtcdClient;
 import dev.rappel.modules.etcd.rpc.MemberAlarm;
 import dev.rappel.modules.etcd.rpc.MemberStatus;
 import dev.rappel.modules.etcd.rpc.TimeLimitHelp;
+import dev.rappel.modules.etcd.version.EtcdVersions;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -43,7 +45,8 @@ public final class DefragModule implements DisruptingModule<DefragArguments, Def
      * @param due whether it needs defragmenting
      * @param free the free disk space in bytes; empty if unknown or not needed
      */
-    public record State(long size, long unused, boolean learner, boolean due, OptionalLong free) {}
+    public record State(
+            long size, long unused, boolean learner, boolean due, OptionalLong free, Optional<VersionNumber> version) {}
 
     public static final ModuleSpec<DefragArguments> SPEC = ModuleSpec.of("etcd.defrag", DefragArguments.class, """
         Defragments the member's database if enough of it is unused, \
@@ -108,7 +111,8 @@ public final class DefragModule implements DisruptingModule<DefragArguments, Def
                         unused,
                         status.learner(),
                         due,
-                        due ? free(host, connections) : OptionalLong.empty());
+                        due ? free(host, connections) : OptionalLong.empty(),
+                        VersionNumber.parse(status.version()));
             }
         });
     }
@@ -143,7 +147,11 @@ public final class DefragModule implements DisruptingModule<DefragArguments, Def
         Act act = Act.quiet(Act.Kind.INTERRUPT, "database", "defragment")
                 .withAddedEffects(List.of(
                         new Disruption(new Disruption.Unit(call.args().access().unit()), Disruption.Extent.TEMPORARY)));
-        return new Change.Some<>(List.of(act), state, Set.of("size", "unused", "due"));
+        Act annotated = state.version
+                .flatMap(EtcdVersions::inconsistencyWarning)
+                .map(warning -> act.withNote("warning: " + warning + "; upgrade it first with etcd-patch.yml"))
+                .orElse(act);
+        return new Change.Some<>(List.of(annotated), state, Set.of("size", "unused", "due"));
     }
 
     @Override

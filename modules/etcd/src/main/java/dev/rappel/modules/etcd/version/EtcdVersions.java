@@ -6,7 +6,10 @@ import static dev.rappel.modules.etcd.version.ReleaseSet.restOfMinor;
 import static dev.rappel.modules.etcd.version.ReleaseSet.since;
 import static dev.rappel.modules.etcd.version.ReleaseSet.through;
 
+import dev.rappel.engine.value.VersionNumber;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /**
@@ -89,6 +92,12 @@ public final class EtcdVersions {
     /** Crashes at startup on WAL entries written by 3.5. */
     public static final ReleaseSet LEGACY_WAL_ENTRY_CRASH = between("3.7.0", "3.7.3");
 
+    /** A crash under load can make a member skip committed writes (etcd-io/etcd#13766). */
+    public static final ReleaseSet INCONSISTENT_AFTER_CRASH = between("3.5.0", "3.5.2");
+
+    /** A crash during a defragmentation can make a member apply writes twice. */
+    public static final ReleaseSet INCONSISTENT_AFTER_DEFRAG = between("3.5.0", "3.5.5");
+
     // Configuration
 
     /** Logs with capnslog by default, and takes log levels in lower case only. */
@@ -137,6 +146,21 @@ public final class EtcdVersions {
             "3.6 to 3.7", new MinimumPatches(11, 4, "it crashes on log entries written by 3.5 members"));
 
     private EtcdVersions() {}
+
+    /** Returns a warning if the release is known to make the members' data diverge. */
+    public static Optional<String> inconsistencyWarning(VersionNumber release) {
+        boolean anyCrash = INCONSISTENT_AFTER_CRASH.includes(release);
+        return anyCrash || INCONSISTENT_AFTER_DEFRAG.includes(release)
+                ? Optional.of("etcd %s can leave a member with inconsistent data if it crashes%s"
+                        .formatted(release.written(), anyCrash ? "" : " during a defragmentation"))
+                : Optional.empty();
+    }
+
+    /** @param architecture as {@code uname -m} prints it */
+    public static boolean needsUnsupportedArch(MinorVersion minor, String architecture) {
+        return FEWER_ARCHITECTURES.includes(minor)
+                && !Set.of("x86_64", "ppc64le").contains(architecture);
+    }
 
     /** Returns the supported versions, oldest first. */
     public static Stream<MinorVersion> supported() {

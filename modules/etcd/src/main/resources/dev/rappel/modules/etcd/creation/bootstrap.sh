@@ -9,9 +9,7 @@ has_wal() {
 }
 fail() {
   systemctl --no-block stop -- "$unit"
-  timeout 10 journalctl --sync 2>/dev/null
   printf 'why %s\n' "$1"
-  journalctl -q -o cat --no-pager -n 100 -u "$unit" 2>/dev/null
   exit 3
 }
 systemctl daemon-reload && systemctl -q enable -- "$unit" && flush_unit_links || exit

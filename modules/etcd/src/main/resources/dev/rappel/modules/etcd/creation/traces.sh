@@ -6,10 +6,7 @@
 #   data PATH          a directory that holds a member's data
 #   log PATH           a segment of the installed member's WAL
 #   file SHA256 PATH   one of those files; SHA256 is - for anything but a regular file
-#   directory PATH     a data, WAL or certificate directory that exists
-#   free KIB PATH      the space on the file system of the data directory, and on that of the binaries
-#   user etcd          the account exists
-need ls sha256sum dirname df sed tr cut
+need ls sha256sum
 data=$1 wal=$2
 for segment in "$3"/*.wal; do
   if [ -f "$segment" ]; then echo "log $segment"; fi
@@ -18,8 +15,9 @@ shift 3
 for member in "$data/member" "$data"/*/member /var/lib/etcd/member /var/lib/etcd/*/member; do
   if [ -n "$(ls -A -- "$member" 2>/dev/null)" ]; then echo "data ${member%/member}"; fi
 done
-# A new member deletes everything in its WAL directory.
-if [ -n "$wal" ] && [ -n "$(ls -A -- "$wal" 2>/dev/null)" ]; then echo "data $wal"; fi
+for segment in "${wal:-$data/member/wal}"/*.wal; do
+  if [ -f "$segment" ]; then echo "data ${wal:-$data}"; fi
+done
 for file; do
   if [ -f "$file" ]; then
     sum=$(sha256sum <"$file") || exit
@@ -28,12 +26,3 @@ for file; do
     echo "file - $file"
   fi
 done
-for directory in "$data" "$wal" /etc/etcd/pki; do
-  if [ -d "$directory" ]; then echo "directory $directory"; fi
-done
-for directory in "$data" /usr/local/bin; do
-  existing=$directory
-  while [ ! -d "$existing" ]; do existing=$(dirname -- "$existing"); done
-  echo "free $(df -Pk -- "$existing" | sed -n '$p' | tr -s ' ' | cut -d ' ' -f 4) $directory"
-done
-if getent passwd etcd >/dev/null; then echo "user etcd"; fi

@@ -38,6 +38,7 @@ final class RenewalPlanTest {
     private Identity a;
     private Identity b;
     private String more = "";
+    private boolean atOnce;
 
     @BeforeEach
     void make() throws Exception {
@@ -223,12 +224,24 @@ final class RenewalPlanTest {
         assertThat(renewal(false).step()).isEqualTo(RenewalStep.TRUST);
     }
 
+    @Test
+    void expired_certificates_get_a_new_ca_only_with_an_accepted_outage() throws Exception {
+        a = old.issue("a", Duration.ofDays(-1), id_kp_serverAuth, id_kp_clientAuth);
+        Files.writeString(directory.resolve("ca.pem"), next.certificate());
+        give("a", good(next, "a"));
+        give("b", good(next, "b"));
+        assertThat(problems(false)).contains("etcd_replace_ca_at_once=true");
+        atOnce = true;
+        assertThat(renewal(false).step()).isEqualTo(RenewalStep.REPLACE);
+        assertThat(renewal(false).problems()).isEmpty();
+    }
+
     private String problems(boolean drop) throws Exception {
         return renewal(drop).problems().toString();
     }
 
     private RenewalPlan renewal(boolean drop) throws Exception {
-        return RenewalPlan.of(List.of(member("a", a), member("b", b)), drop, resumed, Instant.now());
+        return RenewalPlan.of(List.of(member("a", a), member("b", b)), drop, atOnce, resumed, Instant.now());
     }
 
     private void give(String host, Identity identity) throws Exception {

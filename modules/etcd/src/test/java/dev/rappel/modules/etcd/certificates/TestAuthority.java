@@ -1,5 +1,6 @@
 package dev.rappel.modules.etcd.certificates;
 
+import dev.rappel.engine.platform.PemReader;
 import java.math.BigInteger;
 import java.security.KeyPair;
 import java.security.KeyPairGenerator;
@@ -7,13 +8,16 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Base64;
 import java.util.Date;
+import java.util.stream.Stream;
 import javax.security.auth.x500.X500Principal;
 import org.bouncycastle.asn1.x509.BasicConstraints;
 import org.bouncycastle.asn1.x509.ExtendedKeyUsage;
 import org.bouncycastle.asn1.x509.Extension;
 import org.bouncycastle.asn1.x509.GeneralName;
 import org.bouncycastle.asn1.x509.GeneralNames;
+import org.bouncycastle.asn1.x509.GeneralSubtree;
 import org.bouncycastle.asn1.x509.KeyPurposeId;
+import org.bouncycastle.asn1.x509.NameConstraints;
 import org.bouncycastle.cert.jcajce.JcaX509v1CertificateBuilder;
 import org.bouncycastle.cert.jcajce.JcaX509v3CertificateBuilder;
 import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
@@ -56,6 +60,22 @@ final class TestAuthority {
         builder.addExtension(Extension.basicConstraints, true, new BasicConstraints(true));
         builder.addExtension(Extension.extendedKeyUsage, false, new ExtendedKeyUsage(usage));
         return signed(builder);
+    }
+
+    /** A self-signed one that may sign only these names. */
+    String constrainedCertificate(GeneralName... permitted) throws Exception {
+        JcaX509v3CertificateBuilder builder = builder(name, own, Duration.ofDays(1000));
+        builder.addExtension(Extension.basicConstraints, true, new BasicConstraints(true));
+        builder.addExtension(
+                Extension.nameConstraints,
+                true,
+                new NameConstraints(
+                        Stream.of(permitted).map(GeneralSubtree::new).toArray(GeneralSubtree[]::new), null));
+        return signed(builder);
+    }
+
+    SigningCa signer(String chain) throws Exception {
+        return new SigningCa(new PemReader("ca.pem", chain).certificates(), own.getPrivate());
     }
 
     String expiredCertificate() throws Exception {

@@ -6,6 +6,7 @@ import dev.rappel.engine.module.Change;
 import dev.rappel.engine.module.ModuleCall;
 import dev.rappel.engine.module.ObservationMethod;
 import dev.rappel.engine.value.DataSize;
+import dev.rappel.engine.value.VersionNumber;
 import dev.rappel.modules.etcd.cluster.MemberAccess;
 import dev.rappel.testkit.LocalHost;
 import io.etcd.jetcd.api.MaintenanceGrpc;
@@ -20,6 +21,8 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.OptionalLong;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 final class DefragModuleTest {
     private static final long GB = 1_000_000_000;
@@ -36,6 +39,15 @@ final class DefragModuleTest {
                     .build());
             answer.onCompleted();
         }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"3.4.45, false", "3.5.0, true", "3.5.5, true", "3.5.6, false"})
+    void warns_of_releases_that_a_crash_makes_inconsistent(String version, boolean warns) throws Exception {
+        var state = new DefragModule.State(GB, 0, false, true, OptionalLong.empty(), VersionNumber.parse(version));
+        var change = (Change.Some<DefragModule.State>) new DefragModule().diff(state, call("http://127.0.0.1:1"));
+        assertThat(change.acts().getFirst().description().contains("inconsistent"))
+                .isEqualTo(warns);
     }
 
     @Test
@@ -65,7 +77,9 @@ final class DefragModuleTest {
 
     private static Change<DefragModule.State> change(OptionalLong free) {
         return new DefragModule()
-                .diff(new DefragModule.State(5 * GB, 2 * GB, false, true, free), call("http://127.0.0.1:1"));
+                .diff(
+                        new DefragModule.State(5 * GB, 2 * GB, false, true, free, Optional.empty()),
+                        call("http://127.0.0.1:1"));
     }
 
     private static ModuleCall<DefragArguments> call(String endpoint) {

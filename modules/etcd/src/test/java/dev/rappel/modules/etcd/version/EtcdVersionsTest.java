@@ -35,6 +35,8 @@ class EtcdVersionsTest {
             ONE_WAY_UPGRADE             3.4.0-3.4.31
             WRITES_LEGACY_WAL_ENTRIES   3.5.0-3.5.99
             LEGACY_WAL_ENTRY_CRASH      3.7.0-3.7.3
+            INCONSISTENT_AFTER_CRASH    3.5.0-3.5.2
+            INCONSISTENT_AFTER_DEFRAG   3.5.0-3.5.5
             CAPNSLOG                    3.4.0-3.4.99
             WARNING_LOG_LEVEL           3.7.0-
             SUPERSEDED_OPTIONS          3.6.0-3.6.99

@@ -1,0 +1,5 @@
+# shellcheck shell=sh
+# Prints the last lines of a unit's log
+# $1: the unit.
+timeout 10 journalctl --sync 2>/dev/null
+journalctl -q -o cat --no-pager -n 400 -u "$1"
