@@ -23,19 +23,19 @@
       etcd.create_reset:
         step: stop
         hosts: "{{creation.reset}}"
-      when: has(creation.reset) && creation.reset != '' # an older run's result lacks it
+      when: creation.reset != ''
 
     - name: Confirm that nothing was written
       etcd.create_reset:
         step: check
         hosts: "{{creation.reset}}"
-      when: has(creation.reset) && creation.reset != ''
+      when: creation.reset != ''
 
     - name: Set its data aside
       etcd.create_reset:
         step: set_aside
         hosts: "{{creation.reset}}"
-      when: has(creation.reset) && creation.reset != ''
+      when: creation.reset != ''
 
     - name: Install the member
       etcd.install:

@@ -107,7 +107,7 @@
     - name: Start the stopped members
       etcd.expired_ca_restart:
         restart: none
-      when: renewal.step == 'certificates' && has(renewal.expired) && renewal.expired # an older run's result lacks it
+      when: renewal.step == 'certificates' && renewal.expired
 
     - name: Check the cluster health
       etcd.health:

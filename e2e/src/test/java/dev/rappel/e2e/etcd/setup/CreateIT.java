@@ -207,7 +207,8 @@ final class CreateIT {
 
         Map<String, String> before = roll.processes();
         LocalCommand.Result undo = new Command(roll.directory()).run(List.of("undo", "-y"));
-        assertThat(undo.status()).as(undo.out() + undo.err()).isEqualTo(BLOCKED);
+        assertThat(undo.status()).as(undo.out() + undo.err()).isZero();
+        assertThat(undo.out() + undo.err()).contains("Nothing to undo", "cannot be undone");
         assertThat(roll.processes()).isEqualTo(before);
         assertThat(urls.etcdctl("etcd1", "get probe --print-value-only")).isEqualTo("etcd3");
     }

@@ -89,9 +89,15 @@ public record ResetModule(MemberDiscovery discovery)
         return SPEC;
     }
 
+    /** The preflight selects the hosts again, and a corrected creation may have failed too. */
+    @Override
+    public boolean repeatsOnResume() {
+        return true;
+    }
+
     @Override
     public ObservationMethod<Optional<Member>> observe(ModuleCall<Arguments> call) {
-        // A resumed run must not reset the member that it has started since.
+
         return new ObservationMethod.Direct<>(
                 host -> call.done().isEmpty() && call.args().hostNames().contains(host.name())
                         ? Optional.of(discovery.on(host, call.args().unit()))
@@ -184,8 +190,10 @@ public record ResetModule(MemberDiscovery discovery)
         if (call.args().step().equals("set_aside")) {
             return new Undo.Impossible("the member starts again with empty data");
         }
+        // A member whose data has been set aside is disabled, and must wait for its new files.
         return call.args().step().equals("stop")
-                ? new Undo.Steps(List.of(ScriptFactory.step("systemctl --no-block start -- \"$1\"", member.unit())))
+                ? new Undo.Steps(List.of(ScriptFactory.step(
+                        "! systemctl -q is-enabled -- \"$1\" || systemctl --no-block start -- \"$1\"", member.unit())))
                 : new Undo.Nothing();
     }
 }
