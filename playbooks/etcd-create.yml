@@ -53,10 +53,6 @@
       etcd.bootstrap:
       when: creation.needed
 
-    - name: Wait until the member serves
-      etcd.first_quorum:
-      when: creation.needed
-
 - name: After
   hosts: etcd
   become: true
@@ -64,6 +60,10 @@
     etcd_bin_dir: /usr/local/bin
     etcd_config_dir: /etc/etcd
   tasks:
+    - name: Wait until the member serves
+      etcd.first_quorum:
+      when: creation.needed
+
     - name: Verify a write
       etcd.serving:
         write: true
