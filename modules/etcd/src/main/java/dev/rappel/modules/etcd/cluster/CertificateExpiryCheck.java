@@ -3,12 +3,14 @@ package dev.rappel.modules.etcd.cluster;
 import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.platform.PemReader;
 import dev.rappel.engine.text.Failure;
+import dev.rappel.engine.text.syntax.ShellWords;
 import dev.rappel.modules.Failures;
 import dev.rappel.modules.tls.ExpiringCertificate;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
@@ -32,11 +34,24 @@ public final class CertificateExpiryCheck {
      *
      * @param earliest the certificate of each file that expires first
      * @param errors a message for each file that could not be read
+     * @param generated the files that etcd has generated, for {@code auto-tls} or {@code peer-auto-tls}
      */
-    public record Certificates(List<ExpiringCertificate> earliest, List<String> errors) {
+    public record Certificates(List<ExpiringCertificate> earliest, List<String> errors, Set<String> generated) {
         public Certificates {
             earliest = List.copyOf(earliest);
             errors = List.copyOf(errors);
+            generated = Set.copyOf(generated);
+        }
+
+        public Certificates(List<ExpiringCertificate> earliest, List<String> errors) {
+            this(earliest, errors, Set.of());
+        }
+
+        /** Returns the directory of a certificate that etcd has generated; empty for any other. */
+        public Optional<String> autoTlsDirectory(ExpiringCertificate certificate) {
+            return Optional.of(certificate.file())
+                    .filter(generated::contains)
+                    .map(file -> file.substring(0, file.lastIndexOf('/')));
         }
 
         /** Returns the nearest expiry; empty without TLS. */
@@ -72,8 +87,16 @@ public final class CertificateExpiryCheck {
     public static Certificates read(HostAccess host, MemberAccess access) throws Failure, InterruptedException {
         List<ExpiringCertificate> earliest = new ArrayList<>();
         List<String> errors = new ArrayList<>();
+        Set<String> generated = new HashSet<>();
         try {
-            for (String path : paths(RunningMemberOptions.of(host, access.unit(), CertificateExpiryCheck::paths))) {
+            RunningMemberOptions running = RunningMemberOptions.of(host, access.unit(), CertificateExpiryCheck::paths);
+            running.certificate()
+                    .filter(_ -> running.option("cert-file").isEmpty())
+                    .ifPresent(generated::add);
+            running.peerCertificate()
+                    .filter(_ -> running.option("peer-cert-file").isEmpty())
+                    .ifPresent(generated::add);
+            for (String path : paths(running)) {
                 Optional<byte[]> text = host.read(path, MAX_FILE_SIZE);
                 if (text.isEmpty()) {
                     errors.add(path + " does not exist");
@@ -86,7 +109,13 @@ public final class CertificateExpiryCheck {
             Failures.throwIfUnreachable(e);
             errors.add("could not check all certificates: " + e.getMessage());
         }
-        return new Certificates(earliest, errors);
+        return new Certificates(earliest, errors, generated);
+    }
+
+    /** Says how to renew a generated certificate. etcd reads it for each handshake, so the restart cannot wait. */
+    public static String autoTlsHelp(String directory, String unit) {
+        return "to have auto-tls generate a new one, run on one member at a time: rm -r %s && systemctl restart %s"
+                .formatted(ShellWords.quote(directory), ShellWords.quote(unit));
     }
 
     private static List<String> paths(RunningMemberOptions running) {

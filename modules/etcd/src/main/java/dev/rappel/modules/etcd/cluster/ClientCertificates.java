@@ -70,7 +70,10 @@ record ClientCertificates(EtcdClientTls client, Optional<X509Certificate> servin
         if (file.isPresent()) {
             List<X509Certificate> chain = readRemote(host, file.get()).certificates();
             shown = Optional.of(chain.getFirst());
-            requireUnexpired(host, file.get(), chain.getFirst());
+            // Clients cannot verify a certificate of auto-tls, so they do not notice its expiry.
+            if (running.option("cert-file").isPresent()) {
+                requireUnexpired(host, file.get(), chain.getFirst());
+            }
             trusted.addAll(chain);
         }
         if (trusted.isEmpty()) {

@@ -151,4 +151,18 @@ final class ExpiredCertificateTest {
             }
         }
     }
+
+    @Test
+    void an_expired_certificate_of_auto_tls_is_recognized() throws Exception {
+        Path fixtures = Files.createDirectories(directory.resolve("fixtures/client"));
+        written("fixtures/client/cert.pem", expired);
+        Map<String, String> environment = Map.of(
+                "ETCD_AUTO_TLS", "true", "ETCD_DATA_DIR", directory.toString(), "ETCD_PEER_CERT_FILE", "member.pem");
+        try (UnitHere host = new UnitHere(directory, environment)) {
+            CertificateExpiryCheck.Certificates found = CertificateExpiryCheck.read(host, MemberAccess.DEFAULTS);
+            assertThat(found.earliest())
+                    .map(found::autoTlsDirectory)
+                    .containsExactly(Optional.of(fixtures.toString()), Optional.empty());
+        }
+    }
 }
