@@ -158,6 +158,22 @@ final class ConfigFileRewriter {
     /** Replaces the wrapper script with the translated command line of the running process. */
     private void bypassWrapper() {
         Optional<ConfigSources.Running> process = config.source().process();
+        if (config.wrapper() && process.isEmpty()) {
+            refusal = Optional.of(new Refusal(
+                    "the command line",
+                    config.source().unit(),
+                    "the member is stopped, and its wrapper sets options that must change",
+                    "edit " + currentWrapper() + " or its arguments by hand: "
+                            + outcomes.stream()
+                                    .filter(o ->
+                                            o.changed() && o.setting().location() instanceof SettingLocation.Running)
+                                    .map(o -> o.replacements().isEmpty()
+                                            ? "remove --" + o.setting().name()
+                                            : "replace --" + o.setting().name() + " with "
+                                                    + String.join(" ", flagsOf(o)))
+                                    .collect(Collectors.joining(", "))));
+            return;
+        }
         if (!config.wrapper() || process.isEmpty()) {
             refusal = Optional.of(new Refusal(
                     "the command line",

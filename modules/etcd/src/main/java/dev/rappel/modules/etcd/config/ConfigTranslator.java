@@ -63,7 +63,7 @@ public final class ConfigTranslator {
         if (!supports(from, to)) {
             throw new IllegalArgumentException("no translation tables from " + from + " to " + to);
         }
-        return new ConfigTranslator(config, from, to).translate();
+        return new ConfigTranslator(config.forEditing(from), from, to).translate();
     }
 
     private ConfigTranslation translate() {

@@ -38,7 +38,17 @@ public record MemberConfig(
      * @param minor the version it was written for, which determines the known options
      */
     public static MemberConfig of(ConfigSources source, MinorVersion minor) {
-        return new Reading(source, KnownOptions.of(minor)).config();
+        return new Reading(source, KnownOptions.of(minor), false).config();
+    }
+
+    /** Parses it again, and accepts that a stopped member's wrapper or entrypoint may pass options that no file shows. */
+    public MemberConfig asWritten(MinorVersion minor) {
+        return new Reading(source, KnownOptions.of(minor), true).config();
+    }
+
+    /** Returns {@link #asWritten} if the wrapper of a stopped member can be followed up to all of etcd's arguments. */
+    MemberConfig forEditing(MinorVersion minor) {
+        return wrapper && source.process().isEmpty() && ScriptedFlags.areKnown(source) ? asWritten(minor) : this;
     }
 
     /**
@@ -122,8 +132,10 @@ public record MemberConfig(
         private final KnownOptions options;
         private final List<ParsedUnitFile> units;
         private final UnitEnvironment environment;
+        private final boolean acceptsHiddenOptions;
 
-        Reading(ConfigSources source, KnownOptions options) {
+        Reading(ConfigSources source, KnownOptions options, boolean acceptsHiddenOptions) {
+            this.acceptsHiddenOptions = acceptsHiddenOptions;
             this.source = source;
             this.options = options;
             units = source.unitFiles().stream()
@@ -165,12 +177,11 @@ public record MemberConfig(
                 flags.addAll(FlagParser.read(source.process().get().command(), path));
                 flags.addAll(exported(source.process().get(), flags, path));
             } else {
-                // What a script is written to do is enough to find a stopped member's data, but not to edit its
-                // options.
                 flags.addAll(ScriptedFlags.of(source));
                 problem = Optional.of("the unit starts "
-                        + executable
-                        + ", so the member's flags can only be read while it is running; start the member first");
+                                + executable
+                                + ", so the member's flags can only be read while it is running")
+                        .filter(_ -> !acceptsHiddenOptions);
             }
             return withFile(environment, executable, wrapper, flags, problem);
         }
@@ -202,7 +213,7 @@ public record MemberConfig(
             Optional<String> problem = definition.isEmpty() && process.isEmpty()
                     ? Optional.of("the options of its container can only be read while it is running")
                     : Optional.of(container.entrypoint())
-                            .filter(entrypoint -> !entrypoint.isEmpty())
+                            .filter(entrypoint -> !entrypoint.isEmpty() && !acceptsHiddenOptions)
                             .map(entrypoint -> "its container starts " + entrypoint
                                     + ", so the options can only be read while it is running");
             return withFile(new UnitEnvironment(variables), "", false, flags, problem);

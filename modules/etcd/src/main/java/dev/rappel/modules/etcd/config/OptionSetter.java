@@ -23,7 +23,8 @@ public final class OptionSetter {
      * @param why the reason shown to the user
      */
     public static ConfigTranslation set(
-            MemberConfig config, MinorVersion minor, Map<String, String> wanted, String why) {
+            MemberConfig parsed, MinorVersion minor, Map<String, String> wanted, String why) {
+        MemberConfig config = parsed.forEditing(minor);
         KnownOptions table = KnownOptions.of(minor);
         List<Refusal> refusals = new ArrayList<>();
         config.parseError()

@@ -2,6 +2,7 @@ package dev.rappel.modules.etcd.config;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** Reads the options that a wrapper script is written to pass to etcd, for a member that has no process to show them. */
 final class ScriptedFlags {
@@ -20,6 +21,12 @@ final class ScriptedFlags {
         start.environment().options().stream()
                 .filter(option -> !unit.environment().options().contains(option))
                 .forEach(option -> command.add("--" + option.name() + "=" + option.value()));
+        prefix(start)
+                .map(word -> word.split("=", 2))
+                .filter(parts -> parts.length == 2)
+                .forEach(parts -> ReplacementOption.flag(parts[0])
+                        .filter(KnownOptions::isFlag)
+                        .ifPresent(flag -> command.add("--" + flag + "=" + parts[1])));
         command.addAll(arguments(start));
         return FlagParser.read(command, source.unit());
     }
@@ -31,17 +38,28 @@ final class ScriptedFlags {
                 .noneMatch(word -> word.startsWith("$"));
     }
 
+    static boolean areKnown(ConfigSources source) {
+        return starts(new UnitCommands(source)).size() == 1 && areComplete(source);
+    }
+
     private static List<WrapperScript.Command> starts(UnitCommands unit) {
         return unit.started()
                 .filter(command -> command.words().stream().anyMatch(ScriptedFlags::isEtcd))
                 .filter(command -> arguments(command).stream().limit(1).allMatch(word -> word.startsWith("-")))
-                .filter(command -> isEtcd(command.words().getFirst())
+                .filter(command -> prefix(command)
+                                .allMatch(word -> word.matches(
+                                        "(?s)\\w+=.*|(.*/)?(env|nice|ionice|taskset|chrt|numactl)|-.*|[0-9,-]+"))
                         || !arguments(command).isEmpty())
                 .toList();
     }
 
     private static boolean isEtcd(CommandWord word) {
         return word.baseName().matches("etcd(-?v?[0-9.]+)?") && !word.value().contains("=");
+    }
+
+    /** Returns what precedes etcd, such as assignments. */
+    private static Stream<String> prefix(WrapperScript.Command command) {
+        return command.words().stream().takeWhile(word -> !isEtcd(word)).map(CommandWord::value);
     }
 
     /** Returns what follows etcd, which a program such as {@code nice} may start. */

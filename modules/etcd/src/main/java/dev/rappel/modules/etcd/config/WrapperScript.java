@@ -38,6 +38,7 @@ final class WrapperScript {
     private int depth;
     private int sourcedFiles;
     private boolean understood = true;
+    private boolean exportsAll;
 
     /** A command of the script, with the variables that it inherits. */
     record Command(List<CommandWord> words, UnitEnvironment environment) {}
@@ -105,11 +106,16 @@ final class WrapperScript {
             case ".", "source" -> operands.stream().limit(1).map(this::expand).forEach(this::source);
             case "eval" -> understood = false;
             case "shift" -> arguments = List.of(CommandWord.of(CommandWord.UNKNOWN));
-            case "set" ->
-                arguments = operands.contains("--") ? List.of(CommandWord.of(CommandWord.UNKNOWN)) : arguments;
+            case "set" -> set(operands);
             default -> {
                 if (written.stream().allMatch(ASSIGNMENT.asMatchPredicate())) {
-                    written.forEach(assignment -> assign(path, assignment, conditional));
+                    written.forEach(assignment -> {
+                        if (exportsAll) {
+                            export(path, assignment, conditional);
+                        } else {
+                            assign(path, assignment, conditional);
+                        }
+                    });
                 } else {
                     commands.add(new Command(
                             words.stream()
@@ -118,6 +124,15 @@ final class WrapperScript {
                             new UnitEnvironment(List.copyOf(exported.values()))));
                 }
             }
+        }
+    }
+
+    private void set(List<String> operands) {
+        String options = String.join(" ", operands);
+        if (operands.contains("--")) {
+            arguments = List.of(CommandWord.of(CommandWord.UNKNOWN));
+        } else if (options.matches("(.* )?[-+]([a-z]*a[a-z]*|[a-z]*o allexport)( .*)?")) {
+            exportsAll = options.startsWith("-");
         }
     }
 

@@ -127,10 +127,12 @@ record MemberToRestore(
     }
 
     String name() {
-        // An entrypoint may pass a name that the container's definition does not show.
+        // A wrapper or an entrypoint may pass a name that no file shows.
         return member.option("name")
+                .filter(ConfigSetting::isLiteral)
                 .or(() -> listed().map(ListedMember::name)
                         .filter(_ -> parseError().isPresent()))
+                .or(() -> member.option("name"))
                 .orElse("default");
     }
 
@@ -320,7 +322,8 @@ record MemberToRestore(
         }
         boolean known =
                 member.option("data-dir").filter(path -> path.startsWith("/")).isPresent()
-                        && Stream.of("data-dir", "wal-dir", "name")
+                        && ConfigSetting.isLiteral(name())
+                        && Stream.of("data-dir", "wal-dir")
                                 .flatMap(option -> member.option(option).stream())
                                 .allMatch(ConfigSetting::isLiteral)
                         // An entrypoint may ignore the data directory that it is given, so etcd must have used this
@@ -328,7 +331,9 @@ record MemberToRestore(
                         && (member.container().isEmpty() || parseError().isEmpty() || hasData() || token().isPresent());
         if (!known) {
             return parseError()
-                    .flatMap(why -> problem(why, "make its configuration readable, or start the member"))
+                    .flatMap(why -> problem(
+                            why,
+                            "write its name, data-dir and any wal-dir as literal values in a readable configuration"))
                     .or(() -> problem(
                             "its configuration has no absolute data directory", "set data-dir to an absolute path"));
         }

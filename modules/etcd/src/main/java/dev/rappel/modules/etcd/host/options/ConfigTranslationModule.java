@@ -17,7 +17,9 @@ import dev.rappel.modules.ResultBuilder;
 import dev.rappel.modules.etcd.config.ConfigTranslation;
 import dev.rappel.modules.etcd.config.ConfigTranslation.FileChange;
 import dev.rappel.modules.etcd.config.ConfigTranslator;
+import dev.rappel.modules.etcd.config.MemberConfig;
 import dev.rappel.modules.etcd.host.binary.BinaryModule;
+import dev.rappel.modules.etcd.host.binary.RollbackVersion;
 import dev.rappel.modules.etcd.host.member.BinaryVersionCache;
 import dev.rappel.modules.etcd.host.member.CheckedTranslation;
 import dev.rappel.modules.etcd.host.member.ConfigFileInstaller;
@@ -114,6 +116,9 @@ public final class ConfigTranslationModule implements Module<ConfigTranslationAr
         }
         ConfigTranslation translation = CheckedTranslation.of(member, from.get(), to);
         if (!translation.refusals().isEmpty()) {
+            if (returnsUnchanged(member, from.get(), to)) {
+                return new Change.None<>();
+            }
             return new Change.Blocked<>(
                     translation.refusals().stream()
                             .map(r -> r.setting() + " (" + r.where() + "): " + r.why())
@@ -134,6 +139,19 @@ public final class ConfigTranslationModule implements Module<ConfigTranslationAr
             begun = true;
         }
         return new Change.Some<>(acts, ConfigFileInstaller.promised(member, translation), Set.of());
+    }
+
+    /**
+     * Whether a stopped member, whose options only its process could show, returns to a version that has run with them:
+     * the host has kept that version, and leaving it needed no translation.
+     */
+    private static boolean returnsUnchanged(Member member, MinorVersion from, MinorVersion to) {
+        MemberConfig config = member.config(from);
+        return config.parseError().isPresent()
+                && config.asWritten(from).parseError().isEmpty()
+                && config.flagsRemovedBetween(from, to).isEmpty()
+                && RollbackVersion.of(member, to, Optional.empty()).isPresent()
+                && !member.isKeptFor(to, from);
     }
 
     private static Change<Member> restored(

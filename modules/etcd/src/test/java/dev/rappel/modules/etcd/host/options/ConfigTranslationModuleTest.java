@@ -12,6 +12,8 @@ import dev.rappel.modules.etcd.host.member.Member;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Configurations that were those of another version before. */
 final class ConfigTranslationModuleTest {
@@ -71,5 +73,27 @@ final class ConfigTranslationModuleTest {
                 + " %s /etc/systemd/system/etcd.service";
         assertThat(change(false, TestMember.unit(OF_34), past.formatted("-"))).isInstanceOf(Change.Some.class);
         assertThat(change(false, TestMember.unit(OF_34), past.formatted("!"))).isInstanceOf(Change.None.class);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+    GOMAXPROCS=$(nproc) /bin/etcd                       | -      | None
+    exec nice -n 5 /bin/etcd                            | -      | None
+    /bin/etcd $(cat /flags)                             | -      | Blocked
+    /bin/etcd $(cat /flags)                             | ,3.7.1 | None
+    /bin/etcd --experimental-compaction-batch-limit=9   | ,3.7.1 | Blocked
+    ETCD_EXPERIMENTAL_COMPACTION_BATCH_LIMIT=9 etcd     | -      | Blocked
+    set -a; ETCD_EXPERIMENTAL_COMPACTION_BATCH_LIMIT=9; etcd | - | Blocked
+    """)
+    void a_stopped_wrapper_passes_if_its_options_fit_or_have_run_with_the_version(
+            String script, String kept, String expected) {
+        Change<Member> change = change(
+                "3.6",
+                "3.7",
+                true,
+                TestMember.unit("[Service]\nExecStart=/bin/bash -c '" + script + "'\n"),
+                "binary etcd 00 3.6.14 " + kept + " /bin/etcd");
+
+        assertThat(change.getClass().getSimpleName()).isEqualTo(expected);
     }
 }
