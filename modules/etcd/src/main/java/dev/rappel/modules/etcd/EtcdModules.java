@@ -33,6 +33,7 @@ import dev.rappel.modules.etcd.membership.StrayMemberModule;
 import dev.rappel.modules.etcd.preflight.NextVersionModule;
 import dev.rappel.modules.etcd.preflight.PreflightModule;
 import dev.rappel.modules.etcd.restore.HostTestRestore;
+import dev.rappel.modules.etcd.restore.QuorumModule;
 import dev.rappel.modules.etcd.restore.RestoreModule;
 import dev.rappel.modules.etcd.restore.RestorePreflightModule;
 import dev.rappel.modules.etcd.restore.ServingModule;
@@ -105,6 +106,7 @@ public final class EtcdModules implements ModuleSource {
                 new ModuleRegistration(TlsPlanModule.SPEC, () -> new TlsPlanModule(host.discovery())),
                 new ModuleRegistration(AddressPlanModule.SPEC, () -> new AddressPlanModule(host.discovery())),
                 new ModuleRegistration(ServingModule.SPEC, ServingModule::new),
+                new ModuleRegistration(QuorumModule.SPEC, () -> new QuorumModule(host.discovery())),
                 new ModuleRegistration(RestoreModule.SPEC, () -> new RestoreModule(host.discovery(), snapshots)),
                 new ModuleRegistration(CompactionModule.SPEC, CompactionModule::new),
                 new ModuleRegistration(DefragModule.SPEC, DefragModule::new),
