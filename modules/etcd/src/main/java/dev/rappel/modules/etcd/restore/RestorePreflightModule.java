@@ -52,7 +52,8 @@ public record RestorePreflightModule(MemberDiscovery discovery, SnapshotReader s
             List<QuorumProbe> quorum,
             List<ExcludedMemberProbe> excluded,
             RestoredStartCheck.Result start,
-            boolean otherMachines) {
+            boolean otherMachines,
+            Optional<Act> v2Notice) {
         State {
             quorum = List.copyOf(quorum);
             excluded = List.copyOf(excluded);
@@ -147,7 +148,8 @@ public record RestorePreflightModule(MemberDiscovery discovery, SnapshotReader s
                 new ExcludedHostCheck(discovery, members.getFirst(), connections, included, QuorumProbe.FULL_TIMEOUT)
                         .refine(probes, host, inventory),
                 RestoredStartCheck.of(host.partitionHosts(), restored, call),
-                isFromOtherMachines(snapshot, host.partitionHosts()));
+                isFromOtherMachines(snapshot, host.partitionHosts()),
+                V2KeysNotice.of(host.partitionHosts(), restored));
     }
 
     private static boolean isFromOtherMachines(SnapshotSummary snapshot, List<HostAccess> hosts)
@@ -198,6 +200,7 @@ public record RestorePreflightModule(MemberDiscovery discovery, SnapshotReader s
                     QuorumProbe.explain(inconclusive), "see etcd-health.yml; " + QuorumProbe.OVERRIDE_HELP);
         }
         List<Act> notices = new ArrayList<>(RestoreNotices.of(cluster, state.excluded, state.otherMachines));
+        state.v2Notice.ifPresent(notices::add);
         notices.addAll(state.start.notices());
         return new Change.Some<>(notices, state, Set.of());
     }

@@ -42,7 +42,7 @@ final class SnapshotJob {
 
     private final Optional<RemoteSnapshots> remote;
 
-    private record Download(StoredSnapshot stored, SnapshotFile content) {}
+    private record Download(StoredSnapshot stored, SnapshotFile content, List<String> warnings) {}
 
     /** The member to take the snapshot from, and the hosts of its cluster. */
     private record Source(MemberReport.Answered member, List<SnapshotHost> hosts) {
@@ -206,7 +206,8 @@ final class SnapshotJob {
                 remote.map(copies -> new SnapshotResult.RemoteCopy(copies.locate(taken), uploadFailure)),
                 uploadFailure.isPresent() ? SnapshotResult.Pruning.NONE : prune(earlier, taken),
                 preserved,
-                earlier.others(name));
+                earlier.others(name),
+                download.warnings());
     }
 
     /** A remote that fails does not prevent the local snapshot. */
@@ -242,7 +243,9 @@ final class SnapshotJob {
         // Another cluster with this ID may upload the same revision in the same second, from another directory.
         Optional<String> tag = remote.map(_ -> source.host().tag());
         try (EtcdClient rpc = MemberConnector.open(member, connections);
-                Parallel.Pending<String> version = Parallel.start(rpc::clusterVersion)) {
+                Parallel.Pending<String> version = Parallel.start(rpc::clusterVersion);
+                Parallel.Pending<SourceWarnings> warnings = Parallel.start(
+                        () -> SourceWarnings.of(member, connections, source.member.status(), rpc.endpoint()))) {
             // The snapshot contains every write that completed before this read.
             long revision = rpc.linearizableRead(EtcdClient.CALL_TIMEOUT);
             MemberStatus status = rpc.status();
@@ -265,9 +268,13 @@ final class SnapshotJob {
                         earlier.lossesBefore(revision),
                         revision,
                         now);
-                new SnapshotMetadataFile(claim.file()).write(content, status, stored);
+                new SnapshotMetadataFile(claim.file())
+                        .write(content, status, stored, warnings.get().hasV2Keys());
                 claim.publish();
-                return new Download(stored, new SnapshotFile(claim.file(), content.size(), content.sha256()));
+                return new Download(
+                        stored,
+                        new SnapshotFile(claim.file(), content.size(), content.sha256()),
+                        warnings.get().messages());
             }
         }
     }

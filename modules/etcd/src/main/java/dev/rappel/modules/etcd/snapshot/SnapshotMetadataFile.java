@@ -36,7 +36,7 @@ record SnapshotMetadataFile(Path snapshot) {
         return snapshot + ".json";
     }
 
-    void write(SnapshotFile taken, MemberStatus status, StoredSnapshot stored) throws IOException {
+    void write(SnapshotFile taken, MemberStatus status, StoredSnapshot stored, boolean omitsV2Keys) throws IOException {
         Map<String, Object> tree = new LinkedHashMap<>();
         String name = String.valueOf(snapshot.getFileName());
         tree.put("file", name);
@@ -55,6 +55,9 @@ record SnapshotMetadataFile(Path snapshot) {
         tree.put("server_version", status.version());
         tree.put("cluster_version", stored.clusterVersion());
         status.storage().ifPresent(s -> tree.put("storage_version", s));
+        if (omitsV2Keys) {
+            tree.put("omits_v2_keys", true);
+        }
         tree.put("restore", RestoreCommand.of(name, status.version()));
         tree.put(
                 "note",
@@ -145,6 +148,10 @@ record SnapshotMetadataFile(Path snapshot) {
     /** Returns the SHA-256 of the database; empty if unknown. */
     String sha256() {
         return read().path("sha256").asText();
+    }
+
+    boolean omitsV2Keys() {
+        return read().path("omits_v2_keys").asBoolean();
     }
 
     /** Returns the cluster ID; empty if unknown. */

@@ -28,7 +28,8 @@ record SnapshotResult(
         Optional<RemoteCopy> copy,
         Pruning pruning,
         List<String> beforeDataLoss,
-        OtherSnapshots others) {
+        OtherSnapshots others,
+        List<String> warnings) {
     /** @param failure why the snapshot is not at that location */
     record RemoteCopy(String location, Optional<Failure> failure) {}
 
@@ -63,6 +64,8 @@ record SnapshotResult(
             Outputs.bool("uploaded", "Whether the remote copy has been read back."),
             Outputs.texts(
                     "before_data_loss", "The snapshots that are not pruned, because the revision has decreased since."),
+            Outputs.texts(
+                    "warnings", "About v2 keys, which no snapshot holds, and expired certificates of `auto-tls`."),
             Outputs.integer(
                     "of_other_hosts",
                     "The number of snapshots with this job and cluster ID that are not pruned, because they are from other hosts.")
@@ -80,7 +83,8 @@ record SnapshotResult(
                         Optional.empty(),
                         Pruning.NONE,
                         List.of(),
-                        OtherSnapshots.NONE)
+                        OtherSnapshots.NONE,
+                        List.of())
                 .fields();
     }
 
@@ -99,6 +103,7 @@ record SnapshotResult(
                 .put("remote", copy.map(RemoteCopy::location).orElse(""))
                 .put("uploaded", isUploaded())
                 .put("before_data_loss", beforeDataLoss)
+                .put("warnings", warnings)
                 .put("of_other_hosts", others.count());
         copy.flatMap(RemoteCopy::failure)
                 .ifPresent(failure -> fail(result, failure, stored.file() + " is kept, and nothing was pruned"));
@@ -123,6 +128,7 @@ record SnapshotResult(
                 + (isUploaded() ? "; copied to " + copy.orElseThrow().location : "")
                 + (pruning.deleted.isEmpty() ? "" : "; deleted " + names(pruning.deleted))
                 + others.describe().map("; kept "::concat).orElse("")
+                + warnings.stream().map("; warning: "::concat).collect(Collectors.joining())
                 + (beforeDataLoss.isEmpty()
                         ? ""
                         : "; warning: the cluster's revision has decreased, so it has lost data; kept until you delete it: "

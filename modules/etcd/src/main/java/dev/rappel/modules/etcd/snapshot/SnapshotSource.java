@@ -23,10 +23,8 @@ final class SnapshotSource {
             MemberReason.UNIT_NOT_FOUND,
             MemberReason.PROCESS_NOT_FOUND);
 
-    private static final String RESCUE_HELP =
-            "start a majority of the members; etcd-health.yml shows why they are down."
-                    + " To save the data without a quorum, stop etcd on each host and copy `member` from its data directory;"
-                    + " etcd-restore.yml accepts a copy of member/snap/db as etcd_snapshot";
+    private static final String RESCUE_HELP = "a snapshot needs a quorum, and the host of a voter that serves."
+            + " To save the data of a stopped member, copy `member` from its data directory: member/snap/db can stand in for a snapshot";
 
     private SnapshotSource() {}
 

@@ -24,6 +24,7 @@ import java.util.Optional;
  * @param minor the version of the member that it was taken from; empty without a metadata file
  * @param cluster the ID of the cluster that it was taken from; empty without a metadata file
  * @param machines those of its members' hosts; empty if they were not recorded
+ * @param omitsV2Keys whether its cluster is known to have had v2 keys
  */
 public record SnapshotSummary(
         FileContent.Local content,
@@ -35,6 +36,7 @@ public record SnapshotSummary(
         Optional<MinorVersion> minor,
         Optional<String> cluster,
         List<MachineIdentity> machines,
+        boolean omitsV2Keys,
         BackendSummary backend) {
     /**
      * Verifies and reads a snapshot.
@@ -63,6 +65,7 @@ public record SnapshotSummary(
                 MinorVersion.parse(metadata.serverVersion()),
                 metadata.cluster().filter(_ -> describesIt),
                 describesIt ? metadata.machines() : List.of(),
+                describesIt && metadata.omitsV2Keys(),
                 backend);
     }
 }

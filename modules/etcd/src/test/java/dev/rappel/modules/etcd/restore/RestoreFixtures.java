@@ -33,6 +33,7 @@ final class RestoreFixtures {
                 minor,
                 cluster,
                 List.of(),
+                false,
                 new BackendSummary(7, 7, storage, List.of(), List.of(), false, Optional.empty()));
     }
 

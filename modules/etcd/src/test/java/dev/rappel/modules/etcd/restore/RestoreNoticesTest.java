@@ -48,7 +48,8 @@ final class RestoreNoticesTest {
                                         List.of(),
                                         List.of(),
                                         new RestoredStartCheck.Result(List.of(), List.of()),
-                                        false),
+                                        false,
+                                        Optional.empty()),
                                 ModuleCall.of(args))
                         .orElseThrow()
                         .toString())

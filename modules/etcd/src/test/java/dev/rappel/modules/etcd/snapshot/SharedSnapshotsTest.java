@@ -23,7 +23,8 @@ final class SharedSnapshotsTest {
                 Optional.empty(),
                 SnapshotResult.Pruning.NONE,
                 List.of(),
-                OtherSnapshots.NONE);
+                OtherSnapshots.NONE,
+                List.of());
     }
 
     /** Returns the source of the snapshot that a second host gets if it asks while the first is at work. */

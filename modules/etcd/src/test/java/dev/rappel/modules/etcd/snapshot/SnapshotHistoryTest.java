@@ -41,7 +41,7 @@ final class SnapshotHistoryTest {
         Path file = Files.writeString(directory.resolve("etcd-" + CLUSTER + "-" + now.getEpochSecond() + ".db"), "x");
         StoredSnapshot taken = new StoredSnapshot(
                 file, "job", CLUSTER, List.of(hosts), "3.6.0", history.lossesBefore(revision), revision, now);
-        new SnapshotMetadataFile(file).write(new SnapshotFile(file, 1, ""), ClusterStates.status(1, 1), taken);
+        new SnapshotMetadataFile(file).write(new SnapshotFile(file, 1, ""), ClusterStates.status(1, 1), taken, false);
         for (StoredSnapshot old : new SnapshotRetention(1, Duration.ZERO, Map.of()).expired(history.own(), taken)) {
             old.delete();
         }

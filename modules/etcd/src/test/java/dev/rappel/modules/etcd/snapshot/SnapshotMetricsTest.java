@@ -26,7 +26,8 @@ final class SnapshotMetricsTest {
                                 Optional.of(Failure.of(Failure.Kind.FAILED, "locked")
                                         .help("turn it off"))),
                         List.of(),
-                        OtherSnapshots.NONE)
+                        OtherSnapshots.NONE,
+                        List.of())
                 .fields();
 
         assertThat(fields.fields())
@@ -51,7 +52,8 @@ final class SnapshotMetricsTest {
                         "s3:a.db", Optional.of(Failure.of(Failure.Kind.FAILED, "refused")))),
                 new SnapshotResult.Pruning(List.of("b.db"), Optional.empty()),
                 List.of("c.db"),
-                OtherSnapshots.NONE);
+                OtherSnapshots.NONE,
+                List.of());
 
         assertThat(SnapshotMetrics.of(result.fields()))
                 .map(sample -> sample.gauge().name() + sample.labels() + " " + sample.value())

@@ -14,6 +14,10 @@ public record DataDirectory(
         String path, String snapshot, double snapshotTime, long dbBytes, long freeBytes, boolean isOpen) {
     /** The raft index of the newest snapshot; 0 for none. */
     public long snapshotIndex() {
+        return indexOf(snapshot);
+    }
+
+    static long indexOf(String snapshot) {
         return snapshot.isEmpty()
                 ? 0
                 : Long.parseUnsignedLong(

@@ -64,6 +64,18 @@ public final class V2KeysCheck {
                 : OptionalLong.empty();
     }
 
+    /** Whether a member's newest raft snapshot has v2 data, or its WAL a later write of a v2 key. It need not run. */
+    public static boolean isIn(HostAccess host, String dataDirectory, String walDirectory)
+            throws Failure, InterruptedException {
+        String snapshot = SafetyQuery.of(
+                        "the raft snapshots of etcd", MemberDiscovery.text("newest-snapshot.sh"), dataDirectory)
+                .output(host)
+                .strip();
+        long index = DataDirectory.indexOf(snapshot);
+        return (!snapshot.isEmpty() && isInSnapshot(host, dataDirectory, snapshot))
+                || UnreadableWalEntries.newest(host, walDirectory, WRITE_IN_LOG, index) > index;
+    }
+
     /** Whether the raft snapshot with this file name has v2 keys, users or roles. */
     public static boolean isInSnapshot(HostAccess host, String dataDirectory, String snapshot)
             throws Failure, InterruptedException {

@@ -1,0 +1,55 @@
+package dev.rappel.modules.etcd.snapshot;
+
+import dev.rappel.engine.module.HostAccess;
+import dev.rappel.engine.text.Failure;
+import dev.rappel.modules.etcd.cluster.CertificateExpiryCheck;
+import dev.rappel.modules.etcd.cluster.MemberAccess;
+import dev.rappel.modules.etcd.cluster.MemberAccessByHost;
+import dev.rappel.modules.etcd.cluster.MemberConnector;
+import dev.rappel.modules.etcd.host.member.V2KeysCheck;
+import dev.rappel.modules.etcd.rpc.Endpoint;
+import dev.rappel.modules.etcd.rpc.MemberStatus;
+import dev.rappel.modules.etcd.version.EtcdVersions;
+import dev.rappel.modules.etcd.version.MinorVersion;
+import dev.rappel.modules.tls.ExpiringCertificate;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+
+/** What the operator must know about the member that a snapshot is taken from. */
+record SourceWarnings(boolean hasV2Keys, List<String> messages) {
+    /** Queries the host only if its version can have v2 keys, or a certificate has expired. */
+    static SourceWarnings of(HostAccess host, MemberAccessByHost connections, MemberStatus status, Endpoint endpoint)
+            throws Failure, InterruptedException {
+        List<String> messages = new ArrayList<>();
+        boolean hasV2Keys = false;
+        try {
+            hasV2Keys = MinorVersion.parse(status.version())
+                            .filter(EtcdVersions.V2_STORE::includes)
+                            .isPresent()
+                    && V2KeysCheck.isIn(
+                            host,
+                            MemberConnector.dataDir(host, connections),
+                            MemberConnector.walDir(host, connections));
+        } catch (Failure unknown) {
+            messages.add("cannot check for v2 keys, which no snapshot holds: " + unknown.getMessage());
+        }
+        if (hasV2Keys) {
+            messages.add("the cluster has v2 keys, which the snapshot does not hold: back them up separately");
+        }
+        Instant now = Instant.now();
+        if (endpoint.tls().stream()
+                .flatMap(tls -> tls.trusted().stream())
+                .anyMatch(certificate -> certificate.getNotAfter().toInstant().isBefore(now))) {
+            MemberAccess access = connections.of(host);
+            CertificateExpiryCheck.Certificates certificates = CertificateExpiryCheck.read(host, access);
+            certificates.earliest().stream()
+                    .filter(ExpiringCertificate::hasExpired)
+                    .forEach(expired -> certificates
+                            .autoTlsDirectory(expired)
+                            .ifPresent(directory -> messages.add(
+                                    expired + "; " + CertificateExpiryCheck.autoTlsHelp(directory, access.unit()))));
+        }
+        return new SourceWarnings(hasV2Keys, messages);
+    }
+}
