@@ -1,5 +1,5 @@
 # Rolls an etcd cluster back from 3.4 to 3.5, during or after a downgrade: one member at a time, leader last. Members
-# that are down go first. The cluster must have a quorum.
+# that are down go first, and together if the quorum is lost.
 #
 #   rappel run etcd-back-to-3.5.yml -i INVENTORY
 #

@@ -1,6 +1,60 @@
 # Rolls back a partial or complete downgrade by one minor version: one member at a time, leader last. Members that are
-# down go first; only a quorum needs to be up. The importing playbook sets etcd_from and etcd_to (the two minor
+# down go first, and together if the quorum is lost. The importing playbook sets etcd_from and etcd_to (the two minor
 # versions).
+
+# A stopped member of a cluster without a quorum has nothing to lose, and may be unable to start with its present version.
+- name: Regain the quorum
+  hosts: etcd
+  become: true
+  defaults: {etcd_old_archive: ""}
+  tasks:
+    - name: Check the quorum
+      etcd.quorum:
+      run_once: true
+      register: quorum
+
+    - name: Find the stopped members
+      etcd.start:
+        read_only: true
+      register: present
+      when: quorum.lost
+
+    - when: [quorum.lost, present.pid == 0]
+      block:
+        - name: Stage the stopped member's binaries
+          etcd.binary:
+            version: "{{etcd_to}}"
+            back: true
+            archive: "{{etcd_old_archive}}"
+            stage: true
+          register: staged
+
+        - name: Check the stopped member's version
+          assert:
+            that: staged.installed.startsWith(etcd_from + '.') || staged.installed.startsWith(etcd_to + '.')
+            fail_msg: "this playbook returns from {{etcd_from}} to {{etcd_to}}, but {{staged.installed}} is installed"
+
+        - name: Restore the stopped member's configuration
+          etcd.config:
+            from: "{{etcd_from}}"
+            to: "{{etcd_to}}"
+            translate: false
+
+        - name: Restore the configuration of units sharing the stopped member's binary
+          etcd.config:
+            unit: "{{item}}"
+            from: "{{etcd_from}}"
+            to: "{{etcd_to}}"
+          loop: "{{staged.shared}}"
+
+        - name: Replace the stopped member's binary
+          etcd.binary:
+            version: "{{etcd_to}}"
+            back: true
+            archive: "{{etcd_old_archive}}"
+
+        - name: Start the stopped members
+          etcd.start:
 
 - name: Before
   hosts: etcd
