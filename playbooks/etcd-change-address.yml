@@ -47,6 +47,7 @@
           name: Restart the member
           etcd.start:
             peer_urls: "{{move.peer_urls}}"
+            after_repair: "{{move.after_repair}}"
           when: move.restarts
 
 - name: Move
@@ -55,7 +56,7 @@
   defaults: {etcd_before_member: "", etcd_after_member: ""}
   strategy:
     serial: 1
-    last: etcd.is_leader
+    last: move.after_repair # the leader goes last in any case
     before: "{{etcd_before_member}}"
     after: "{{etcd_after_member}}"
   tasks:

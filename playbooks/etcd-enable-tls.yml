@@ -58,6 +58,7 @@
         - &restart
           name: Restart the member
           etcd.start:
+            after_repair: "{{tls.after_repair}}"
 
 - name: Encrypt the peer traffic
   hosts: etcd
@@ -65,7 +66,7 @@
   defaults: {etcd_before_member: "", etcd_after_member: ""}
   strategy:
     serial: 1
-    last: etcd.is_leader
+    last: tls.after_repair # the leader goes last in any case
     before: "{{etcd_before_member}}"
     after: "{{etcd_after_member}}"
   tasks:
@@ -82,6 +83,7 @@
         - name: Restart the member, and update its peer URL
           etcd.start:
             peer_urls: "{{tls.peer_urls}}"
+            after_repair: "{{tls.after_repair}}"
 
 - name: Require TLS
   hosts: etcd

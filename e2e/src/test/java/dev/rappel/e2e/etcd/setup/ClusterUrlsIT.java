@@ -79,10 +79,12 @@ final class ClusterUrlsIT {
         assertThat(runUnder(urls.load("plain/", "http", 0), roll, ENABLE_TLS))
                 .contains("https://" + urls.address("etcd1", 0) + ":2379", REQUIRE_TLS);
         urls.assertPeersAt("https", 0);
+        assertThat(urls.etcdctl("etcd1", "endpoint status --cluster")).doesNotContain("https://");
 
         assertThat(runUnder(urls.load("tls/", "https", 0), roll, ENABLE_TLS, "-e", REQUIRE_TLS))
                 .contains("connected now");
         urls.assertClientsNeedCertificates();
+        assertThat(urls.etcdctl("etcd1", "member list")).doesNotContain("http://");
 
         urls.assign(1, roll.hosts());
         assertThat(run(roll, 4, CHANGE_ADDRESS)).contains("etcd-issue-certificates.yml", "etcd-renew-certificates.yml");

@@ -188,6 +188,42 @@ final class UrlFaultsIT {
         urls.assertPeerAt("etcd2", "http", 1);
     }
 
+    @Test
+    void a_member_that_listens_where_it_is_not_listed_is_repaired_first() throws Exception {
+        TestRoll roll = plain();
+        ClusterUrls urls = new ClusterUrls(roll);
+        urls.assign(1, roll.hosts());
+        // As after a kill between its restart and the update of the member list.
+        exec(
+                roll,
+                "etcd3",
+                "sed -i '/_URLS=/s/%s:/%s:/' /etc/etcd.env; systemctl restart etcd"
+                        .formatted(urls.address("etcd3", 0), urls.address("etcd3", 1)));
+        urls.want("etcd3", urls.address("etcd3", 0));
+
+        run(roll, 0, CHANGE_ADDRESS);
+
+        urls.assertPeerAt("etcd1", "http", 1);
+        urls.assertPeerAt("etcd3", "http", 0);
+        assertThat(urls.etcdctl("etcd1", "member list")).doesNotContain(urls.address("etcd3", 1) + ":");
+    }
+
+    @Test
+    void a_serving_cluster_is_not_prepared_for_a_restore() throws Exception {
+        TestRoll roll = plain();
+        ClusterUrls urls = new ClusterUrls(roll);
+        urls.assign(1, SECOND);
+        exec(roll, "etcd2", "systemctl stop etcd");
+        assertThat(run(roll, BLOCKED, CHANGE_ADDRESS, "-l", "etcd2", "-e", "etcd_before_restore=true"))
+                .contains("without -l")
+                .doesNotContain("etcd-restore");
+
+        urls.etcdctl("etcd1", "user add root:lab; ctl user grant-role root root; ctl auth enable");
+        assertThat(run(roll, BLOCKED, CHANGE_ADDRESS, "-e", "etcd_before_restore=true"))
+                .contains("etcd_auth_user")
+                .doesNotContain("etcd-restore");
+    }
+
     /** At its new address, the second member serves but its start does not end. It fails once /run/fail exists. */
     private static void stallAtNewAddress(ClusterUrls urls) throws Exception {
         addToUnit(

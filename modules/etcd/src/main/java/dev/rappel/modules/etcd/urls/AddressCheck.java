@@ -8,6 +8,7 @@ import dev.rappel.modules.etcd.certificates.MemberCertificate;
 import dev.rappel.modules.etcd.cluster.ClusterProblem;
 import dev.rappel.modules.etcd.cluster.ClusterState;
 import dev.rappel.modules.etcd.cluster.HostRoute;
+import dev.rappel.modules.etcd.cluster.MemberAccessByHost;
 import dev.rappel.modules.etcd.config.EtcdOptions;
 import dev.rappel.modules.etcd.host.peer.PeerReachability;
 import dev.rappel.modules.etcd.host.peer.PeerUrlUpdate;
@@ -20,7 +21,8 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** Finds what would cut a member or a known client off when members move. */
-record AddressCheck(ClusterState cluster, List<AddressMove> moves) {
+record AddressCheck(
+        ClusterState cluster, List<AddressMove> moves, MemberAccessByHost connections, ClientSettings clients) {
     private static final String RENEW =
             "issue certificates with etcd-issue-certificates.yml, and install them with etcd-renew-certificates.yml";
 
@@ -50,7 +52,14 @@ record AddressCheck(ClusterState cluster, List<AddressMove> moves) {
                         client.toString(),
                         "would lose all its endpoints: " + MemberUrls.written(client.endpoints()),
                         "add the new addresses to its endpoints first, and restart it"));
+            } else if (!cluster.listed().isEmpty() && moves.stream().anyMatch(AddressMove::movesClients)) {
+                clients.unknownSettings(client).ifPresent(problems::add);
             }
+        }
+        Optional<String> endpoint = connections.of(member.host()).endpoint();
+        if (endpoint.isPresent() && move.closedListeners().contains(Endpoint.Url.parse(endpoint.get()))) {
+            problems.add(member.problem(
+                    "it would no longer listen at its etcd_endpoint", "unset etcd_endpoint for the move"));
         }
         return problems;
     }
@@ -91,8 +100,8 @@ record AddressCheck(ClusterState cluster, List<AddressMove> moves) {
         MemberUrls member = move.member();
         Optional<String> problem = uncovered(
                 member.certificate(""),
-                move.urlsAfter(MemberUrls.ADVERTISE_CLIENTS),
-                member.urls(MemberUrls.ADVERTISE_CLIENTS));
+                withOfferedTls(move.urlsAfter(MemberUrls.ADVERTISE_CLIENTS), move.urlsAfter(MemberUrls.LISTEN_CLIENTS)),
+                withOfferedTls(member.urls(MemberUrls.ADVERTISE_CLIENTS), member.urls(MemberUrls.LISTEN_CLIENTS)));
         if (problem.isEmpty()) {
             problem = uncovered(member.certificate("peer-"), move.peerUrls(), member.peerUrls());
         }
@@ -118,6 +127,13 @@ record AddressCheck(ClusterState cluster, List<AddressMove> moves) {
             }
         }
         return problem;
+    }
+
+    /** Until plain HTTP is closed, a member offers TLS without advertising it. */
+    private static List<Endpoint.Url> withOfferedTls(List<Endpoint.Url> advertised, List<Endpoint.Url> listeners) {
+        return advertised.stream()
+                .map(url -> MemberUrls.serves(listeners, List.of(url.withTls())) ? url.withTls() : url)
+                .toList();
     }
 
     private static Optional<String> uncovered(
@@ -158,9 +174,7 @@ record AddressCheck(ClusterState cluster, List<AddressMove> moves) {
                             .noneMatch(url -> url.host().equals(endpoint.host()));
             Predicate<Endpoint.Url> listens = url -> url.port() == endpoint.port() && addresses.contains(url.host());
             if (after.stream().noneMatch(listens)
-                    && (isAbandoned
-                            || move.member().urls(MemberUrls.LISTEN_CLIENTS).stream()
-                                    .anyMatch(listens))) {
+                    && (isAbandoned || move.closedListeners().stream().anyMatch(listens))) {
                 return true;
             }
         }

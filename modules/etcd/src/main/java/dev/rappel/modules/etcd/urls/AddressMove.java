@@ -1,10 +1,14 @@
 package dev.rappel.modules.etcd.urls;
 
+import dev.rappel.engine.module.Parallel;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.modules.CommaSeparated;
 import dev.rappel.modules.etcd.cluster.AddressSettings;
 import dev.rappel.modules.etcd.rpc.Endpoint;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -22,14 +26,26 @@ import java.util.stream.Collectors;
 record AddressMove(MemberUrls member, SequencedMap<String, String> options, List<Endpoint.Url> peerUrls) {
     /** @throws Failure of kind REFUSED if the host lacks an address, or it is unclear which URL is to get it */
     static AddressMove of(MemberUrls member, AddressSettings settings) throws Failure, InterruptedException {
+        return of(member, settings, name -> AddressSettings.listenAddress(member.host(), name));
+    }
+
+    /** @param listenAddress returns the host's IP address for a name */
+    static AddressMove of(MemberUrls member, AddressSettings settings, Parallel.Work<String, String> listenAddress)
+            throws Failure, InterruptedException {
         Set<String> peerHosts = Endpoint.Url.routableHosts(member.peerUrls());
+        // After a killed run, the options differ from the member list. So may an initial URL that was never updated.
+        Set<String> configuredHosts = Endpoint.Url.routableHosts(
+                MemberUrls.serves(member.urls(MemberUrls.LISTEN_PEERS), member.urls(MemberUrls.ADVERTISE_PEERS))
+                                && member.has(MemberUrls.ADVERTISE_PEERS)
+                        ? member.urls(MemberUrls.ADVERTISE_PEERS)
+                        : member.peerUrls());
         Set<String> clientHosts = Endpoint.Url.routableHosts(member.urls(MemberUrls.ADVERTISE_CLIENTS));
         Optional<String> peer = settings.address();
         boolean peerMoves = peer.filter(address -> !peerHosts.isEmpty() && !peerHosts.contains(address))
                 .isPresent();
-        // After a killed run, the options may be ahead of the member list.
-        boolean isShared =
-                clientHosts.stream().allMatch(name -> peerHosts.contains(name) || peer.equals(Optional.of(name)));
+        boolean isShared = clientHosts.stream()
+                .allMatch(name ->
+                        peerHosts.contains(name) || configuredHosts.contains(name) || peer.equals(Optional.of(name)));
         if (peerMoves && !isShared && settings.clientAddress().isEmpty()) {
             throw Failure.of(Failure.Kind.REFUSED, member.name() + " has separate addresses for peers and clients")
                     .why("peers use %s, and clients %s"
@@ -43,17 +59,23 @@ record AddressMove(MemberUrls member, SequencedMap<String, String> options, List
                 peerMoves
                         ? moved(member, "its peer URLs", member.peerUrls(), peer.get(), peerHosts)
                         : member.peerUrls());
+        Map<String, String> renames = new HashMap<>();
         if (peer.isPresent() && !peerHosts.isEmpty()) {
-            move.relocate(MemberUrls.ADVERTISE_PEERS, peer.get(), peerHosts);
-            move.relocate(MemberUrls.LISTEN_PEERS, AddressSettings.listenAddress(member.host(), peer.get()), peerHosts);
+            String listener = listenAddress.of(peer.get());
+            move.relocate(MemberUrls.ADVERTISE_PEERS, peer.get(), configuredHosts);
+            move.relocate(MemberUrls.LISTEN_PEERS, listener, configuredHosts);
+            move.abandoned(MemberUrls.ADVERTISE_PEERS, MemberUrls.LISTEN_PEERS)
+                    .forEach(old -> renames.put(old, listener));
         }
         if (client.isPresent() && !clientHosts.isEmpty()) {
-            String listener = AddressSettings.listenAddress(member.host(), client.get());
+            String listener = listenAddress.of(client.get());
             move.relocate(MemberUrls.ADVERTISE_CLIENTS, client.get(), clientHosts);
             move.relocate(MemberUrls.LISTEN_CLIENTS, listener, clientHosts);
-            move.relocate(MemberUrls.LISTEN_HTTP, listener, clientHosts);
+            move.abandoned(MemberUrls.ADVERTISE_CLIENTS, MemberUrls.LISTEN_CLIENTS)
+                    .forEach(old -> renames.put(old, listener));
+            move.whitelist(client.get());
         }
-        move.followRenames();
+        move.followRenames(renames);
         return move;
     }
 
@@ -69,12 +91,14 @@ record AddressMove(MemberUrls member, SequencedMap<String, String> options, List
     private static List<Endpoint.Url> moved(
             MemberUrls member, String what, List<Endpoint.Url> urls, String address, Set<String> old) throws Failure {
         Set<String> present = Endpoint.Url.routableHosts(urls);
-        Set<String> leaving = present.size() == 1
+        // Beside a wildcard, which also serves the new address, even a single address may be an additional listener.
+        boolean hasWildcard = urls.stream().anyMatch(url -> url.host().matches("[0:.]+"));
+        Set<String> leaving = present.size() == 1 && !hasWildcard
                 ? present
                 : present.stream().filter(old::contains).collect(Collectors.toSet());
         if (present.contains(address) && (present.size() == 1 || old.contains(address))) {
             return urls;
-        } else if (!present.isEmpty() && !present.contains(address) && leaving.size() != 1) {
+        } else if (!hasWildcard && !present.isEmpty() && !present.contains(address) && leaving.size() != 1) {
             throw Failure.of(
                             Failure.Kind.REFUSED,
                             "cannot tell which address of %s is to become %s".formatted(member.name(), address))
@@ -86,40 +110,54 @@ record AddressMove(MemberUrls member, SequencedMap<String, String> options, List
                 .toList();
     }
 
-    /** Changes the other options that name an address which the member leaves. */
-    private void followRenames() throws Failure {
-        Map<String, String> listeners = renames(MemberUrls.LISTEN_PEERS, MemberUrls.LISTEN_CLIENTS);
-        String metrics = "listen-metrics-urls";
-        if (member.urls(metrics).stream().anyMatch(url -> listeners.containsKey(url.host()))) {
-            options.put(
-                    metrics,
-                    member.rewritten(
-                            metrics, url -> List.of(url.withHost(listeners.getOrDefault(url.host(), url.host())))));
-        }
-        Map<String, String> names = renames(MemberUrls.ADVERTISE_CLIENTS);
-        List<String> whitelist = CommaSeparated.split(List.of(member.value("host-whitelist")));
-        if (whitelist.stream().anyMatch(names::containsKey)) {
-            options.put(
-                    "host-whitelist",
-                    whitelist.stream()
-                            .map(name -> names.getOrDefault(name, name))
-                            .collect(Collectors.joining(",")));
+    /** Moves the other listeners off the addresses that the member leaves, which the host may lose afterwards. */
+    private void followRenames(Map<String, String> renames) throws Failure {
+        renames.keySet().removeAll(Endpoint.Url.routableHosts(urlsAfter(MemberUrls.ADVERTISE_CLIENTS)));
+        for (String option : List.of(MemberUrls.LISTEN_HTTP, MemberUrls.LISTEN_METRICS)) {
+            if (member.urls(option).stream().anyMatch(url -> renames.containsKey(url.host()))) {
+                options.put(
+                        option,
+                        member.rewritten(
+                                option, url -> List.of(url.withHost(renames.getOrDefault(url.host(), url.host())))));
+            }
         }
     }
 
-    private Map<String, String> renames(String... urlOptions) throws Failure {
-        Map<String, String> renames = new HashMap<>();
-        for (String option : urlOptions) {
-            Set<String> before = Endpoint.Url.routableHosts(member.urls(option));
-            Set<String> after = Endpoint.Url.routableHosts(urlsAfter(option));
-            after.stream()
-                    .filter(name -> !before.contains(name))
-                    .findFirst()
-                    .ifPresent(added -> before.stream()
-                            .filter(name -> !after.contains(name))
-                            .forEach(name -> renames.put(name, added)));
+    /** The old name stays on the list, because a wildcard listener still answers there. */
+    private void whitelist(String address) throws Failure {
+        String option = "host-whitelist";
+        List<String> names = CommaSeparated.split(List.of(member.value(option)));
+        if (!names.contains(address) && !Collections.disjoint(names, abandoned(MemberUrls.ADVERTISE_CLIENTS))) {
+            options.put(option, String.join(",", names) + "," + address);
         }
-        return renames;
+    }
+
+    /** Returns the addresses that these options have now, and none of them afterwards. */
+    private Set<String> abandoned(String... urlOptions) throws Failure {
+        Set<String> before = new HashSet<>();
+        Set<String> after = new HashSet<>();
+        for (String option : urlOptions) {
+            before.addAll(Endpoint.Url.routableHosts(member.urls(option)));
+            after.addAll(Endpoint.Url.routableHosts(urlsAfter(option)));
+        }
+        before.removeAll(after);
+        return before;
+    }
+
+    /** Returns the client and metrics URLs at which the member stops listening. */
+    List<Endpoint.Url> closedListeners() throws Failure {
+        List<Endpoint.Url> closed = new ArrayList<>();
+        for (String option : List.of(MemberUrls.LISTEN_CLIENTS, MemberUrls.LISTEN_HTTP, MemberUrls.LISTEN_METRICS)) {
+            if (options.containsKey(option)) {
+                closed.addAll(member.urls(option));
+                closed.removeAll(urlsAfter(option));
+            }
+        }
+        return closed;
+    }
+
+    boolean movesClients() {
+        return options.containsKey(MemberUrls.ADVERTISE_CLIENTS) || options.containsKey(MemberUrls.LISTEN_CLIENTS);
     }
 
     List<Endpoint.Url> urlsAfter(String option) throws Failure {

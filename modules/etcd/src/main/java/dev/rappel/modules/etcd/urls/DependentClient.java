@@ -3,6 +3,7 @@ package dev.rappel.modules.etcd.urls;
 import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.value.Value;
+import dev.rappel.modules.CommaSeparated;
 import dev.rappel.modules.KeywordLines;
 import dev.rappel.modules.NameValueParser;
 import dev.rappel.modules.SafetyQuery;
@@ -29,9 +30,15 @@ import org.yaml.snakeyaml.error.YAMLException;
  * An API server or a Patroni on a member's host, and how it connects to etcd.
  *
  * @param certificate the path of its client certificate
+ * @param newerFile a file that these settings were read from, and that has changed since the client started
  */
 public record DependentClient(
-        String name, String host, List<Endpoint.Url> endpoints, Optional<String> certificate, Usage usage) {
+        String name,
+        String host,
+        List<Endpoint.Url> endpoints,
+        Optional<String> certificate,
+        Usage usage,
+        Optional<String> newerFile) {
     private static final String SCRIPT = ProcessFinder.SCRIPT + ScriptFactory.text(DependentClient.class, "clients.sh");
 
     /**
@@ -61,13 +68,20 @@ public record DependentClient(
     static List<DependentClient> parse(String host, KeywordLines lines) throws Failure {
         List<DependentClient> clients = new ArrayList<>();
         Map<String, String> flags = NameValueParser.pairs(lines.all("apiserver"));
-        if (flags.containsKey("etcd-servers")) {
+        // Each override, RESOURCE#URL;URL, has a connection of its own.
+        Stream<String> overrides =
+                CommaSeparated.split(List.of(flags.getOrDefault("etcd-servers-overrides", ""))).stream()
+                        .map(override ->
+                                override.substring(override.indexOf('#') + 1).replace(';', ','));
+        for (String servers : Stream.concat(Stream.ofNullable(flags.get("etcd-servers")), overrides)
+                .toList()) {
             clients.add(new DependentClient(
                     "the API server",
                     host,
-                    urls(flags.get("etcd-servers"), "http"),
+                    urls(servers, "http"),
                     Optional.ofNullable(flags.get("etcd-certfile")),
-                    new Usage(true, Optional.empty(), Optional.empty(), Optional.empty())));
+                    new Usage(true, Optional.empty(), Optional.empty(), Optional.empty()),
+                    Optional.empty()));
         }
         Map<String, Map<String, String>> settingsByPid = new TreeMap<>();
         for (String line : lines.all("patroni")) {
@@ -80,7 +94,9 @@ public record DependentClient(
                     .computeIfAbsent(fields[0], _ -> new HashMap<>())
                     .put(fields[1].toLowerCase(Locale.ROOT), fields[2]);
         }
-        for (Map<String, String> settings : settingsByPid.values()) {
+        Map<String, String> newerFiles = NameValueParser.pairs(lines.all("newer"));
+        for (Map.Entry<String, Map<String, String>> process : settingsByPid.entrySet()) {
+            Map<String, String> settings = process.getValue();
             // Patroni takes the first of these that is set.
             Optional<String> endpoints = Stream.of("proxy", "url", "hosts", "host")
                     .flatMap(key -> Stream.ofNullable(settings.get(key)))
@@ -91,7 +107,8 @@ public record DependentClient(
                         host,
                         urls(endpoints.get(), settings.getOrDefault("protocol", "http")),
                         Optional.ofNullable(settings.get("cert")),
-                        Usage.ofPatroni(settings)));
+                        Usage.ofPatroni(settings),
+                        Optional.ofNullable(newerFiles.get(process.getKey()))));
             }
         }
         return clients;

@@ -19,6 +19,7 @@ import dev.rappel.modules.etcd.host.member.HostProblem;
 import dev.rappel.modules.etcd.host.member.Member;
 import dev.rappel.modules.etcd.host.member.MemberDiscovery;
 import dev.rappel.modules.etcd.host.member.SystemdUnit;
+import dev.rappel.modules.etcd.host.peer.PeerUrlCheck;
 import dev.rappel.modules.etcd.host.peer.PeerUrlUpdate;
 import dev.rappel.modules.etcd.rpc.Endpoint;
 import dev.rappel.modules.etcd.rpc.ListedMember;
@@ -32,6 +33,7 @@ import java.util.SequencedMap;
 import java.util.SequencedSet;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The options of one member, and its entry in the member list.
@@ -41,6 +43,7 @@ import java.util.stream.Collectors;
 record MemberUrls(HostAccess host, Member member, Optional<ListedMember> entry) {
     static final String LISTEN_CLIENTS = "listen-client-urls";
     static final String LISTEN_HTTP = "listen-client-http-urls";
+    static final String LISTEN_METRICS = "listen-metrics-urls";
     static final String ADVERTISE_CLIENTS = "advertise-client-urls";
     static final String LISTEN_PEERS = "listen-peer-urls";
     static final String ADVERTISE_PEERS = "initial-advertise-peer-urls";
@@ -125,6 +128,11 @@ record MemberUrls(HostAccess host, Member member, Optional<ListedMember> entry) 
         return Endpoint.Url.allIn(value(option));
     }
 
+    List<Endpoint.Url> clientListeners() throws Failure {
+        return Stream.concat(urls(LISTEN_CLIENTS).stream(), urls(LISTEN_HTTP).stream())
+                .toList();
+    }
+
     /** Returns its peer URLs as the cluster has them, or as it is configured if that is unknown. */
     List<Endpoint.Url> peerUrls() throws Failure {
         return entry.isPresent()
@@ -181,10 +189,14 @@ record MemberUrls(HostAccess host, Member member, Optional<ListedMember> entry) 
                 .flatMap(certificate -> key.map(own -> new MemberCertificate(certificate, own)));
     }
 
+    /** Whether its peer URL no longer leads to its host. */
+    boolean hasLostAddress() throws Failure, InterruptedException {
+        return HostRoute.to(host, peerUrls().getFirst().host()).stream().noneMatch(HostRoute::local);
+    }
+
     /** Whether a client on the given host reaches this member at an endpoint. */
     boolean isReachedAt(Endpoint.Url endpoint, HostAccess from) throws Failure, InterruptedException {
-        if (urls(LISTEN_CLIENTS).stream().noneMatch(url -> url.port() == endpoint.port())
-                && urls(LISTEN_HTTP).stream().noneMatch(url -> url.port() == endpoint.port())) {
+        if (clientListeners().stream().noneMatch(url -> url.port() == endpoint.port())) {
             return false;
         } else if (urls(ADVERTISE_CLIENTS).stream()
                 .anyMatch(url -> !Endpoint.isLocal(url.host()) && url.host().equals(endpoint.host()))) {
@@ -198,6 +210,11 @@ record MemberUrls(HostAccess host, Member member, Optional<ListedMember> entry) 
             }
         }
         return false;
+    }
+
+    static boolean serves(List<Endpoint.Url> listeners, List<Endpoint.Url> urls) {
+        return PeerUrlCheck.serves(
+                written(listeners), urls.stream().map(Endpoint.Url::written).toList());
     }
 
     static String written(List<Endpoint.Url> urls) {

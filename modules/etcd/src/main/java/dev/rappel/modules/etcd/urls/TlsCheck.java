@@ -7,11 +7,17 @@ import dev.rappel.engine.value.VersionNumber;
 import dev.rappel.modules.etcd.certificates.MemberCertificate;
 import dev.rappel.modules.etcd.cluster.ClusterProblem;
 import dev.rappel.modules.etcd.cluster.ClusterState;
+import dev.rappel.modules.etcd.cluster.CommonName;
+import dev.rappel.modules.etcd.cluster.MemberAccessByHost;
+import dev.rappel.modules.etcd.cluster.MemberConnector;
 import dev.rappel.modules.etcd.config.EtcdOptions;
 import dev.rappel.modules.etcd.host.peer.PeerUrlUpdate;
+import dev.rappel.modules.etcd.rpc.AuthStatus;
 import dev.rappel.modules.etcd.rpc.Endpoint;
+import dev.rappel.modules.etcd.rpc.EtcdClient;
 import dev.rappel.modules.etcd.version.EtcdVersions;
 import dev.rappel.modules.tls.CertificateChainCheck;
+import java.security.cert.X509Certificate;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -23,7 +29,15 @@ import java.util.SequencedMap;
  *
  * @param closes whether this run closes plain HTTP
  */
-record TlsCheck(ClusterState cluster, SequencedMap<MemberUrls, TlsSteps> steps, boolean closes) {
+record TlsCheck(
+        ClusterState cluster,
+        SequencedMap<MemberUrls, TlsSteps> steps,
+        boolean closes,
+        MemberAccessByHost connections,
+        ClientSettings clients) {
+    private static final String CLIENT_AUTH = "1.3.6.1.5.5.7.3.2";
+    private static final String RECONFIGURE =
+            "give it https:// endpoints, ca.pem and a client certificate first, and restart it";
     private static final String REISSUE = "issue it with etcd-issue-certificates.yml";
 
     /** Returns what rules the member out, whatever its certificates are. */
@@ -72,7 +86,16 @@ record TlsCheck(ClusterState cluster, SequencedMap<MemberUrls, TlsSteps> steps, 
             ofCertificate(member, side).ifPresent(problems::add);
         }
         for (DependentClient client : closes ? DependentClient.on(member.host()) : List.<DependentClient>of()) {
-            ofClient(member, client).ifPresent(problems::add);
+            ofClient(member, client).or(() -> clients.unknownSettings(client)).ifPresent(problems::add);
+        }
+        Optional<String> endpoint = connections.of(member.host()).endpoint();
+        if (closes && endpoint.isPresent()) {
+            Endpoint.Url url = Endpoint.Url.parse(endpoint.get());
+            if (!url.tls() && member.isReachedAt(url, member.host())) {
+                problems.add(member.problem(
+                        "its etcd_endpoint uses plain HTTP, so Rappel would be locked out",
+                        "change etcd_endpoint to https://, or unset it"));
+            }
         }
         return problems;
     }
@@ -99,12 +122,12 @@ record TlsCheck(ClusterState cluster, SequencedMap<MemberUrls, TlsSteps> steps, 
     private Optional<String> asServer(MemberUrls member, MemberCertificate certificate)
             throws Failure, InterruptedException {
         // Clients of an existing TLS listener may use other names than the advertised ones.
-        List<String> names = TlsSteps.offersTls(member)
-                ? List.of()
-                : member.urls(MemberUrls.ADVERTISE_CLIENTS).stream()
-                        .map(Endpoint.Url::host)
-                        .filter(name -> !name.matches("[0:.]+"))
-                        .toList();
+        boolean offers = TlsSteps.offersTls(member);
+        List<String> names = member.urls(MemberUrls.ADVERTISE_CLIENTS).stream()
+                .filter(url -> !offers || (closes && !url.tls() && !Endpoint.isLocal(url.host())))
+                .map(Endpoint.Url::host)
+                .filter(name -> !name.matches("[0:.]+"))
+                .toList();
         // Once it requires client certificates, its own HTTP gateway and Rappel log in with this one.
         boolean logsIn = stepsOf(member).requireTls().containsKey("trusted-ca-file") && !member.has("client-cert-file");
         return certificate.problem(logsIn ? stepsOf(member).cas(member, "trusted-ca-file") : List.of(), names, logsIn);
@@ -134,28 +157,53 @@ record TlsCheck(ClusterState cluster, SequencedMap<MemberUrls, TlsSteps> steps, 
                 if (stepsOf(member).requireTls().isEmpty() || !member.isReachedAt(endpoint, on.host())) {
                     continue;
                 }
-                Optional<PemReader> certificate = client.certificate().isEmpty()
-                        ? Optional.empty()
-                        : on.pemAt(client.certificate().get());
-                Optional<String> why = Optional.empty();
-                if (!endpoint.tls()) {
-                    why = Optional.of("it uses " + endpoint.written());
-                } else if (client.certificate().isEmpty()) {
-                    why = Optional.of("it has no client certificate");
-                } else if (certificate.isPresent()
-                        && !CertificateChainCheck.of(
-                                certificate.get().certificates(),
-                                stepsOf(member).cas(member, "trusted-ca-file"))) {
-                    why = Optional.of(certificate.get().name() + " is signed by another CA");
-                }
-                if (why.isPresent()) {
-                    return why.map(text -> new ClusterProblem(
-                            client.toString(),
-                            "would be locked out: " + text,
-                            "give it https:// endpoints, ca.pem and a client certificate first, and restart it"));
+                Optional<ClusterProblem> problem = atEndpoint(on, client, endpoint, member);
+                if (problem.isPresent()) {
+                    return problem;
                 }
             }
         }
         return Optional.empty();
+    }
+
+    private Optional<ClusterProblem> atEndpoint(
+            MemberUrls on, DependentClient client, Endpoint.Url endpoint, MemberUrls member)
+            throws Failure, InterruptedException {
+        if (!endpoint.tls()) {
+            return lockedOut(client, "it uses " + endpoint.written(), RECONFIGURE);
+        } else if (client.certificate().isEmpty()) {
+            return lockedOut(client, "it has no client certificate", RECONFIGURE);
+        }
+        Optional<PemReader> file = on.pemAt(client.certificate().get());
+        if (file.isEmpty()) {
+            return Optional.empty(); // It may exist only in the client's container.
+        }
+        List<X509Certificate> chain = file.get().certificates();
+        if (!CertificateChainCheck.of(chain, stepsOf(member).cas(member, "trusted-ca-file"), CLIENT_AUTH)) {
+            return lockedOut(
+                    client,
+                    file.get().name() + " is signed by another CA, has expired, or is not valid for clients",
+                    RECONFIGURE);
+        }
+        return !client.usage().grpc()
+                        && !CommonName.of(chain.getFirst().getSubjectX500Principal())
+                                .isEmpty()
+                        && hasAuthentication(member)
+                ? lockedOut(
+                        client,
+                        file.get().name()
+                                + " has a common name, which etcd's HTTP gateway rejects while authentication is enabled",
+                        "give it a client certificate without a common name")
+                : Optional.empty();
+    }
+
+    private boolean hasAuthentication(MemberUrls member) throws Failure, InterruptedException {
+        try (EtcdClient rpc = MemberConnector.open(cluster.voterHost(member.host()), connections)) {
+            return rpc.authStatus() == AuthStatus.ON;
+        }
+    }
+
+    private static Optional<ClusterProblem> lockedOut(DependentClient client, String why, String help) {
+        return Optional.of(new ClusterProblem(client.toString(), "would be locked out: " + why, help));
     }
 }

@@ -14,12 +14,9 @@ import dev.rappel.engine.value.ExampleValue;
 import dev.rappel.engine.value.FlattenedRecord;
 import dev.rappel.engine.value.Value;
 import dev.rappel.engine.value.ValueType;
-import dev.rappel.modules.Failures;
 import dev.rappel.modules.Outputs;
 import dev.rappel.modules.ReadOnlyModule;
 import dev.rappel.modules.ResultBuilder;
-import dev.rappel.modules.SafetyQuery;
-import dev.rappel.modules.ScriptFactory;
 import dev.rappel.modules.etcd.cluster.ClusterHealthCheck;
 import dev.rappel.modules.etcd.cluster.ClusterProblem;
 import dev.rappel.modules.etcd.cluster.ClusterState;
@@ -39,7 +36,8 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.SequencedMap;
-import java.util.stream.Stream;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /** Computes and checks the steps that give a host's member TLS. */
 public record TlsPlanModule(MemberDiscovery discovery)
@@ -64,14 +62,22 @@ public record TlsPlanModule(MemberDiscovery discovery)
             @ExampleValue("true")
             boolean requireTls,
 
+            @FlattenedRecord ClientSettings clients,
+
             @FlattenedRecord MemberAccess access) {}
 
     /**
      * @param offers whether the first roll has anything left to do on this host
      * @param closes whether the last roll has
-     * @param clients the connected clients, if plain HTTP is about to be closed
+     * @param clients what clients lose, if plain HTTP is about to be closed
      */
-    record State(TlsSteps steps, boolean offers, boolean closes, String endpoints, Optional<String> clients) {}
+    record State(
+            TlsSteps steps,
+            boolean offers,
+            boolean afterRepair,
+            boolean closes,
+            String endpoints,
+            Optional<String> clients) {}
 
     public static final ModuleSpec<Arguments> SPEC = ModuleSpec.of("etcd.tls_plan", Arguments.class, """
                     Returns the files and options that give the host's member TLS, in three rolls. It checks the certificates \
@@ -94,6 +100,7 @@ public record TlsPlanModule(MemberDiscovery discovery)
                     new DeclaredOutput(
                             "encrypt_peers", OPTIONS, "Its options: the member listens for peers on HTTPS only."),
                     Outputs.text("peer_urls", "Its `peer_urls`."),
+                    IsolatedMembers.AFTER_REPAIR,
                     Outputs.bool("closes", "Whether the third roll has work on this host."),
                     new DeclaredOutput("require_tls", OPTIONS, "Its options: clients need TLS and a certificate."),
                     Outputs.text(
@@ -137,8 +144,16 @@ public record TlsPlanModule(MemberDiscovery discovery)
                 members.stream().allMatch(member -> call.on(member.name()).requireTls());
         List<ClusterProblem> problems =
                 new ArrayList<>(cluster.listed().isEmpty() ? ClusterHealthCheck.findings(cluster) : List.of());
+        IsolatedMembers isolated = IsolatedMembers.of(host, connections, cluster);
         for (MemberUrls member : members) {
             TlsCheck.ofSetup(member, closes).ifPresent(problems::add);
+            isolated.unrepaired(
+                            member,
+                            member.urls(MemberUrls.LISTEN_PEERS).stream()
+                                    .map(Endpoint.Url::withTls)
+                                    .toList(),
+                            TlsSteps.securedPeerUrls(member))
+                    .ifPresent(problems::add);
         }
         refuse(problems);
         SequencedMap<MemberUrls, TlsSteps> steps = new LinkedHashMap<>();
@@ -146,11 +161,20 @@ public record TlsPlanModule(MemberDiscovery discovery)
             steps.put(
                     member, TlsSteps.of(member, members, call.on(member.name()).certificates(), closes));
         }
-        refuse(new TlsCheck(cluster, steps, closes).problems());
+        refuse(new TlsCheck(cluster, steps, closes, connections, call.args().clients()).problems());
         String endpoints = closes ? "" : endpointsToMoveTo(members);
+        Set<String> encrypting = steps.entrySet().stream()
+                .filter(entry -> entry.getValue().encrypts())
+                .map(entry -> entry.getKey().name())
+                .collect(Collectors.toSet());
         Map<String, State> states = new HashMap<>();
         for (Map.Entry<MemberUrls, TlsSteps> entry : steps.entrySet()) {
-            states.put(entry.getKey().name(), state(entry.getKey(), entry.getValue(), closes, endpoints));
+            MemberUrls member = entry.getKey();
+            // A start and the first roll precede any repair.
+            boolean afterRepair = member.member().process().isPresent()
+                    && entry.getValue().offer().isEmpty()
+                    && isolated.areRepairedBefore(member.name(), encrypting);
+            states.put(member.name(), state(member, entry.getValue(), afterRepair, closes, endpoints));
         }
         return states;
     }
@@ -161,7 +185,7 @@ public record TlsPlanModule(MemberDiscovery discovery)
         }
     }
 
-    private static State state(MemberUrls member, TlsSteps steps, boolean closes, String endpoints)
+    private static State state(MemberUrls member, TlsSteps steps, boolean afterRepair, boolean closes, String endpoints)
             throws Failure, InterruptedException {
         // A run that was killed may have written a roll's options without restarting the member.
         boolean isPending =
@@ -171,10 +195,11 @@ public record TlsPlanModule(MemberDiscovery discovery)
         boolean isClosing = closes && (isPending || !steps.requireTls().isEmpty());
         return new State(
                 steps,
-                !steps.offer().isEmpty() || (isPending && !awaitsPeerUrl && !closes),
+                !steps.offer().isEmpty() || (isPending && !awaitsPeerUrl && !afterRepair && !closes),
+                afterRepair,
                 isClosing,
                 endpoints,
-                isClosing ? Optional.of(connectedClients(member)) : Optional.empty());
+                isClosing ? Optional.of(ClosingNotice.of(member)) : Optional.empty());
     }
 
     private static String endpointsToMoveTo(List<MemberUrls> members) throws Failure {
@@ -186,34 +211,6 @@ public record TlsPlanModule(MemberDiscovery discovery)
                 ? ""
                 : MemberUrls.written(
                         urls.stream().map(Endpoint.Url::withTls).distinct().toList());
-    }
-
-    private static String connectedClients(MemberUrls member) throws Failure, InterruptedException {
-        String[] ports = Stream.concat(
-                        member.urls(MemberUrls.LISTEN_CLIENTS).stream(), member.urls(MemberUrls.LISTEN_HTTP).stream())
-                .map(url -> Integer.toString(url.port()))
-                .distinct()
-                .toArray(String[]::new);
-        List<String> clients;
-        try {
-            clients = SafetyQuery.of(
-                            "which clients are connected",
-                            ScriptFactory.text(TlsPlanModule.class, "connected.sh"),
-                            ports)
-                    .lines(member.host());
-        } catch (Failure unknown) {
-            Failures.throwIfUnreachable(unknown);
-            return unknown.getMessage() + "; clients are locked out unless they use TLS and a client certificate";
-        }
-        List<String> addresses = clients.stream()
-                .map(address -> address.replaceAll("[\\[\\]]|::ffff:", ""))
-                .distinct()
-                .sorted()
-                .toList();
-        return addresses.isEmpty()
-                ? "no client is connected now"
-                : "connected now, and locked out unless they use TLS and a client certificate: "
-                        + String.join(", ", addresses);
     }
 
     @Override
@@ -228,9 +225,8 @@ public record TlsPlanModule(MemberDiscovery discovery)
                 .put("files", MemberUrls.asResult(steps.files()))
                 .put("offers", state.offers())
                 .put("offer", MemberUrls.asResult(steps.offer()))
-                .put(
-                        "encrypts",
-                        !steps.encryptPeers().isEmpty() || !steps.peerUrls().isEmpty())
+                .put("encrypts", steps.encrypts())
+                .put("after_repair", state.afterRepair())
                 .put("encrypt_peers", MemberUrls.asResult(steps.encryptPeers()))
                 .put("peer_urls", steps.peerUrls())
                 .put("closes", state.closes())

@@ -53,12 +53,19 @@ record TlsSteps(
         return steps;
     }
 
-    private static List<Endpoint.Url> securedPeerUrls(MemberUrls member) throws Failure {
+    static List<Endpoint.Url> securedPeerUrls(MemberUrls member) throws Failure {
         return member.peerUrls().stream().map(Endpoint.Url::withTls).distinct().toList();
     }
 
+    /** Whether its clients can move to TLS: it advertises that, or has it wherever other hosts can connect. */
     static boolean offersTls(MemberUrls member) throws Failure {
-        return member.urls(MemberUrls.LISTEN_CLIENTS).stream().anyMatch(Endpoint.Url::tls);
+        List<Endpoint.Url> listeners = member.urls(MemberUrls.LISTEN_CLIENTS);
+        return listeners.stream().anyMatch(Endpoint.Url::tls)
+                && (member.urls(MemberUrls.ADVERTISE_CLIENTS).stream().anyMatch(Endpoint.Url::tls)
+                        || listeners.stream()
+                                .filter(url -> !url.host().matches("localhost|127\\..*|::1"))
+                                .map(Endpoint.Url::withTls)
+                                .allMatch(listeners::contains));
     }
 
     private void addOffer(MemberUrls member, LocalCertificateDirectory local) throws Failure, InterruptedException {
@@ -73,9 +80,10 @@ record TlsSteps(
         if (!member.has("peer-trusted-ca-file")) {
             offer.put("peer-trusted-ca-file", installCa(member, local, "peer-ca.pem"));
         }
-        for (String option : offersTls(member) ? List.<String>of() : CLIENT_OPTIONS) {
-            // etcd tells the two schemes apart on one port. Plain HTTP stays first, for clients that take the first
-            // URL.
+        // HTTPS is not advertised yet: clients that read the member list would dial it without the CA.
+        for (String option :
+                offersTls(member) ? List.<String>of() : List.of(MemberUrls.LISTEN_CLIENTS, MemberUrls.LISTEN_HTTP)) {
+            // etcd tells the two schemes apart on one port.
             List<Endpoint.Url> urls = member.urls(option);
             String added = MemberUrls.written(urls.stream()
                     .map(Endpoint.Url::withTls)
@@ -144,7 +152,11 @@ record TlsSteps(
         return file.isEmpty() ? List.of() : file.get().certificates();
     }
 
+    boolean encrypts() {
+        return !encryptPeers.isEmpty() || !peerUrls.isEmpty();
+    }
+
     boolean isEmpty() {
-        return offer.isEmpty() && encryptPeers.isEmpty() && peerUrls.isEmpty() && requireTls.isEmpty();
+        return offer.isEmpty() && !encrypts() && requireTls.isEmpty();
     }
 }

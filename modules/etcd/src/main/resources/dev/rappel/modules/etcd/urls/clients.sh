@@ -4,7 +4,8 @@
 #   apiserver NAME=VALUE   an etcd flag of the API server
 #   patroni PID BASE64     a configuration file of a Patroni process
 #   variable PID NAME=VALUE   one of that process's variables about etcd
-need grep head tr sed base64
+#   newer PID=PATH         a file that has changed since that process started
+need grep head tr sed base64 stat date
 server=$(processes kube-apiserver | head -n 1)
 if [ -n "$server" ]; then
   flags_of "${server% *}"
@@ -18,8 +19,18 @@ grep -ls 'patron[i]' /proc/[0-9]*/cmdline | while read -r cmdline; do
   case $config in /*) path=$process/root$config ;; *) path=$process/cwd/$config ;; esac
   [ -n "$config" ] || path=
   for file in ${path:+"$path" "$path"/*.yml "$path"/*.yaml}; do
-    if [ -f "$file" ]; then echo "patroni $pid $(base64 <"$file" | tr -d '\n')"; fi
+    [ -f "$file" ] || continue
+    echo "patroni $pid $(base64 <"$file" | tr -d '\n')"
+    started=$(start_of "$pid")
+    # A symlink may have been switched. The extra second is for a wrapper that writes the file, and then becomes Patroni.
+    for changed in "$(stat -c %Z -- "$file")" "$(stat -L -c %Z -- "$file")"; do
+      [ "$changed" -le $((${started%.*} + 1)) ] || echo "newer $pid=$config${file#"$path"}"
+    done
   done
+  if [ -z "$config" ]; then
+    inline=$(tr '\n\0' '\001\n' <"$process/environ" | sed -n 's/^PATRONI_CONFIGURATION=//p' | tr '\001' '\n' | base64 | tr -d '\n')
+    [ -z "$inline" ] || echo "patroni $pid $inline"
+  fi
   tr '\0' '\n' <"$process/environ" | sed -n "s/^PATRONI_ETCD3\{0,1\}_\(HOSTS\{0,1\}\|URL\|PROXY\|PROTOCOL\|CERT\|USERNAME\|PASSWORD\)=/variable $pid \1=/p
     s/^PATRONI_\(NAMESPACE\|SCOPE\)=/variable $pid \1=/p"
 done 2>/dev/null

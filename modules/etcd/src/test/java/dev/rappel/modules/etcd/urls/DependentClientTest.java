@@ -6,6 +6,7 @@ import dev.rappel.modules.KeywordLines;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.List;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -29,5 +30,26 @@ final class DependentClientTest {
         assertThat(clients)
                 .map(client -> MemberUrls.written(client.endpoints()))
                 .containsExactly(endpoints);
+    }
+
+    @Test
+    void a_patroni_that_is_older_than_its_file_has_unknown_settings() throws Exception {
+        List<DependentClient> clients = DependentClient.parse(
+                "db1", KeywordLines.parse("variable 7 HOST=a\nnewer 7=/p.yml\nvariable 8 HOST=a"));
+
+        assertThat(clients)
+                .map(client -> new ClientSettings(false).unknownSettings(client).isPresent())
+                .containsExactly(true, false);
+        assertThat(new ClientSettings(true).unknownSettings(clients.getFirst())).isEmpty();
+    }
+
+    @Test
+    void each_override_of_an_api_server_is_a_client() throws Exception {
+        String lines =
+                "apiserver etcd-servers=https://a:1\napiserver etcd-servers-overrides=/events#http://a:1;http://b:1";
+
+        assertThat(DependentClient.parse("db1", KeywordLines.parse(lines)))
+                .map(client -> MemberUrls.written(client.endpoints()))
+                .containsExactly("https://a:1", "http://a:1,http://b:1");
     }
 }

@@ -223,7 +223,7 @@ public final class PeerConnections {
                         new ClusterProblem(
                                 name,
                                 "the member is serving, but new peer connections fail (" + describe(evidence) + ")",
-                                "fix this member first (use -l " + name + " if it needs a restart): " + help(host)));
+                                "repair this member first: " + help(host)));
             }
         }
         return isolated;

@@ -51,6 +51,12 @@ public record MemberRestartArguments(
         @ExampleValue("https://10.0.0.14:2380")
         String peerUrls,
 
+        @Doc(
+                "`true`: an earlier restart in the playbook repairs the members whose peer connections fail, so they do not block the plan. The run still checks them.")
+        @DefaultValue("false")
+        @ExampleValue("true")
+        boolean afterRepair,
+
         @FlattenedRecord Waivers waivers,
         @FlattenedRecord MemberAccess access)
         implements WithMemberAccess {
@@ -63,7 +69,7 @@ public record MemberRestartArguments(
             Optional<Duration> quorumTimeout,
             Optional<String> alarms,
             MemberAccess access) {
-        this(deadline, readOnly, always, quorumTimeout, alarms, "", Waivers.NONE, access);
+        this(deadline, readOnly, always, quorumTimeout, alarms, "", false, Waivers.NONE, access);
     }
 
     public List<String> wantedPeerUrls() {

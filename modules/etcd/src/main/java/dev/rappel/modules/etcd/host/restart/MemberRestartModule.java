@@ -238,7 +238,7 @@ public final class MemberRestartModule implements DisruptingModule<MemberRestart
             return new Change.None<>();
         }
 
-        if (state.denial().isPresent()) {
+        if (state.denial().isPresent() && !call.args().afterRepair()) {
             RestartNeed.Denial denial = state.denial().get();
             return new Change.Blocked<>(
                     denial.problem().what(), denial.problem().help(), denial.lifted());
