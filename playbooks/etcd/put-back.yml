@@ -142,7 +142,9 @@
         from: "{{etcd_from}}"
         to: "{{etcd_to}}"
         translate: "{{etcd.answers}}" # if the member is down, the version its options were written for is unknown
-      when: "!etcd.answers || etcd.version.minor == version(etcd_from).minor || before.fresh == false"
+      when:
+        - &pending "!quorum.lost || present.pid != 0" # the first play has not rolled it back
+        - "!etcd.answers || etcd.version.minor == version(etcd_from).minor || before.fresh == false"
 
     - name: Restore the previous configuration of units sharing the binary
       etcd.config:
@@ -150,12 +152,14 @@
         from: "{{etcd_from}}"
         to: "{{etcd_to}}"
       loop: "{{binary.shared}}"
+      when: *pending
 
     - name: Replace the binary
       etcd.binary:
         version: "{{etcd_to}}"
         back: true
         archive: "{{etcd_old_archive}}"
+      when: *pending
 
     - name: Check whether a restart is needed
       etcd.start:
