@@ -70,6 +70,7 @@ record Damage(String name, List<String> scripts, List<Integer> extents, Set<Trai
             of("expired-peer", "expire peer"),
             atStart("expired-peer-restarted", "expire peer"),
             of("expired-and-stopped", "halt; expire peer; expire server"),
+            of("expired-without-key", "expire peer; expire server").with(Trait.PERMANENT),
             of("expired-ca", "expire_ca").on(3),
             // Data.
             of("wiped", "halt; rm -r $data/member").with(Trait.DESTROYS_DATA),

@@ -21,6 +21,10 @@ import java.util.stream.Stream;
 
 /** The rules of a {@link Diagnosis} for a cluster that Rappel cannot see whole. */
 record AccessRemedies(ClusterEvidence evidence) {
+    private static final String ISSUE = "etcd-issue-certificates.yml";
+    private static final String RENEW = "etcd-renew-certificates.yml";
+    private static final String NEW_CA = "All members will restart at once, and clients will need the new CA";
+
     /** If some members accept the login, the fault is with the others. */
     List<Remedy> login() {
         ClusterState cluster = evidence.cluster();
@@ -111,30 +115,44 @@ record AccessRemedies(ClusterEvidence evidence) {
         if (files.isEmpty()) {
             return List.of();
         }
+
         boolean ca = files.stream().anyMatch(HostEvidence.ExpiredFile::isCa);
-        String issue = "etcd-issue-certificates.yml";
-        Remedy.RunsPlaybook issuing = ca
-                ? run(issue, "etcd_rotate_ca=true")
-                : run(
-                        issue,
-                        List.of("etcd_ca_cert=CA_CERT", "etcd_ca_key=CA_KEY"),
-                        List.of(
-                                new RollbackRecipe.Input("CA_CERT", "the certificate of the members' CA"),
-                                new RollbackRecipe.Input(
-                                        "CA_KEY",
-                                        "its key; omit both if Rappel has created the CA in this directory")));
-        return List.of(repair(
-                names(hosts),
-                "expired: "
-                        + list(files.stream()
-                                .map(HostEvidence.ExpiredFile::path)
-                                .distinct()
-                                .toList())
-                        + (ca ? ". All members will restart at once, and clients will need the new CA" : ""),
-                Stream.of(issuing, run("etcd-renew-certificates.yml"))
-                        .map(step -> evidence.reach().unreachable().isEmpty()
-                                ? step
-                                : step.limitedTo(names(evidence.hosts())))
-                        .toList()));
+        String finding = "expired: "
+                + list(files.stream()
+                        .map(HostEvidence.ExpiredFile::path)
+                        .distinct()
+                        .toList()) + (ca ? ". " + NEW_CA : "");
+        if (!hosts.stream().allMatch(host -> host.controls().canIssue())) {
+            var directory = new RollbackRecipe.Input(
+                    "NEW_FILES", "a directory with the new certificates and keys, in a subdirectory for each host");
+            return List.of(repair(
+                    names(hosts),
+                    finding,
+                    onReachable(run(RENEW, List.of("etcd_certificates=NEW_FILES"), List.of(directory)))));
+        }
+        Remedy.RunsPlaybook withNewCa = run(ISSUE, "etcd_rotate_ca=true");
+        if (ca) {
+            return List.of(repair(names(hosts), finding, onReachable(withNewCa, run(RENEW))));
+        }
+        Remedy.RunsPlaybook withSameCa = run(
+                ISSUE,
+                List.of("etcd_ca_cert=CA_CERT", "etcd_ca_key=CA_KEY"),
+                List.of(
+                        new RollbackRecipe.Input("CA_CERT", "the certificate of the members' CA"),
+                        new RollbackRecipe.Input(
+                                "CA_KEY", "its key; omit both if Rappel has created the CA in this directory")));
+        return List.of(
+                repair(names(hosts), finding, onReachable(withSameCa, run(RENEW))),
+                fallback(
+                        "the CA's key is lost for good. " + NEW_CA,
+                        onReachable(withNewCa, run(RENEW, "etcd_replace_ca_at_once=true"))));
+    }
+
+    private List<Remedy.RunsPlaybook> onReachable(Remedy.RunsPlaybook... playbooks) {
+        return Stream.of(playbooks)
+                .map(playbook -> evidence.reach().unreachable().isEmpty()
+                        ? playbook
+                        : playbook.limitedTo(names(evidence.hosts())))
+                .toList();
     }
 }

@@ -20,6 +20,7 @@ final class Actions {
             "etcd_compare_hashes",
             "etcd_drop_old_authority",
             "etcd_remove",
+            "etcd_replace_ca_at_once",
             "etcd_require_tls",
             "etcd_restart_all",
             "etcd_rotate_ca",

@@ -49,9 +49,17 @@ public record HostEvidence(
      * @param artifact its binary or image
      * @param kept the minor versions that a version change has kept
      * @param canJoin whether the playbooks can create such a member
+     * @param canIssue whether they can issue its certificates
      */
-    record Controls(String start, String stop, String log, String artifact, Set<MinorVersion> kept, boolean canJoin) {
-        static final Controls NONE = new Controls("", "", "", "", Set.of(), true);
+    record Controls(
+            String start,
+            String stop,
+            String log,
+            String artifact,
+            Set<MinorVersion> kept,
+            boolean canJoin,
+            boolean canIssue) {
+        static final Controls NONE = new Controls("", "", "", "", Set.of(), true, true);
     }
 
     static HostEvidence without(String host, Presence presence) {

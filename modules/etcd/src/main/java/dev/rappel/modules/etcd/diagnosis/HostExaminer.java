@@ -86,7 +86,8 @@ record HostExaminer(HostAccess host, MemberAccessByHost connections, MemberDisco
                                 .flatMap(etcd -> etcd.kept().stream())
                                 .map(MinorVersion::of)
                                 .collect(Collectors.toSet()),
-                        member.container().isEmpty()));
+                        member.container().isEmpty(),
+                        !member.isContained()));
     }
 
     private List<StartFindings.Finding> faults(MemberStart start, boolean down) throws Failure, InterruptedException {

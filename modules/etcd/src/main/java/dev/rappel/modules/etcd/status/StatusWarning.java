@@ -26,7 +26,8 @@ record StatusWarning(Kind kind, List<String> members, String message, String rem
         RESTART_PENDING,
         RESTART_UNSAFE,
         UNCHECKED,
-        UNSUPPORTED_VERSION;
+        UNSUPPORTED_VERSION,
+        FAULTY_RELEASE;
 
         String id() {
             return name().toLowerCase(Locale.ROOT);

@@ -10,6 +10,7 @@ import dev.rappel.modules.etcd.rpc.ListedMember;
 import dev.rappel.modules.etcd.rpc.MemberStatus;
 import dev.rappel.modules.etcd.space.DatabaseUsage;
 import dev.rappel.modules.etcd.status.StatusWarning.Kind;
+import dev.rappel.modules.etcd.version.EtcdVersions;
 import dev.rappel.modules.etcd.version.MinorVersion;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -35,6 +36,13 @@ final class StatusWarnings {
         UnsupportedVersion.among(status.versions().stream().map(MinorVersion::of))
                 .ifPresent(version -> warnings.add(
                         new StatusWarning(Kind.UNSUPPORTED_VERSION, List.of(), version.why(), version.help())));
+        status.versions().stream()
+                .flatMap(version -> EtcdVersions.inconsistencyWarning(version).stream())
+                .forEach(fault -> warnings.add(new StatusWarning(
+                        Kind.FAULTY_RELEASE,
+                        List.of(),
+                        fault,
+                        "install the latest patch: etcd-patch.yml -e etcd_archive=ARCHIVE")));
         duplicateNames(status).forEach(warnings::add);
         quota(status).forEach(warnings::add);
         for (MemberRow row : status.members()) {

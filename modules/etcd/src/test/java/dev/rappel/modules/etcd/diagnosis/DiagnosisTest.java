@@ -39,7 +39,7 @@ final class DiagnosisTest {
             LOGIN LOGIN STOPPED        | UNKNOWN   | again @LOGIN_FILE
             WIPED UNREADABLE UNREADABLE | UNKNOWN  | ''
             UP UP AHEAD                | DEGRADED  | person; or health etcd_lost_hosts=h1,h2; or health etcd_lost_hosts=h3
-            UP EXPIRED EXPIRED         | NO_QUORUM | issue-certificates etcd_ca_cert=CA_CERT etcd_ca_key=CA_KEY; renew-certificates
+            UP EXPIRED EXPIRED         | NO_QUORUM | issue-certificates etcd_ca_cert=CA_CERT etcd_ca_key=CA_KEY; renew-certificates; or issue-certificates etcd_rotate_ca=true; renew-certificates etcd_replace_ca_at_once=true
             """)
     void the_evidence_decides_the_condition_and_the_remedy(String hosts, ClusterCondition condition, String remedy) {
         Diagnosis diagnosis = Diagnosis.of(new TestEvidence(

@@ -144,7 +144,7 @@ final class TestEvidence {
                 Optional.of(Failure.of(Failure.Kind.FAILED, "exited")).filter(_ -> host == Host.CRASHING),
                 host == Host.EXPIRED ? List.of(new HostEvidence.ExpiredFile("peer.pem", false, true)) : List.of(),
                 List.of(),
-                new HostEvidence.Controls("start", "stop", "log", "etcd", Set.of(), true));
+                new HostEvidence.Controls("start", "stop", "log", "etcd", Set.of(), true, true));
     }
 
     private DataEvidence data(Host host) {

@@ -399,4 +399,11 @@ final class StatusReportTest {
                 .noneMatch(sample -> sample.contains("etcd3"));
         assertThat(StatusMetrics.of(ModuleCall.nothing())).isEmpty();
     }
+
+    @Test
+    void a_release_that_loses_consistency_is_a_warning() {
+        List.of(1, 2, 3).forEach(id -> answers("etcd" + id, id, "3.5.1", 500));
+
+        assertThat(warnings()).extracting(StatusWarning::kind).containsExactly(Kind.FAULTY_RELEASE);
+    }
 }
