@@ -1,6 +1,8 @@
 package dev.rappel.modules.etcd.status;
 
 import dev.rappel.engine.value.VersionNumber;
+import dev.rappel.modules.etcd.cluster.CertificateExpiryCheck;
+import dev.rappel.modules.etcd.cluster.MemberAccess;
 import dev.rappel.modules.etcd.cluster.PendingDowngradeProbe;
 import dev.rappel.modules.etcd.config.UnsupportedVersion;
 import dev.rappel.modules.etcd.host.member.HostProblem;
@@ -12,6 +14,7 @@ import dev.rappel.modules.etcd.space.DatabaseUsage;
 import dev.rappel.modules.etcd.status.StatusWarning.Kind;
 import dev.rappel.modules.etcd.version.EtcdVersions;
 import dev.rappel.modules.etcd.version.MinorVersion;
+import dev.rappel.modules.tls.ExpiringCertificate;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -63,13 +66,15 @@ final class StatusWarnings {
                         "raise etcd's I/O priority with etcd-tune.yml -e tune=disk, or use a faster disk"));
             }
             row.files().ifPresent(files -> {
-                for (String expiring :
-                        files.certificates().expiringBefore(status.observed().plus(certificateWarning))) {
-                    warnings.add(new StatusWarning(
-                            Kind.CERTIFICATE,
-                            member,
-                            expiring,
-                            "etcd-renew-certificates.yml -e etcd_certificates=DIR"));
+                String unit = status.cluster().units().getOrDefault(row.name(), MemberAccess.DEFAULTS.unit());
+                for (ExpiringCertificate certificate : files.certificates().earliest()) {
+                    if (certificate.end().isBefore(status.observed().plus(certificateWarning))) {
+                        String remedy = files.certificates()
+                                .autoTlsDirectory(certificate)
+                                .map(directory -> CertificateExpiryCheck.autoTlsHelp(directory, unit))
+                                .orElse("etcd-renew-certificates.yml -e etcd_certificates=DIR");
+                        warnings.add(new StatusWarning(Kind.CERTIFICATE, member, certificate.toString(), remedy));
+                    }
                 }
                 for (String error : files.certificates().errors()) {
                     warnings.add(new StatusWarning(

@@ -19,7 +19,7 @@ done
 [ -z "$database" ] || [ -z "$wal" ] || exit 0
 # What Rappel has moved aside belongs to a former member or cluster.
 timeout 10 find "${1%/*}/" "$1/" /var/lib/ /var/tmp/ /srv/ /mnt/* /data*/ /opt/ /root/ /home/ /tmp/ /*.etcd/ -xdev -maxdepth 5 \
-  \( -name 'member.before-*' -o -name '*removed-*' -o -name rappel -o -name overlay2 -o -name containerd \) -prune \
+  \( -name 'member.before-*' -o -name '*removed-*' -o -name '*.failed-*' -o -name rappel -o -name overlay2 -o -name containerd \) -prune \
   -o -name '????????????????-????????????????.wal' -printf '%h\n' 2>/dev/null | sort -u | while read -r other; do
   # shellcheck disable=SC3013 # dash, bash and busybox have it
   [ "$other" -ef "$2" ] || echo "elsewhere $other"
