@@ -95,11 +95,7 @@ final class RepairAdvice {
         PlanRequest request = plan.request();
         return remedy.actions().stream()
                 .flatMap(action -> action instanceof Remedy.RunsPlaybook run ? Stream.of(run) : Stream.empty())
-                .filter(run -> request.playbooks().stream()
-                        .anyMatch(own -> run.recipe()
-                                .playbook()
-                                .filter(Path.of(own)::endsWith)
-                                .isPresent()))
+                .filter(this::namesThisPlaybook)
                 .findFirst()
                 .filter(run -> run.limit().isEmpty() || run.limit().equals(request.limit()))
                 .filter(run -> !run.recipe().inputs().isEmpty()
@@ -123,6 +119,15 @@ final class RepairAdvice {
         } catch (Failure unreadable) {
             return Optional.empty();
         }
+    }
+
+    /** A check is worth repeating with more variables. A change may have been only planned, or resumed. */
+    private boolean namesThisPlaybook(Remedy.RunsPlaybook run) {
+        return run.recipe()
+                .playbook()
+                .map(name -> plan.request().playbooks().stream()
+                        .anyMatch(own -> Path.of(own).endsWith(name)))
+                .orElse(!plan.isReadOnly());
     }
 
     private boolean mayHaveCaused(RecordedRun run) {

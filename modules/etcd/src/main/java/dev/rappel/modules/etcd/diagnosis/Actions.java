@@ -23,6 +23,7 @@ final class Actions {
             "etcd_replace_ca_at_once",
             "etcd_require_tls",
             "etcd_restart_all",
+            "etcd_restore_while_serving",
             "etcd_rotate_ca",
             "etcd_target",
             "etcd_waive_checks",
