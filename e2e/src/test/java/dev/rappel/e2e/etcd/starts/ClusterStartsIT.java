@@ -107,6 +107,19 @@ final class ClusterStartsIT {
     }
 
     @Test
+    void a_stopped_member_is_checked_under_another_unit_name() throws Exception {
+        lab.exec("stop; cp /etc/systemd/system/etcd.service /run/systemd/system/kv.service; systemctl daemon-reload");
+        try {
+            Play play = Play.of(setOption("FORCE_NEW_CLUSTER", "true"), "systemd: {name: kv, state: restarted}");
+
+            assertThat(lab.assertBlocked(play.with("-l", "etcd1")).waiver("force-new-cluster"))
+                    .isNotEmpty();
+        } finally {
+            lab.exec("systemctl stop kv; rm /run/systemd/system/kv.service");
+        }
+    }
+
+    @Test
     void the_health_check_advises_a_restart_only_if_the_member_would_survive_it() throws Exception {
         lab.exec("set_option MAX_WALS 7");
         assertThat(lab.runBundled("etcd-health").output())

@@ -10,8 +10,10 @@ import dev.rappel.engine.module.StartReview;
 import dev.rappel.engine.module.UpcomingStart;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.value.Value;
+import dev.rappel.modules.BestEffortQuery;
 import dev.rappel.modules.Failures;
 import dev.rappel.modules.SafetyQuery;
+import dev.rappel.modules.ScriptFactory;
 import dev.rappel.modules.etcd.auth.KeptAuthentication;
 import dev.rappel.modules.etcd.cluster.MemberAccessByHost;
 import dev.rappel.modules.etcd.host.member.BinaryVersionCache;
@@ -82,7 +84,8 @@ record StartGuard(HostAccess host, UpcomingStart upcoming, GuardSettings setting
                     units.addAll(interruptedUnits());
                     String unit = MemberDiscovery.fullName(name);
                     if (unit.equals(configuredUnit())
-                            || (name.contains("etcd") && !name.matches(".*\\.(timer|target|mount|socket|path)"))) {
+                            || (name.contains("etcd") && !name.matches(".*\\.(timer|target|mount|socket|path)"))
+                            || (interruptedUnits().isEmpty() && isInEtcdGroup() && runsEtcd(unit))) {
                         units.add(unit);
                     }
                 }
@@ -108,6 +111,24 @@ record StartGuard(HostAccess host, UpcomingStart upcoming, GuardSettings setting
             }
         }
         return units;
+    }
+
+    /** Only on such a host is the start of every unit worth a query. */
+    private boolean isInEtcdGroup() {
+        try {
+            return settings.variable("group_names", host.name(), false).orElse(null)
+                            instanceof Value.ListValue(List<Value> groups)
+                    && groups.stream()
+                            .anyMatch(group -> group instanceof Value.Text(String name) && name.contains("etcd"));
+        } catch (Failure unknown) {
+            return false; // An earlier task decides the groups.
+        }
+    }
+
+    /** A stopped member has no process by which the guard could find it. */
+    private boolean runsEtcd(String unit) throws Failure, InterruptedException {
+        return BestEffortQuery.output(host, ScriptFactory.reading("systemctl show -p ExecStart -- \"$1\"", unit))
+                .contains("/etcd ;");
     }
 
     private boolean isEtcdModule() {
