@@ -81,7 +81,7 @@ public final class FileValueCheck {
         boolean number = plain && NUMBER.matcher(value).matches();
         boolean bool = plain && BOOLEAN.matcher(value).matches();
         String expected = switch (option.kind()) {
-            case NUMBER -> number ? "" : "a number, without quotes";
+            case NUMBER -> number ? "" : "a number, without quotes or a unit";
             case NANOSECONDS -> number ? "" : "a number of nanoseconds, without quotes";
             case TRUTH -> bool ? "" : "true or false, without quotes";
             case LIST -> list ? "" : "a list, in brackets";

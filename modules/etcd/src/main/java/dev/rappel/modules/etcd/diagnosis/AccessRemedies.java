@@ -80,7 +80,9 @@ record AccessRemedies(ClusterEvidence evidence) {
         int missing = evidence.listed().size()
                 - evidence.hosts().size()
                 - reach.unreachable().size();
-        if (excluded.isEmpty() || (!evidence.listed().isEmpty() && missing <= 0)) {
+        boolean sawNothing = evidence.where(host -> host.presence() != HostEvidence.Presence.UNKNOWN)
+                .isEmpty();
+        if (sawNothing || excluded.isEmpty() || (!evidence.listed().isEmpty() && missing <= 0)) {
             return List.of();
         }
         // The group may hold other clusters too.

@@ -252,6 +252,9 @@ record DataRemedies(ClusterEvidence evidence, ClusterCondition condition) {
             return List.of();
         }
         boolean quorum = evidence.cluster().hasQuorum();
+        String instruction = names(evidence.hosts()).containsAll(missing)
+                ? "its host has no such unit: if that has another name, set the host's etcd_unit in the inventory"
+                : "bring its host back, or add it to the inventory group etcd";
         List<String> unstarted = evidence.withoutHost().stream()
                 .filter(member -> member.name().isEmpty())
                 .map(evidence.cluster()::uniqueName)
@@ -269,9 +272,7 @@ record DataRemedies(ClusterEvidence evidence, ClusterCondition condition) {
                 repair(
                         missing,
                         "no host that Rappel can reach has this member",
-                        List.of(
-                                new Remedy.ByHand(
-                                        "bring its host back, or add it to the inventory group etcd; set etcd_unit if its unit has another name"))),
+                        List.of(new Remedy.ByHand(instruction))),
                 fallback(
                         "the data of " + list(missing) + " is lost for good",
                         List.of(quorum ? Actions.remove(missing) : declareLost(missing))));

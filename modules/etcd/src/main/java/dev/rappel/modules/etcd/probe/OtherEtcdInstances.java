@@ -82,7 +82,8 @@ public record OtherEtcdInstances(
         } else if (servers.isPresent()) {
             return "replace this host in the inventory group with the hosts at those addresses";
         } else if (!units.isEmpty()) {
-            return "specify the unit: -e etcd_unit=" + String.join(" or -e etcd_unit=", units);
+            return "set etcd_unit for this host in the inventory; if all hosts have that unit: -e etcd_unit="
+                    + String.join(" or -e etcd_unit=", units);
         } else if (container) {
             return "set etcd_unit to the unit that runs the container, or to the container's name if no unit does; to"
                     + " only check its health, set etcd_endpoint and, for TLS, etcd_client_cacert, etcd_client_cert"

@@ -29,7 +29,7 @@ final class FileValueCheckTest {
             delimiter = ';',
             quoteCharacter = '`',
             value = {
-                "quota-backend-bytes: \"5000000000\"; a number, without quotes",
+                "quota-backend-bytes: \"5000000000\"; a number, without quotes or a unit",
                 "quota-backend-bytes: 5G; a number",
                 "grpc-keepalive-min-time: 5s; nanoseconds",
                 "strict-reconfig-check: \"true\"; true or false",
