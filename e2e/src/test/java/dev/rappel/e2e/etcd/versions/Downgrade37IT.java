@@ -56,7 +56,9 @@ final class Downgrade37IT {
     void three_members_with_ten_thousand_keys_are_downgraded_without_data_loss() throws Exception {
         TestRoll roll = site.cluster(ClusterSpec.of(3, OLD).tls(TlsMode.mutual(KeyFormat.PKCS8)));
         seed(roll);
-        assertThat(roll.keys("seed/")).isEqualTo(KEYS);
+        // A write that has timed out is replaced by another, and may still arrive.
+        long seeded = roll.keys("seed/");
+        assertThat(seeded).isGreaterThanOrEqualTo(KEYS);
         roll.lead("etcd2");
 
         LocalCommand.Result plan = roll.plan("--out", "plan.json", "--detailed-exitcode");
@@ -80,15 +82,15 @@ final class Downgrade37IT {
         LeadershipTransferCost.assertIsAll(load, report);
         assertOneAtATime(roll);
         assertThat(roll.rolled(1)).containsExactly("etcd1", "etcd3", "etcd2");
-        assertThat(roll.keys("seed/")).isEqualTo(KEYS);
+        assertThat(roll.keys("seed/")).isEqualTo(seeded);
 
         assertNoChanges(roll);
-        assertSnapshotRestores(roll);
+        assertSnapshotRestores(roll, seeded);
 
         LocalCommand.Result back = roll.rappel("run", Command.PLAYBOOKS.resolve(TestRoll.CANCEL), "-y");
         assertThat(back.status()).as(back.out() + back.err()).isZero();
         roll.assertAllOn(OLD.toString());
-        assertThat(roll.keys("seed/")).isEqualTo(KEYS);
+        assertThat(roll.keys("seed/")).isEqualTo(seeded);
     }
 
     /** These faults stay hidden until a restart, because existing connections keep working. */
@@ -137,7 +139,7 @@ final class Downgrade37IT {
     }
 
     /** Asserts that the run's snapshot restores to a cluster of the old minor with every key. */
-    private static void assertSnapshotRestores(TestRoll roll) throws Exception {
+    private static void assertSnapshotRestores(TestRoll roll, long seeded) throws Exception {
         Path file;
         try (Stream<Path> all = Files.list(roll.directory().resolve("backups"))) {
             file = all.filter(f -> f.toString().endsWith(".db")).findFirst().orElseThrow();
@@ -165,7 +167,7 @@ final class Downgrade37IT {
             done
             $bin/etcdctl --endpoints=http://127.0.0.1:12379 get seed/ --prefix --count-only -w fields
             """);
-        assertThat(keys.out()).as(keys.err()).contains("\"Count\" : " + KEYS + "\n");
+        assertThat(keys.out()).as(keys.err()).contains("\"Count\" : " + seeded + "\n");
     }
 
     private static void seed(TestRoll roll) throws Failure, InterruptedException {
