@@ -39,8 +39,7 @@ public final class NextCommandText {
 
     /** Returns a copy of the failure with the commands appended to its help text. */
     public static Failure appendTo(Failure failure, List<NextCommand> commands) {
-        return failure.help(
-                Stream.concat(failure.help().lines(), lines(commands).stream()).collect(Collectors.joining("\n")));
+        return replaceHelp(failure, Set.of(), lines(commands));
     }
 
     private static String label(NextCommand.Purpose purpose) {

@@ -66,6 +66,14 @@ public record ClusterState(List<MemberReport> reports, Map<String, String> units
                         .allMatch(member -> own.byId(member.id()).isPresent());
     }
 
+    /** Returns a member's peer URLs; none if it is not listed. */
+    public List<String> peerUrls(long id) {
+        return listed().stream()
+                .filter(member -> member.id() == id)
+                .flatMap(member -> member.peerUrls().stream())
+                .toList();
+    }
+
     /** Returns the voting members. */
     public List<ListedMember> voters() {
         return listed().stream().filter(l -> !l.learner()).toList();

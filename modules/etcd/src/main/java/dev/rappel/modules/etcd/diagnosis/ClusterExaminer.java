@@ -147,10 +147,7 @@ public record ClusterExaminer(
     private static Optional<ClusterProblem> blocked(HostAccess voter, List<HostAccess> voters, ClusterState cluster)
             throws Failure, InterruptedException {
         long id = cluster.on(voter.name()).orElseThrow().status().id();
-        List<String> urls = cluster.listed().stream()
-                .filter(member -> member.id() == id)
-                .flatMap(member -> member.peerUrls().stream())
-                .toList();
+        List<String> urls = cluster.peerUrls(id);
         List<Optional<String>> attempts = Parallel.all(
                 voters.stream()
                         .filter(peer -> !peer.name().equals(voter.name()))

@@ -277,8 +277,8 @@ public final class PeerConnections {
                 .filter(outcome -> Stream.of(
                                 outcome.link().from(), outcome.link().to())
                         .allMatch(id -> id == self || isHealthy(now, id)))
-                .filter(outcome -> peerUrls(now, outcome.link().to())
-                        .equals(peerUrls(state, outcome.link().to())))
+                .filter(outcome -> now.peerUrls(outcome.link().to())
+                        .equals(state.peerUrls(outcome.link().to())))
                 .toList();
     }
 
@@ -308,7 +308,7 @@ public final class PeerConnections {
 
     private List<Outcome> probeFrom(HostAccess caller, List<Link> outgoing) throws Failure, InterruptedException {
         boolean usesTls = outgoing.stream()
-                .flatMap(link -> peerUrls(state, link.to()).stream())
+                .flatMap(link -> state.peerUrls(link.to()).stream())
                 .anyMatch(url -> url.startsWith("https:"));
         String unit = connections.of(caller).unit();
         try (Parallel.Pending<TlsSettings> tls = Parallel.start(() -> tlsSettings(caller, unit, usesTls))) {
@@ -322,7 +322,7 @@ public final class PeerConnections {
             throws Failure, InterruptedException {
         Optional<String> problem = Optional.empty();
         Optional<Long> refused = Optional.empty();
-        for (String url : peerUrls(state, link.to())) {
+        for (String url : state.peerUrls(link.to())) {
             switch (PeerProbe.run(caller, Endpoint.Url.parse(url), tls)) {
                 case PeerProbe.Accepted _ -> {
                     return Optional.of(new Outcome(link, Optional.empty(), Optional.empty()));
@@ -387,13 +387,6 @@ public final class PeerConnections {
 
     private static boolean isHealthy(ClusterState state, long id) {
         return state.byId(id).filter(MemberReport.Answered::isHealthy).isPresent();
-    }
-
-    private static List<String> peerUrls(ClusterState state, long id) {
-        return state.listed().stream()
-                .filter(member -> member.id() == id)
-                .flatMap(member -> member.peerUrls().stream())
-                .toList();
     }
 
     private static Optional<HostAccess> hostOf(HostAccess host, ClusterState state, long id) {
