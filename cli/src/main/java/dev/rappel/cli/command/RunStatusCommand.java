@@ -122,6 +122,12 @@ public final class RunStatusCommand implements Callable<Integer> {
                         successor.stream().toList(),
                         history)
                 .forEach(out::println);
+        if (recent.getFirst() instanceof History.Single(RunHistory.Entry entry) && successor.isEmpty()) {
+            history.runs()
+                    .supersededBy(entry.run())
+                    .ifPresent(later -> out.println("\nThat was its state when it ended. Run " + later.name()
+                            + " has since repeated it or rolled it back."));
+        }
         List<History.Run> unfinished =
                 name == null ? history.otherUnfinishedRuns(Optional.of(recent.getFirst())) : List.of();
         List<History.Run> others = recent.stream()

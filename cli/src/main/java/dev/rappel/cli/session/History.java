@@ -166,7 +166,11 @@ public record History(StateDirectory state) {
     /** Returns the commands that a run offers now, given what later runs have done. */
     public List<NextCommand> next(RunHistory.Entry entry) throws Failure {
         RecordedRun latest = runs().withSuccessors(entry).getLast().run();
-        List<NextCommand> offered = latest.next();
+        // Only the run that has made a change can undo it, so that offer stays.
+        boolean superseded = runs().supersededBy(latest).isPresent();
+        List<NextCommand> offered = latest.next().stream()
+                .filter(command -> !superseded || command.purpose() == NextCommand.Purpose.UNDO)
+                .toList();
         return !offered.isEmpty() && runs().since(latest.began()).stream().anyMatch(latest::isOvertakenBy)
                 ? List.of(new NextCommands(latest.plan(), new KnownSecrets()).plan())
                 : offered;

@@ -236,6 +236,15 @@ public record RunHistory(Path directory, Optional<Path> former) {
         return begun;
     }
 
+    /** Returns the later run that has repeated a stopped one or rolled it back, unless hooks are still due. */
+    public Optional<RecordedRun> supersededBy(RecordedRun stopped) throws Failure {
+        List<RecordedRun> later = stopped.isDone() ? List.of() : since(stopped.began());
+        return later.reversed().stream()
+                .filter(other -> supersedes(other, stopped))
+                .findFirst()
+                .filter(_ -> dueHooks(stopped, later).isEmpty());
+    }
+
     /** Returns the runs that began after a time and could change a host. */
     public List<RecordedRun> since(Instant time) throws Failure {
         List<RecordedRun> later = new ArrayList<>();

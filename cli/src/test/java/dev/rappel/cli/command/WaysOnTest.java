@@ -229,6 +229,7 @@ final class WaysOnTest {
         assertThat(rollback.isPresent()).isEqualTo(work == Work.FILE_WITH_ROLLBACK_PLAYBOOK);
         if (rollback.isPresent()) {
             follow(rollback.get()).expect(0);
+            assertThat(status(stopped.path("run").asText()).path("next")).isEmpty();
             assertThat(contents(HOSTS)).containsOnly("old");
         }
     }
