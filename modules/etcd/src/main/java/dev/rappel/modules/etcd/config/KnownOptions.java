@@ -71,6 +71,13 @@ record KnownOptions(MinorVersion minor, Map<String, Option> flags, Set<String> k
         return EtcdVersions.supported().anyMatch(minor -> of(minor).knowsFlag(flag));
     }
 
+    /** Whether any minor version has this top-level key. etcd matches keys in any case. */
+    static boolean isKey(String key) {
+        return EtcdVersions.supported()
+                .flatMap(minor -> of(minor).keys.stream())
+                .anyMatch(key::equalsIgnoreCase);
+    }
+
     /** Creates an option with this version's key and type. */
     ReplacementOption option(String name, Optional<String> value) {
         String type = Optional.ofNullable(flags.get(name)).map(Option::type).orElse("");

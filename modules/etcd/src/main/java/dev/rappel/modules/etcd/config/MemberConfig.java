@@ -99,6 +99,16 @@ public record MemberConfig(
                 .toList();
     }
 
+    /** Returns the top-level keys of the configuration file that no supported version has. */
+    public List<ConfigSetting> unknownKeys() {
+        return settings.stream()
+                .filter(setting -> setting.location() instanceof SettingLocation.FileKey at
+                        && !at.key().contains(".")
+                        && !KnownOptions.isKey(at.key())
+                        && !KnownOptions.isFlag(setting.name()))
+                .toList();
+    }
+
     /** Returns the flags that no supported version has. */
     public List<ConfigSetting> unknownFlags() {
         return settings.stream()

@@ -63,6 +63,21 @@ final class ConfigTranslatorTest {
     }
 
     @Test
+    void only_a_misspelled_key_is_unknown() {
+        MemberConfig config = ofFile(
+                V36,
+                lines(
+                        "name: m1",
+                        "snapshot-cuont: 5",
+                        "enable-v2: false",
+                        "peer-transport-security:",
+                        "client-transport-security:",
+                        "  cert-file: /c.pem"));
+
+        assertThat(config.unknownKeys()).extracting(ConfigSetting::name).containsExactly("snapshot-cuont");
+    }
+
+    @Test
     void a_configuration_without_anything_new_is_left_alone() {
         ConfigTranslation done = ConfigTranslator.translate(
                 flags("[Service]\nExecStart=/usr/bin/etcd --name m1 -data-dir d\n", V37), V37, V36);

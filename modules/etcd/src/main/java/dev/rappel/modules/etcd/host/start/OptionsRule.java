@@ -11,6 +11,7 @@ import dev.rappel.modules.etcd.version.MinorVersion;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -71,7 +72,9 @@ final class OptionsRule implements StartRule {
         Stream<Fault> faults = problems.stream()
                 .map(problem -> Fault.harmIf(proven, problem))
                 .map(fault -> inAllVersions.contains(fault.problem()) ? fault : fault.restingOn(StartInput.BINARY));
-        return Stream.concat(faults, unknownFlags(start)).toList();
+        return Stream.of(faults, unknownFlags(start), unknownKeys(start))
+                .flatMap(Function.identity())
+                .toList();
     }
 
     /** The binary in an image is not run. It may be a patch with a flag that Rappel does not know yet. */
@@ -81,6 +84,14 @@ final class OptionsRule implements StartRule {
                 .map(flag -> Fault.advice(new HostProblem(
                         "--%s (%s) is not a known flag, so etcd may exit at startup"
                                 .formatted(flag.name(), flag.location().at()),
+                        "check its spelling")));
+    }
+
+    private static Stream<Fault> unknownKeys(MemberStart start) {
+        return start.config().unknownKeys().stream()
+                .filter(_ -> !start.isUnchanged())
+                .map(key -> Fault.advice(new HostProblem(
+                        key.location().at() + " is not a known option, and etcd ignores such keys silently",
                         "check its spelling")));
     }
 }
