@@ -10,10 +10,8 @@ import dev.rappel.engine.module.StartReview;
 import dev.rappel.engine.module.UpcomingStart;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.value.Value;
-import dev.rappel.modules.BestEffortQuery;
 import dev.rappel.modules.Failures;
 import dev.rappel.modules.SafetyQuery;
-import dev.rappel.modules.ScriptFactory;
 import dev.rappel.modules.etcd.auth.KeptAuthentication;
 import dev.rappel.modules.etcd.cluster.MemberAccessByHost;
 import dev.rappel.modules.etcd.host.member.BinaryVersionCache;
@@ -85,7 +83,10 @@ record StartGuard(HostAccess host, UpcomingStart upcoming, GuardSettings setting
                     String unit = MemberDiscovery.fullName(name);
                     if (unit.equals(configuredUnit())
                             || (name.contains("etcd") && !name.matches(".*\\.(timer|target|mount|socket|path)"))
-                            || (interruptedUnits().isEmpty() && isInEtcdGroup() && runsEtcd(unit))) {
+                            || (interruptedUnits().isEmpty()
+                                    && isInEtcdGroup()
+                                    && !unit.contains("@.")
+                                    && mayRunEtcd(unit))) {
                         units.add(unit);
                     }
                 }
@@ -123,12 +124,6 @@ record StartGuard(HostAccess host, UpcomingStart upcoming, GuardSettings setting
         } catch (Failure unknown) {
             return false; // An earlier task decides the groups.
         }
-    }
-
-    /** A stopped member has no process by which the guard could find it. */
-    private boolean runsEtcd(String unit) throws Failure, InterruptedException {
-        return BestEffortQuery.output(host, ScriptFactory.reading("systemctl show -p ExecStart -- \"$1\"", unit))
-                .contains("/etcd ;");
     }
 
     private boolean isEtcdModule() {
@@ -208,9 +203,23 @@ record StartGuard(HostAccess host, UpcomingStart upcoming, GuardSettings setting
         return unit.contains("etcd")
                 || unit.equals(configuredUnit())
                 || (upcoming.reboots() && !unit.startsWith("k3s"))
-                || SafetyQuery.of("the command of " + unit, "systemctl show -p ExecStart -- \"$1\"", unit)
-                        .output(host)
-                        .contains("/etcd ; argv");
+                || runsEtcd(unit);
+    }
+
+    private boolean runsEtcd(String unit) throws Failure, InterruptedException {
+        return SafetyQuery.of("the command of " + unit, "systemctl show -p ExecStart -- \"$1\"", unit)
+                .output(host)
+                .contains("/etcd ; argv");
+    }
+
+    /** A stopped member has no process by which the guard could find it. The review reports a query that fails. */
+    private boolean mayRunEtcd(String unit) throws Failure, InterruptedException {
+        try {
+            return runsEtcd(unit);
+        } catch (Failure failure) {
+            Failures.throwIfUnreachable(failure);
+            return !lacksSystemd();
+        }
     }
 
     private boolean lacksSystemd() throws Failure, InterruptedException {
