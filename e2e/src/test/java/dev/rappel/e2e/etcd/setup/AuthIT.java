@@ -124,6 +124,10 @@ final class AuthIT {
                             "app would lack readwrite on the prefix /service/db/");
             Operator.exec(roll, "etcd3", "rm /etc/kubernetes/manifests/kube-apiserver.yaml");
             String enough = USERS.replace("prefix: /app/", "prefix: /service/");
+            Operator.exec(roll, "etcd3", "sleep 2; touch /run/db.yml");
+            assertThat(apply(roll, BLOCKED, enough))
+                    .contains("/run/db.yml has changed since its start", "restart Patroni");
+            Operator.exec(roll, "etcd3", "systemctl restart client");
             roll.killAt("\"act_started\".*user robot", AUTH, LOGIN, "-e", "@" + roll.written("users.yml", enough));
             assertThat(roll.resume(LOGIN).status()).isZero();
 

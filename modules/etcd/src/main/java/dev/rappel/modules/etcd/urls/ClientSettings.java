@@ -17,7 +17,7 @@ public record ClientSettings(
         boolean trustClientFiles) {
 
     /** Returns a problem unless the client is known to run with the settings that were read. */
-    Optional<ClusterProblem> unknownSettings(DependentClient client) {
+    public Optional<ClusterProblem> unknownSettings(DependentClient client) {
         return client.newerFile()
                 .filter(_ -> !trustClientFiles)
                 .map(file -> new ClusterProblem(

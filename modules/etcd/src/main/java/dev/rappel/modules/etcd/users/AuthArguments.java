@@ -7,6 +7,7 @@ import dev.rappel.engine.value.ExampleValue;
 import dev.rappel.engine.value.FlattenedRecord;
 import dev.rappel.modules.etcd.cluster.MemberAccess;
 import dev.rappel.modules.etcd.rpc.EtcdCredentials;
+import dev.rappel.modules.etcd.urls.ClientSettings;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -50,6 +51,7 @@ public record AuthArguments(
         @ExampleValue("1m")
         Duration timeout,
 
+        @FlattenedRecord ClientSettings clients,
         @FlattenedRecord MemberAccess access) {
     public AuthArguments {
         if (roles.orElse(Map.of()).containsKey("") || users.orElse(Map.of()).containsKey("")) {

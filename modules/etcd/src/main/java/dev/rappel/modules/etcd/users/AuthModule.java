@@ -26,6 +26,7 @@ import dev.rappel.modules.etcd.cluster.MemberReason;
 import dev.rappel.modules.etcd.host.member.Member;
 import dev.rappel.modules.etcd.host.member.MemberDiscovery;
 import dev.rappel.modules.etcd.rpc.EtcdClient;
+import dev.rappel.modules.etcd.urls.DependentClient;
 import dev.rappel.modules.etcd.version.MinorVersion;
 import java.util.ArrayList;
 import java.util.List;
@@ -37,7 +38,7 @@ public record AuthModule(MemberDiscovery discovery) implements Module<AuthArgume
     /** @param has34 whether a member runs 3.4 */
     record State(List<AuthStep> steps, List<ClusterProblem> problems, boolean has34) {}
 
-    private record MemberAuth(StoredAuth stored, List<KnownLogin> logins) {}
+    private record MemberAuth(StoredAuth stored, List<KnownLogin> logins, List<DependentClient> clients) {}
 
     public static final ModuleSpec<AuthArguments> SPEC = ModuleSpec.of("etcd.auth", AuthArguments.class, """
             Ensures that a healthy cluster has the declared users and roles, and that authentication is on or off. \
@@ -88,6 +89,13 @@ public record AuthModule(MemberDiscovery discovery) implements Module<AuthArgume
                 .flatMap(member -> member.logins().stream())
                 .distinct()
                 .forEach(login -> login.lockOut(change).ifPresent(problems::add));
+        // A new password is exempt: the client's file must have it first, and the client can restart only afterwards.
+        if (change.after().enabled()
+                && steps.stream().anyMatch(step -> step.deletes() || step.operation() == AuthStep.Operation.ENABLE)) {
+            members.stream()
+                    .flatMap(member -> member.clients().stream())
+                    .forEach(client -> args.clients().unknownSettings(client).ifPresent(problems::add));
+        }
         boolean has34 = PasswordLog.isAppliedBy34(cluster);
         boolean mixed = cluster.answered().stream()
                         .map(member -> MinorVersion.parse(member.status().version()))
@@ -111,14 +119,15 @@ public record AuthModule(MemberDiscovery discovery) implements Module<AuthArgume
                 .flatMap(minor -> member.config(minor).value("client-cert-auth"))
                 .filter(value -> value.matches("(?i)true|t|1"))
                 .isPresent();
-        List<KnownLogin> logins =
-                new ArrayList<>(call.args().ignoreClients() ? List.of() : KnownLogin.ofClients(host, certificatesName));
+        List<DependentClient> clients = call.args().ignoreClients() ? List.of() : DependentClient.on(host);
+        List<KnownLogin> logins = new ArrayList<>(KnownLogin.ofClients(host, clients, certificatesName));
         try (EtcdClient rpc = MemberConnector.open(host, connections(call))) {
             logins.add(KnownLogin.own(access, rpc.endpoint(), certificatesName));
             return new MemberAuth(
                     CommittedAuth.await(
                             host, rpc, connections(call), call.args().timeout()),
-                    logins);
+                    logins,
+                    clients);
         }
     }
 

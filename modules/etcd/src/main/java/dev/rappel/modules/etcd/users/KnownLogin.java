@@ -52,9 +52,10 @@ record KnownLogin(
     }
 
     /** Returns the logins of the API server and the Patronis on a host. */
-    static List<KnownLogin> ofClients(HostAccess host, boolean certificatesName) throws Failure, InterruptedException {
+    static List<KnownLogin> ofClients(HostAccess host, List<DependentClient> clients, boolean certificatesName)
+            throws Failure, InterruptedException {
         List<KnownLogin> logins = new ArrayList<>();
-        for (DependentClient client : DependentClient.on(host)) {
+        for (DependentClient client : clients) {
             DependentClient.Usage usage = client.usage();
             Optional<String> user = usage.user();
             if (usage.grpc() && certificatesName && client.certificate().isPresent()) {

@@ -6,6 +6,7 @@ import dev.rappel.modules.etcd.auth.AccessRules;
 import dev.rappel.modules.etcd.auth.Grant;
 import dev.rappel.modules.etcd.auth.StoredAuth;
 import dev.rappel.modules.etcd.cluster.MemberAccess;
+import dev.rappel.modules.etcd.urls.ClientSettings;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -84,6 +85,7 @@ final class AuthDifferenceTest {
                 false,
                 false,
                 Duration.ZERO,
+                new ClientSettings(false),
                 MemberAccess.DEFAULTS);
     }
 
