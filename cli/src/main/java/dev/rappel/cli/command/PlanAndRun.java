@@ -9,6 +9,7 @@ import dev.rappel.cli.session.EmptyRun;
 import dev.rappel.cli.session.History;
 import dev.rappel.cli.session.PlanCreation;
 import dev.rappel.cli.session.PlaybookOptions;
+import dev.rappel.cli.session.RepairAdvice;
 import dev.rappel.cli.session.ReviewedFiles;
 import dev.rappel.cli.session.RunExecution;
 import dev.rappel.cli.session.RunFiles;
@@ -343,6 +344,12 @@ final class PlanAndRun {
             suggest(List.of());
             return blocked.failure();
         } else if (!output.json()) {
+            if (made.plan().request().limit().isPresent()
+                    && savedPlan.isEmpty()
+                    && !made.plan().resumed().isResumed()) {
+                // The operator has just typed this command, and its limit may be the blocker.
+                suggest(List.of());
+            }
             return blocked.refusal();
         }
         if (made.plan().isReadOnly()) {

@@ -2,6 +2,7 @@ package dev.rappel.cli.command;
 
 import dev.rappel.cli.session.ConnectingCommandOptions;
 import dev.rappel.cli.session.PlanCreation;
+import dev.rappel.cli.session.RepairAdvice;
 import dev.rappel.cli.terminal.CommandOutput;
 import dev.rappel.cli.terminal.ExitCode;
 import dev.rappel.cli.terminal.OutputCapabilities;

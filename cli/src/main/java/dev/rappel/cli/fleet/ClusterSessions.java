@@ -5,6 +5,7 @@ import dev.rappel.cli.session.LoadedPlaybooks;
 import dev.rappel.cli.session.PlanCreation;
 import dev.rappel.cli.session.PlaybookOptions;
 import dev.rappel.cli.session.PlaybookSession;
+import dev.rappel.cli.session.RepairAdvice;
 import dev.rappel.cli.session.SharedConnections;
 import dev.rappel.cli.terminal.CommandOutput;
 import dev.rappel.engine.fleet.Revision;
@@ -161,9 +162,10 @@ final class ClusterSessions implements AutoCloseable {
     }
 
     /** Refuses a plan that is blocked, or whose cluster is no longer the one that the resumed run has changed. */
-    static void requireRunnable(PlanCreation.Result.Created made, Optional<RecordedRun> resumed) throws Failure {
+    static void requireRunnable(PlanCreation.Result.Created made, Optional<RecordedRun> resumed)
+            throws Failure, InterruptedException {
         if (made.plan().blocked()) {
-            throw made.classify(new BlockedPlanText(made.plan()).failure());
+            throw RepairAdvice.of(made).addTo(made.classify(new BlockedPlanText(made.plan()).failure()));
         }
         if (resumed.isPresent()) {
             resumed.get().requireSameServices(made.plan());

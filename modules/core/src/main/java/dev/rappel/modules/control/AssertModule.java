@@ -54,7 +54,9 @@ public final class AssertModule implements ReadOnlyModule<AssertArguments, Asser
         if (failed.isPresent()) {
             return new Change.Blocked<>(
                     call.args().failMsg().map(m -> m + "; ").orElse("") + why(failed.get()),
-                    "fix the cause, or correct the assertion",
+                    call.args().failMsg().isPresent()
+                            ? "fix the cause, and run again"
+                            : "fix the cause, or correct the assertion",
                     Change.Lifted.BY_RESULTS);
         }
         List<Act> later = state.pendingChecks();

@@ -1,8 +1,5 @@
-package dev.rappel.cli.command;
+package dev.rappel.cli.session;
 
-import dev.rappel.cli.session.PlanCreation;
-import dev.rappel.cli.session.PlaybookSession;
-import dev.rappel.cli.session.RunHistory;
 import dev.rappel.cli.terminal.CommandOutput;
 import dev.rappel.cli.terminal.OutputCapabilities;
 import dev.rappel.cli.terminal.WaitLine;
@@ -26,7 +23,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** What repairs the clusters of a plan that is blocked or has failed, as commands with the operator's own options. */
-final class RepairAdvice {
+public final class RepairAdvice {
     private final Plan plan;
     private final NextCommands commands;
     private final List<DiagnosisProbe.Found> found;
@@ -37,19 +34,24 @@ final class RepairAdvice {
         this.found = found;
     }
 
-    static RepairAdvice of(PlanCreation.Result.Created made, CommandOutput output) throws InterruptedException {
-        PlaybookSession session = made.session();
+    public static RepairAdvice of(PlanCreation.Result.Created made, CommandOutput output) throws InterruptedException {
         try (WaitLine _ = WaitLine.show(output, () -> "diagnosing the cluster")) {
-            return new RepairAdvice(
-                    made.plan(),
-                    new NextCommands(made.plan(), output.secrets()),
-                    new DiagnosisProbe(session.calls(), session.connections(), made.learnedValues(), made.unreachable())
-                            .of(session.plays(), made.plan().plays()));
+            return of(made);
         }
     }
 
+    /** Diagnoses without showing progress. */
+    public static RepairAdvice of(PlanCreation.Result.Created made) throws InterruptedException {
+        PlaybookSession session = made.session();
+        return new RepairAdvice(
+                made.plan(),
+                new NextCommands(made.plan(), session.secrets()),
+                new DiagnosisProbe(session.calls(), session.connections(), made.learnedValues(), made.unreachable())
+                        .of(session.plays(), made.plan().plays()));
+    }
+
     /** Adds the advice to a failure's help, in place of the short form that a task may have printed. */
-    Failure addTo(Failure failure) {
+    public Failure addTo(Failure failure) {
         List<String> lines = lines();
         Set<String> repeated =
                 remedies().flatMap(remedy -> remedy.lines().stream()).collect(Collectors.toSet());
@@ -57,7 +59,7 @@ final class RepairAdvice {
     }
 
     /** Prints the advice to standard error, also in JSON mode. */
-    void print(CommandOutput output) {
+    public void print(CommandOutput output) {
         Failure advice = addTo(Failure.of(Failure.Kind.FAILED, "The cluster needs attention first"));
         if (!advice.help().isEmpty()) {
             new FailureText(OutputCapabilities.err(output.secrets()))
