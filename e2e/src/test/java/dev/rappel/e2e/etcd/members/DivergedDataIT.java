@@ -100,10 +100,10 @@ final class DivergedDataIT {
         assertThat(run(roll, REFUSED, RESTART, "-e", ALL)).contains("etcd1: its data differs");
         assertThat(run(roll, REFUSED, DEFRAG, "-e", "etcd_defrag_gain=0B")).contains("etcd1: its data differs");
         run(roll, REFUSED, REPLACE, "-e", "etcd_remove=etcd2");
-        MatchResult remedy = remedy(run(four, REFUSED, REPLACE), REMOVE + " -l '([^']+)'");
+        MatchResult remedy = remedy(run(four, REFUSED, REPLACE), "-l (\\S+) " + REMOVE);
         assertThat(roll.processes()).isEqualTo(processes);
 
-        run(four, 0, REPLACE, "-e", remedy.group(1), "-l", remedy.group(2));
+        run(four, 0, REPLACE, "-l", remedy.group(1), "-e", remedy.group(2));
         assertKeptDamagedData(roll, "etcd1");
         run(four, 0, REPLACE);
         assertRepaired(roll, "etcd1", "etcd4");
@@ -160,8 +160,7 @@ final class DivergedDataIT {
         awaitNewAlarm(roll);
 
         exec(roll, "etcd2", "systemctl stop etcd");
-        assertThat(run(roll, REFUSED, REPLACE, "-e", "etcd_remove=etcd2"))
-                .contains("If the data of etcd2 still exists");
+        assertThat(run(roll, REFUSED, REPLACE, "-e", "etcd_remove=etcd2")).contains("on etcd2 as root: ");
         exec(roll, "etcd2", "systemctl start etcd");
         exec(roll, "etcd3", "systemctl stop etcd");
         run(roll, 0, REPLACE, "-e", "etcd_remove=etcd3");
@@ -188,9 +187,9 @@ final class DivergedDataIT {
                 "etcd2",
                 "cd /tmp; " + remedy(blocked, "`(etcdctl snapshot save FILE)`").group(1));
         Files.write(
-                roll.directory().resolve("FILE"),
+                roll.directory().resolve("SNAPSHOT"),
                 Base64.getMimeDecoder().decode(exec(roll, "etcd2", "base64 /tmp/FILE")));
-        MatchResult restore = remedy(blocked, "etcd-restore.yml -e (\\S+) -e (\\w+=true)");
+        MatchResult restore = remedy(blocked, "rappel run etcd-restore -i \\S+ -e (\\S+) -e (\\w+=true)");
         run(roll, 0, RESTORE, "-e", restore.group(1), "-e", restore.group(2));
 
         assertKeptDamagedData(roll, "etcd1");

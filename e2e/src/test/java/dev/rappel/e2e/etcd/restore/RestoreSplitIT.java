@@ -57,7 +57,7 @@ final class RestoreSplitIT {
                 Operator.run(roll, REFUSED, restart))) {
             assertThat(output)
                     .containsPattern("on etcd3 \\(takes writes\\)" + FROM_OLD)
-                    .doesNotContain("member.yml -e etcd_remove=etcd3");
+                    .doesNotContainPattern("rappel run etcd-replace-member -i \\S+ -e etcd_remove=etcd3");
         }
         run(roll, 0, "backup", "-l", "etcd1,etcd2");
 
@@ -99,7 +99,7 @@ final class RestoreSplitIT {
 
         assertThat(run(roll, REFUSED, "backup"))
                 .containsPattern("on etcd2, etcd3 \\(takes writes\\) was restored later than cluster \\w+ on etcd1")
-                .contains("stop and disable etcd on etcd1.");
+                .contains("on etcd1 as root: ", "etcd_remove=etcd1 ");
     }
 
     @Test

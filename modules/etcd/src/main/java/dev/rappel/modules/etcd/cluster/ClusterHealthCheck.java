@@ -152,8 +152,9 @@ public final class ClusterHealthCheck {
                         .map(s -> new ClusterProblem(
                                 s.host(),
                                 "not a member of this cluster, whose "
-                                        + members.size()
-                                        + " members are on the other hosts",
+                                        + (members.size() == 1
+                                                ? "only member is on another host"
+                                                : members.size() + " members are on the other hosts"),
                                 "exclude it with -l 'all:!"
                                         + s.host()
                                         + "', or "
@@ -298,11 +299,5 @@ public final class ClusterHealthCheck {
                             default -> "fix the cause, then run etcdctl alarm disarm";
                         }))
                 .toList();
-    }
-
-    /** Returns instructions for replacing a member that has lost its data. */
-    static String replaceHelp(String member) {
-        return "run etcd-replace-member.yml -e etcd_remove=" + member + ", then that playbook without options. It"
-                + " needs a majority of the voters, and keeps a copy of the member's data on the host";
     }
 }

@@ -118,7 +118,9 @@ public final class ClusterSplit {
                         : "later than " + describe(old) + ", from the same lineage")
                 .collect(Collectors.joining(", and "));
         return new ClusterProblem(
-                "the cluster", "split by a restore: " + describe(restored) + " was restored " + origins, help());
+                "the cluster",
+                "split by a restore: " + describe(restored) + " was restored " + origins,
+                ClusterProblem.SEE_DIAGNOSIS + "; to back up or change one cluster alone, select its hosts with -l");
     }
 
     public Failure failure() {
@@ -148,20 +150,5 @@ public final class ClusterSplit {
     /** Whether the abandoned hosts were meant to be restored too. */
     public boolean isUnfinished() {
         return abandoned.stream().anyMatch(restored::isStagedOn);
-    }
-
-    private String help() {
-        List<String> hosts = abandonedHosts();
-        String names = String.join(", ", hosts);
-        if (isUnfinished()) {
-            return "the restore is unfinished: stop etcd on " + names + ", then run rappel resume";
-        }
-        String start = restored.activity() == Activity.STOPPED
-                ? ", and start it on " + String.join(", ", restored.hosts())
-                : "";
-        return ("to keep the restored cluster, stop and disable etcd on %s%s. To add the abandoned hosts to it, run etcd-replace-member.yml -e"
-                        + " etcd_remove=%s, which moves their data aside, then that playbook without etcd_remove. To"
-                        + " back up or change one cluster alone, select its hosts with -l")
-                .formatted(names, start, String.join(",", hosts));
     }
 }

@@ -45,6 +45,6 @@ final class RebootstrappedMemberCheck {
                 alone.host(),
                 "lost its data and bootstrapped a new cluster; the other members still list it as "
                         + ClusterHealthCheck.describe(before),
-                ClusterHealthCheck.replaceHelp(before.name()));
+                ClusterProblem.SEE_DIAGNOSIS);
     }
 }

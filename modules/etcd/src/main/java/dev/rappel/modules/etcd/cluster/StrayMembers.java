@@ -7,7 +7,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Predicate;
 
 /**
  * Recognizes a member that has lost its data and bootstrapped a cluster of its own, because its {@code
@@ -50,40 +49,14 @@ final class StrayMembers {
         Map<String, ListedMember> strays = in(state);
         return new ClusterState(
                 state.reports().stream()
-                        .map(report -> Optional.ofNullable(strays.get(report.host()))
-                                .map(entry -> unresponsive(
-                                        report.host(), state.uniqueName(entry), isAhead(report.host(), state)))
-                                .orElse(report))
+                        .map(report -> strays.containsKey(report.host())
+                                ? new MemberReport.Unresponsive(
+                                        report.host(),
+                                        MemberReason.UNKNOWN,
+                                        "runs a single-member cluster of its own, whose clients do not see this cluster's data",
+                                        ClusterProblem.SEE_DIAGNOSIS)
+                                : report)
                         .toList(),
                 state.units());
-    }
-
-    /**
-     * A member that has lost its data starts at revision 1. One that is ahead may have been restored by hand and without
-     * a revision bump, which leaves no evidence for a {@link ClusterSplit}.
-     */
-    private static boolean isAhead(String host, ClusterState state) {
-        return newestRevision(state, host::equals) > newestRevision(state, other -> !other.equals(host));
-    }
-
-    private static long newestRevision(ClusterState state, Predicate<String> hosts) {
-        return state.answered().stream()
-                .filter(report -> hosts.test(report.host()))
-                .mapToLong(report -> report.status().revision())
-                .max()
-                .orElse(0);
-    }
-
-    private static MemberReport unresponsive(String host, String member, boolean isAhead) {
-        String replace = "replace it: etcd-replace-member.yml -e etcd_remove=" + member;
-        return new MemberReport.Unresponsive(
-                host,
-                MemberReason.UNKNOWN,
-                "runs a single-member cluster of its own, whose clients do not see this cluster's data",
-                isAhead
-                        ? "its revision is higher than the others', as after a restore. If so, the others run the"
-                                + " abandoned cluster: stop and disable etcd on them. Only if its data is not needed, "
-                                + replace
-                        : replace);
     }
 }

@@ -104,7 +104,8 @@ public record DataComparison(ClusterState cluster, List<Group> groups, List<Clus
         if (!isDiverged()) {
             return List.of();
         }
-        String help = DivergenceAdvice.of(this);
+        String help =
+                "keep the data of every member; " + ClusterProblem.SEE_DIAGNOSIS + ", with -e etcd_compare_hashes=true";
         if (majority().isEmpty()) {
             String seen = groups.stream()
                     .map(group -> group.fingerprint() + " on " + group.hosts())

@@ -12,7 +12,7 @@ final class Actions {
 
     /** The variables that say what one job is to do. They must not carry over to the next. */
     private static final List<String> JOB_VARIABLES = List.of(
-            LostHosts.VARIABLE,
+            DiagnosisSettings.LOST_HOSTS,
             "etcd_archive",
             "etcd_archives",
             "etcd_before_restore",

@@ -41,7 +41,7 @@ public record ClusterExaminer(
         MemberAccessByHost connections,
         MemberDiscovery discovery,
         Set<String> excludedHosts,
-        LostHosts lost) {
+        DiagnosisSettings settings) {
     /** How long a health check's diagnosis stands for that of its command. */
     private static final Duration LIFETIME = Duration.ofSeconds(10);
 
@@ -56,8 +56,8 @@ public record ClusterExaminer(
         return host.share(key(), LIFETIME, () -> {
             SplitCheck check =
                     SplitCheck.of(host, connections, () -> ClusterSurvey.ofAllMembersBriefly(host, connections));
-            return Diagnosis.of(
-                    examine(check, List.of(), _ -> new DataComparator(host, connections).revisions(check.cluster())));
+            return Diagnosis.of(examine(
+                    check, List.of(), _ -> new DataComparator(host, connections).knownDifferences(check.cluster())));
         });
     }
 
@@ -82,7 +82,7 @@ public record ClusterExaminer(
                         .filter(name -> !unreachable.contains(name))
                         .toList(),
                 unreachable,
-                lost.names());
+                settings.lost());
         if (check.split().isPresent()) {
             // Any other finding would take one of the clusters for the only one, and advise repairing it.
             return new ClusterEvidence(
@@ -165,17 +165,22 @@ public record ClusterExaminer(
 
     private List<ClusterProblem> expiredPeerFiles(HostAccess voter) throws InterruptedException {
         try {
-            return new HostExaminer(voter, connections, discovery)
-                    .expired(discovery.on(voter, connections.of(voter).unit())).stream()
-                            .filter(HostEvidence.ExpiredFile::forPeers)
-                            .map(file -> new ClusterProblem(
-                                    voter.name(),
-                                    file.path() + " has expired, so new peer connections fail",
-                                    "renew it: etcd-renew-certificates.yml"))
-                            .toList();
+            return examinerOf(voter)
+                    .expired(discovery.on(voter, connections.of(voter).unit()))
+                    .stream()
+                    .filter(HostEvidence.ExpiredFile::forPeers)
+                    .map(file -> new ClusterProblem(
+                            voter.name(),
+                            file.path() + " has expired, so new peer connections fail",
+                            "renew it: etcd-renew-certificates.yml"))
+                    .toList();
         } catch (Failure unreadable) {
             return List.of(); // The status warns of files that could not be checked.
         }
+    }
+
+    private HostExaminer examinerOf(HostAccess examined) {
+        return new HostExaminer(examined, connections, discovery, settings.searchTimeout());
     }
 
     private List<HostEvidence> hosts(ClusterState cluster) throws Failure, InterruptedException {
@@ -186,7 +191,7 @@ public record ClusterExaminer(
             return silent.filter(report -> report.reason() == MemberReason.HOST_UNREACHABLE)
                             .isPresent()
                     ? HostEvidence.without(each.name(), HostEvidence.Presence.UNKNOWN)
-                    : new HostExaminer(each, connections, discovery)
+                    : examinerOf(each)
                             .examine(silent.filter(MemberReport.Unresponsive::crashing)
                                     .isPresent());
         });

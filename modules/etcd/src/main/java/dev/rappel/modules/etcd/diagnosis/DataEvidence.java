@@ -11,6 +11,7 @@ import dev.rappel.modules.etcd.database.HostDatabase;
 import dev.rappel.modules.etcd.host.start.MemberStart;
 import dev.rappel.modules.etcd.rpc.ListedMember;
 import dev.rappel.modules.etcd.version.MinorVersion;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -33,9 +34,10 @@ public record DataEvidence(
         Set<Long> members,
         Optional<MinorVersion> version,
         List<String> unmounted,
-        List<String> elsewhere) {
+        List<String> elsewhere,
+        boolean searchUnfinished) {
     static final DataEvidence UNKNOWN =
-            new DataEvidence(State.UNKNOWN, "", 0, Set.of(), Optional.empty(), List.of(), List.of());
+            new DataEvidence(State.UNKNOWN, "", 0, Set.of(), Optional.empty(), List.of(), List.of(), false);
 
     private static final String SCRIPT = ScriptFactory.text(DataEvidence.class, "find-data.sh");
 
@@ -48,11 +50,17 @@ public record DataEvidence(
         UNKNOWN
     }
 
-    static DataEvidence read(HostAccess host, MemberStart.Directories directories, boolean running)
+    static DataEvidence read(
+            HostAccess host, MemberStart.Directories directories, boolean running, Duration searchTimeout)
             throws Failure, InterruptedException {
-        KeywordLines lines =
-                KeywordLines.parse(SafetyQuery.of("the member's data", SCRIPT, directories.data(), directories.wal())
-                        .output(host));
+        KeywordLines lines = KeywordLines.parse(SafetyQuery.of(
+                        "the member's data",
+                        SCRIPT,
+                        searchTimeout.plusMinutes(1),
+                        directories.data(),
+                        directories.wal(),
+                        Long.toString(Math.max(1, searchTimeout.toSeconds())))
+                .output(host));
         var database = HostDatabase.read(
                 host,
                 databaseIn(directories.data()),
@@ -81,12 +89,16 @@ public record DataEvidence(
                         .collect(Collectors.toSet()),
                 database.flatMap(stored -> stored.getValue().version()),
                 lines.all("unmounted").stream().distinct().toList(),
-                lines.all("elsewhere"));
+                lines.all("elsewhere"),
+                lines.first("unfinished").isPresent());
     }
 
     /** Whether the files prove that the member cannot get its data back. */
     boolean isLost() {
-        return (state == State.MISSING || state == State.DAMAGED) && unmounted.isEmpty() && elsewhere.isEmpty();
+        return (state == State.MISSING || state == State.DAMAGED)
+                && unmounted.isEmpty()
+                && elsewhere.isEmpty()
+                && !searchUnfinished;
     }
 
     String database() {

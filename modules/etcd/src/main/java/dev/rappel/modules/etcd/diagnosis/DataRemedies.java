@@ -207,7 +207,7 @@ record DataRemedies(ClusterEvidence evidence, ClusterCondition condition) {
     private Remedy.Action declareLost(List<String> hosts) {
         return run(
                 Actions.HEALTH,
-                LostHosts.VARIABLE + "="
+                DiagnosisSettings.LOST_HOSTS + "="
                         + Stream.concat(evidence.reach().declaredLost().stream(), hosts.stream())
                                 .distinct()
                                 .collect(Collectors.joining(",")));
@@ -293,7 +293,13 @@ record DataRemedies(ClusterEvidence evidence, ClusterCondition condition) {
         // Members that have started without their data agree with each other too.
         if (comparison.majority().filter(group -> group.revision() > 1).isEmpty()) {
             return !comparison.uncomparedVoters().isEmpty()
-                    ? List.of()
+                    ? List.of(
+                            repair(
+                                    comparison.uncomparedVoters(),
+                                    "its data could not be compared, and may decide which is correct",
+                                    List.of(
+                                            new Remedy.ByHand(
+                                                    "keep the data of every member; let this one answer, or raise etcd_hash_timeout, and check again"))))
                     : List.of(new Remedy(
                             Remedy.Kind.LOSES_DATA,
                             "no majority of the voters has the same keys",

@@ -24,6 +24,7 @@ import dev.rappel.modules.etcd.probe.Activity;
 import dev.rappel.modules.etcd.probe.Deployment;
 import dev.rappel.modules.etcd.version.MinorVersion;
 import dev.rappel.modules.tls.CertificateChainCheck;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -33,7 +34,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Collects the evidence on one host. What cannot be read is unknown. */
-record HostExaminer(HostAccess host, MemberAccessByHost connections, MemberDiscovery discovery) {
+record HostExaminer(
+        HostAccess host, MemberAccessByHost connections, MemberDiscovery discovery, Duration searchTimeout) {
     /** Their findings about a member that is down are guesses, which {@link DataEvidence} replaces. */
     private static final Set<StartCheck> DATA_CHECKS = Set.of(StartCheck.DATA_DIR, StartCheck.WAL_DIR);
 
@@ -70,7 +72,9 @@ record HostExaminer(HostAccess host, MemberAccessByHost connections, MemberDisco
                 host.name(),
                 start.config().value("name").orElse(""),
                 down ? HostEvidence.Presence.DOWN : running,
-                directories.isEmpty() ? DataEvidence.UNKNOWN : DataEvidence.read(host, directories.get(), !down),
+                directories.isEmpty()
+                        ? DataEvidence.UNKNOWN
+                        : DataEvidence.read(host, directories.get(), !down, searchTimeout),
                 suspended.isPresent() || !member.isDeployed() ? List.of() : faults(start, down),
                 down ? exit(member) : Optional.empty(),
                 expired(member),

@@ -65,7 +65,12 @@ record MemberRemedies(ClusterEvidence evidence, DataRemedies data) {
                     .forEach(target -> obstacles.add(new Obstacle(
                             target + " is not mounted",
                             new Remedy.OnHost(host.host(), "mount " + ShellWords.quote(target)))));
-            if (stored.unmounted().isEmpty()) {
+            if (stored.unmounted().isEmpty() && stored.elsewhere().isEmpty()) {
+                obstacles.add(new Obstacle(
+                        "its data is not in " + stored.directory()
+                                + ", and the search for it did not finish within etcd_search_timeout",
+                        host.byHand("find its data and move it back; otherwise do not start the member")));
+            } else if (stored.unmounted().isEmpty()) {
                 obstacles.add(
                         new Obstacle(
                                 "its data is not in " + stored.directory() + ", but there is a WAL in "

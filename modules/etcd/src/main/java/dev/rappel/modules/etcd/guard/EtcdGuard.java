@@ -20,7 +20,7 @@ import dev.rappel.modules.etcd.auth.KeptAuthentication;
 import dev.rappel.modules.etcd.cluster.MemberAccess;
 import dev.rappel.modules.etcd.cluster.MemberAccessByHost;
 import dev.rappel.modules.etcd.diagnosis.ClusterExaminer;
-import dev.rappel.modules.etcd.diagnosis.LostHosts;
+import dev.rappel.modules.etcd.diagnosis.DiagnosisSettings;
 import dev.rappel.modules.etcd.host.member.BinaryVersionCache;
 import dev.rappel.modules.etcd.host.member.ContainerDataCheck;
 import dev.rappel.modules.etcd.host.member.HostProblem;
@@ -48,7 +48,7 @@ public final class EtcdGuard implements ServiceGuard {
                 EtcdGuardSettings.Mounts.class,
                 Waivers.class,
                 KeptAuthentication.class,
-                LostHosts.class);
+                DiagnosisSettings.class);
     }
 
     @Override
@@ -223,7 +223,7 @@ public final class EtcdGuard implements ServiceGuard {
                         connections,
                         new MemberDiscovery(BinaryVersionCache.persistent()),
                         excludedHosts,
-                        settings.fromVariables(LostHosts.class, host.name()))
+                        settings.fromVariables(DiagnosisSettings.class, host.name()))
                 .diagnose()
                 .remedies();
     }

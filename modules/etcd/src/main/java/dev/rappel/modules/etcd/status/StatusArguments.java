@@ -8,7 +8,7 @@ import dev.rappel.engine.value.ExampleValue;
 import dev.rappel.engine.value.FlattenedRecord;
 import dev.rappel.modules.etcd.cluster.MemberAccess;
 import dev.rappel.modules.etcd.consistency.HashTimeout;
-import dev.rappel.modules.etcd.diagnosis.LostHosts;
+import dev.rappel.modules.etcd.diagnosis.DiagnosisSettings;
 import java.time.Duration;
 
 /** Arguments of {@code etcd.status}. */
@@ -33,7 +33,7 @@ public record StatusArguments(
         boolean checkPasswords,
 
         @FlattenedRecord HashTimeout hash,
-        @FlattenedRecord LostHosts lost,
+        @FlattenedRecord DiagnosisSettings diagnosis,
 
         @FlattenedRecord MemberAccess access)
         implements ReportsUnreachableHosts {}

@@ -68,7 +68,7 @@ record StatusCollector(HostAccess host, MemberAccessByHost connections, MemberDi
                 .forEach((name, failure) ->
                         files.computeIfPresent(name, (_, known) -> withUnchecked(known, name, failure)));
         DataComparator data = new DataComparator(host, connections);
-        ClusterExaminer examiner = new ClusterExaminer(host, connections, discovery, excludedHosts, args.lost());
+        ClusterExaminer examiner = new ClusterExaminer(host, connections, discovery, excludedHosts, args.diagnosis());
         // Hash only once: in the run, unless other problems end a health check at its plan.
         ClusterEvidence evidence = examiner.examine(
                 check,

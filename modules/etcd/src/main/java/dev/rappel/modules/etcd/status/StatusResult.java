@@ -91,7 +91,14 @@ final class StatusResult {
                                 .min(Comparator.naturalOrder())
                                 .map(Instant::toString)))
                 .put("members", list(status.members(), StatusResult::member))
-                .put("problems", list(status.problems(), StatusResult::problem))
+                .put(
+                        "problems",
+                        list(
+                                status.problems(),
+                                found -> problem(status.diagnosis()
+                                        .help()
+                                        .map(found::withDiagnosis)
+                                        .orElse(found))))
                 .put("warnings", list(warnings, StatusResult::warning))
                 .put("error", ClusterProblem.seen(status.problems(), "\n"))
                 .put("help", status.diagnosis().help().orElseGet(() -> ClusterProblem.help(status.problems(), "\n")))

@@ -1,5 +1,7 @@
 # shellcheck shell=sh
-# Describes a member's data, and where it may be if it is missing. $1 the data directory, $2 the WAL directory
+# Describes a member's data, and where it may be if it is missing. $1 the data directory, $2 the WAL directory,
+# $3 the seconds that the search may take
+need sed sort readlink
 exists() { [ -e "$1" ]; }
 database='' wal=''
 [ ! -s "$1/member/snap/db" ] || database=yes
@@ -18,9 +20,12 @@ done
 
 [ -z "$database" ] || [ -z "$wal" ] || exit 0
 # What Rappel has moved aside belongs to a former member or cluster.
-timeout 10 find "${1%/*}/" "$1/" /var/lib/ /var/tmp/ /srv/ /mnt/* /data*/ /opt/ /root/ /home/ /tmp/ /*.etcd/ -xdev -maxdepth 5 \
+found=$(timeout "$3" find "${1%/*}/" "$1/" /var/lib/ /var/tmp/ /srv/ /mnt/* /data*/ /opt/ /root/ /home/ /tmp/ /*.etcd/ -xdev -maxdepth 5 \
   \( -name 'member.before-*' -o -name '*removed-*' -o -name '*.failed-*' -o -name rappel -o -name overlay2 -o -name containerd \) -prune \
-  -o -name '????????????????-????????????????.wal' -printf '%h\n' 2>/dev/null | sort -u | while read -r other; do
+  -o -name '????????????????-????????????????.wal' -print 2>/dev/null)
+# find exits with 1 because some of these directories do not exist.
+[ $? -le 1 ] || echo "unfinished yes"
+printf '%s\n' "$found" | sed -n 's,/[^/]*\.wal$,,p' | sort -u | while read -r other; do
   # shellcheck disable=SC3013 # dash, bash and busybox have it
   [ "$other" -ef "$2" ] || echo "elsewhere $other"
 done

@@ -29,7 +29,7 @@ final class ClusterHealthCheckTest {
         List<ClusterProblem> found = ClusterHealthCheck.findings(new ClusterState(seen, Map.of()));
         assertThat(ClusterProblem.seen(found)).startsWith("h3: lost its data");
         assertThat(ClusterProblem.help(found))
-                .contains("etcd-replace-member.yml -e etcd_remove=h3", "keeps a copy")
+                .contains(ClusterProblem.SEE_DIAGNOSIS)
                 .doesNotContain("-l");
     }
 

@@ -35,10 +35,9 @@ final class ClusterSplitTest {
         assertThat(problem().seen())
                 .isEqualTo("split by a restore: cluster b on h3 (takes writes) was restored from cluster a on h1, h2"
                         + " (takes writes)");
-        assertThat(problem().help()).contains("stop and disable etcd on h1, h2.", "etcd_remove=h1,h2,");
+        assertThat(split().orElseThrow().abandonedHosts()).containsExactly("h1", "h2");
         assertThat(ClusterSplit.in(new ClusterState(reports.reversed(), Map.of()), histories))
-                .hasValueSatisfying(
-                        split -> assertThat(split.problem().help()).contains("stop and disable etcd on h2, h1."));
+                .hasValueSatisfying(split -> assertThat(split.abandonedHosts()).containsExactly("h2", "h1"));
     }
 
     @Test
@@ -77,7 +76,7 @@ final class ClusterSplitTest {
         restored(3, 1, Set.of("b"), Set.of());
 
         assertThat(problem().seen()).contains("c on h3 (takes writes) was restored from cluster b on h2", "a on h1");
-        assertThat(problem().help()).contains("etcd_remove=h2,h1,");
+        assertThat(split().orElseThrow().abandonedHosts()).containsExactly("h2", "h1");
     }
 
     @Test
@@ -115,7 +114,7 @@ final class ClusterSplitTest {
 
         restored(3, 1, Set.of("a"), Set.of("a"));
         assertThat(problem().seen()).contains("the data on h3 (stopped, takes no writes) was restored from cluster a");
-        assertThat(problem().help()).contains("etcd on h1, h2, and start it on h3");
+        assertThat(split().orElseThrow().restoredHosts()).containsExactly("h3");
     }
 
     @Test
@@ -138,7 +137,7 @@ final class ClusterSplitTest {
         restored(3, 1, Set.of("a"), Set.of("a"));
         histories.put("h1", new RestoreHistory(Optional.empty(), Optional.of(token(1)), Set.of(), Set.of()));
 
-        assertThat(problem().help()).contains("rappel resume").doesNotContain("etcd_remove");
+        assertThat(split().orElseThrow().isUnfinished()).isTrue();
     }
 
     @Test

@@ -27,20 +27,6 @@ final class StrayMembersTest {
     }
 
     @Test
-    void a_stray_that_is_ahead_of_the_others_may_be_the_restored_cluster() {
-        assertThat(adviceAt(1)).startsWith("replace it");
-        assertThat(adviceAt(1_000_000)).contains("as after a restore");
-    }
-
-    private static String adviceAt(long revision) {
-        ClusterState state =
-                state(answer(1, 7, List.of(listed(1)), revision), answer(2, CLUSTER, THREE), answer(3, CLUSTER, THREE));
-        return ((MemberReport.Unresponsive)
-                        StrayMembers.ignoring(state).reports().getFirst())
-                .help();
-    }
-
-    @Test
     void without_a_quorum_of_the_others_it_may_be_the_survivor() {
         assertThat(StrayMembers.in(state(answer(1, CLUSTER, List.of(listed(1))), answer(2, CLUSTER, THREE))))
                 .isEmpty();
@@ -62,10 +48,6 @@ final class StrayMembersTest {
     }
 
     private static MemberReport answer(long id, long cluster, List<ListedMember> members) {
-        return answer(id, cluster, members, 5);
-    }
-
-    private static MemberReport answer(long id, long cluster, List<ListedMember> members, long revision) {
         MemberStatus status = new MemberStatus(
                 id,
                 cluster,
@@ -74,7 +56,7 @@ final class StrayMembersTest {
                 2,
                 10,
                 10,
-                revision,
+                5,
                 1000,
                 1000,
                 false,

@@ -11,11 +11,9 @@ import dev.rappel.modules.etcd.Otherwise;
 import dev.rappel.modules.etcd.Trace34;
 import dev.rappel.modules.etcd.cluster.ClusterProblem;
 import dev.rappel.modules.etcd.cluster.ClusterState;
-import dev.rappel.modules.etcd.cluster.MemberReason;
 import dev.rappel.modules.etcd.cluster.MemberReport;
 import dev.rappel.modules.etcd.rpc.DataHash;
 import dev.rappel.modules.etcd.rpc.MemberAlarm;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -29,9 +27,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 final class DataComparisonTest {
     @ParameterizedTest
     @CsvSource({"baa, h1", "aab, h3", "aaab-, h4", "abaca, 'h2,h4'"})
-    void members_that_a_majority_contradicts_are_replaced_and_their_data_is_kept(String hashes, String members) {
-        assertThat(ClusterProblem.help(byHash(hashes).differences()))
-                .contains("-e etcd_remove=" + members + ", then", "keeps a copy");
+    void members_that_a_majority_contradicts_are_replaced(String hashes, String members) {
+        assertThat(byHash(hashes).membersToReplace()).containsExactly(members.split(","));
     }
 
     @ParameterizedTest
@@ -40,13 +37,8 @@ final class DataComparisonTest {
         assertThat(byHash(hashes).dissenters()).isEmpty();
         assertThat(byHash(hashes).differences()).singleElement().satisfies(problem -> {
             assertThat(problem.who()).isEqualTo("the cluster");
-            assertThat(problem.help()).contains("etcd-restore.yml").doesNotContain("etcd_remove");
+            assertThat(problem.help()).contains("keep the data of every member");
         });
-    }
-
-    @Test
-    void a_voter_that_is_down_may_decide() {
-        assertThat(ClusterProblem.help(byHash("ab-").differences())).contains("If the data of h3 still exists");
     }
 
     @Test
@@ -60,14 +52,8 @@ final class DataComparisonTest {
     }
 
     @Test
-    void the_remedy_removes_learners_too_and_lets_no_host_join_first() {
-        assertThat(ClusterProblem.help(byHash(Comparisons.withLearner(4), "baa").differences()))
-                .contains("-e etcd_remove=h1,h4, then");
-        List<MemberReport> reports = new ArrayList<>(ClusterStates.cluster(3, 1).reports());
-        reports.add(new MemberReport.Unresponsive("new", MemberReason.UNIT_NOT_FOUND, "no unit", ""));
-        assertThat(ClusterProblem.help(
-                        byHash(new ClusterState(reports, Map.of()), "baa").differences()))
-                .contains("-e etcd_remove=h1 -l 'all:!new'");
+    void learners_are_replaced_too() {
+        assertThat(byHash(Comparisons.withLearner(4), "baa").membersToReplace()).containsExactly("h1", "h4");
     }
 
     @Test

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rappel.engine.module.Remedy;
 import dev.rappel.engine.module.RollbackRecipe;
+import dev.rappel.modules.etcd.consistency.Comparisons;
+import dev.rappel.modules.etcd.consistency.DataComparison;
 import dev.rappel.modules.etcd.diagnosis.TestEvidence.Host;
 import java.util.ArrayList;
 import java.util.List;
@@ -29,6 +31,7 @@ final class DiagnosisTest {
             UP WIPED CRASHING          | NO_QUORUM | person; h3 start; or health etcd_lost_hosts=h3
             UP WIPED UNMOUNTED         | NO_QUORUM | h3 mount /data; h3 start; or health etcd_lost_hosts=h3
             UP WIPED MOVED             | NO_QUORUM | person; h3 start; or health etcd_lost_hosts=h3
+            UP WIPED NOT_SEARCHED      | NO_QUORUM | person; h3 start; or health etcd_lost_hosts=h3
             UP WIPED DAMAGED           | NO_QUORUM | h1 stop; restore etcd_snapshot=SNAPSHOT
             WIPED                      | NO_QUORUM | restore etcd_snapshot=SNAPSHOT
             UP UP UNREACHABLE          | DEGRADED  | person; or replace-member etcd_remove=h3
@@ -42,12 +45,32 @@ final class DiagnosisTest {
             UP EXPIRED EXPIRED         | NO_QUORUM | issue-certificates etcd_ca_cert=CA_CERT etcd_ca_key=CA_KEY; renew-certificates; or issue-certificates etcd_rotate_ca=true; renew-certificates etcd_replace_ca_at_once=true
             """)
     void the_evidence_decides_the_condition_and_the_remedy(String hosts, ClusterCondition condition, String remedy) {
-        Diagnosis diagnosis = Diagnosis.of(new TestEvidence(
-                        Stream.of(hosts.split(" ", -1)).map(Host::valueOf).toList())
-                .build());
+        Diagnosis diagnosis = Diagnosis.of(TestEvidence.parse(hosts));
 
         assertThat(diagnosis.condition()).isEqualTo(condition);
         assertThat(summary(diagnosis)).isEqualTo(remedy);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            UP UP UP      | baa | replace-member etcd_remove=h1; replace-member
+            UP UP UP      | abc | person; restore etcd_snapshot=SNAPSHOT etcd_restore_while_serving=true
+            UP UP UP      | ab- | person
+            UP UP STOPPED | ab  | h3 start
+            """)
+    void only_a_majority_of_hashes_blames_a_member(String hosts, String hashes, String remedy) {
+        ClusterEvidence seen = TestEvidence.parse(hosts);
+        DataComparison comparison = Comparisons.byHash(seen.cluster(), hashes);
+
+        assertThat(summary(Diagnosis.of(new ClusterEvidence(
+                        seen.cluster(),
+                        seen.listed(),
+                        comparison.problems(),
+                        seen.reach(),
+                        seen.peering(),
+                        comparison,
+                        seen.hosts()))))
+                .isEqualTo(remedy);
     }
 
     @Test

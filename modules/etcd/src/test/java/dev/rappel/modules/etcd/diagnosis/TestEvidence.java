@@ -28,6 +28,7 @@ final class TestEvidence {
         DAMAGED,
         UNMOUNTED,
         MOVED,
+        NOT_SEARCHED,
         BAD_OPTION,
         CRASHING,
         EXPIRED,
@@ -58,6 +59,12 @@ final class TestEvidence {
         this.members = ids(_ -> true)
                 .map(id -> new ListedMember(id, "h" + id, List.of(), List.of(), false))
                 .toList();
+    }
+
+    static ClusterEvidence parse(String hosts) {
+        return new TestEvidence(
+                        Stream.of(hosts.split(" ", -1)).map(Host::valueOf).toList())
+                .build();
     }
 
     boolean hasQuorum() {
@@ -149,7 +156,7 @@ final class TestEvidence {
 
     private DataEvidence data(Host host) {
         DataEvidence.State state = switch (host) {
-            case WIPED, UNMOUNTED, MOVED -> DataEvidence.State.MISSING;
+            case WIPED, UNMOUNTED, MOVED, NOT_SEARCHED -> DataEvidence.State.MISSING;
             case DAMAGED -> DataEvidence.State.DAMAGED;
             default -> DataEvidence.State.PRESENT;
         };
@@ -161,6 +168,7 @@ final class TestEvidence {
                 members.stream().filter(_ -> present).map(ListedMember::id).collect(Collectors.toSet()),
                 Optional.empty(),
                 host == Host.UNMOUNTED ? List.of("/data") : List.of(),
-                host == Host.MOVED ? List.of("/old") : List.of());
+                host == Host.MOVED ? List.of("/old") : List.of(),
+                host == Host.NOT_SEARCHED);
     }
 }
