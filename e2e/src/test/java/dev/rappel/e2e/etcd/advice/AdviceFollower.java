@@ -102,6 +102,10 @@ public final class AdviceFollower {
                         all.add(new Advice(line, new ArrayList<>()));
                     }
                 });
+        // Without a diagnosis, the help is a sentence for a person.
+        all.stream()
+                .filter(advice -> advice.lines.isEmpty())
+                .forEach(advice -> advice.lines.add(BY_HAND + advice.heading));
         return all;
     }
 
@@ -128,9 +132,7 @@ public final class AdviceFollower {
                     person.follow(advice.heading, line.substring(BY_HAND.length()));
                 } else if (!INPUT.matcher(line).matches()) {
                     assertThat(line).startsWith("rappel ");
-                    List<String> words = ShellWords.split(withInputs(line, advice) + " --yes", ShellWords.Dialect.POSIX)
-                            .texts();
-                    LocalCommand.Result result = rappel.run(words.subList(1, words.size()));
+                    LocalCommand.Result result = run(rappel, withInputs(line, advice));
                     if (!result.ok() || line.contains("etcd-health")) {
                         return Optional.of(result);
                     }
@@ -143,6 +145,13 @@ public final class AdviceFollower {
             TimeUnit.SECONDS.sleep(roll.cluster().spec().style().isContainerized() ? 20 : 3);
         }
         return Optional.empty();
+    }
+
+    /** Runs a printed command line, and approves its plan. */
+    static LocalCommand.Result run(Command rappel, String line) throws Exception {
+        List<String> words =
+                ShellWords.split(line + " --yes", ShellWords.Dialect.POSIX).texts();
+        return rappel.run(words.subList(1, words.size()));
     }
 
     private String withInputs(String command, Advice advice) throws Exception {

@@ -1,7 +1,9 @@
 package dev.rappel.e2e.etcd.advice;
 
+import dev.rappel.lab.release.EtcdVersion;
 import java.util.List;
 import java.util.Set;
+import java.util.regex.Pattern;
 
 /**
  * Something that happens to members. The scripts may use {@code member.sh} and {@code damages.sh}.
@@ -16,16 +18,19 @@ record Damage(String name, List<String> scripts, List<Integer> extents, Set<Trai
         DESTROYS_DATA,
         /** The operator knows that the damage is permanent, which Rappel cannot see. */
         PERMANENT,
-        /** The host has 3.5 as {@code /srv/other-etcd}. */
-        OLDER_BINARY,
-        /** The cluster runs 3.5 with the v2 API, and the host has 3.6 as {@code /srv/other-etcd}. */
-        NEWER_BINARY,
+        /** The operator knows that the later writes of the affected members are not needed. */
+        DISPENSABLE,
+        /** The cluster runs 3.5 with the v2 API, instead of 3.6. */
+        ON_3_5,
+        /** The health check is given a client certificate that has expired. */
+        EXPIRED_CLIENT,
         /** The health check is run on the first host only. */
         LIMITED,
         WRONG_PASSWORD,
         HASHES
     }
 
+    private static final Pattern RELEASE = Pattern.compile("install_release 3\\.(\\d+)\\.(\\d+)");
     private static final String ENVIRONMENT = "restore_file /etc/etcd.env";
     private static final String BINARY = "restore_file /usr/local/bin/etcd";
     private static final String MOVE_PEER_PORT = "sed -i '/^ETCD_LISTEN_PEER_URLS=/s/2380/2390/' /etc/etcd.env";
@@ -44,7 +49,7 @@ record Damage(String name, List<String> scripts, List<Integer> extents, Set<Trai
                     .needs("/var/lib/etcd/member/wal.*data-dir", ENVIRONMENT),
             of("wal-dir", "halt; set_option WAL_DIR /srv/typo").needs("/var/lib/etcd/member/wal.*wal-dir", ENVIRONMENT),
             atStart("binary", "rm /usr/local/bin/etcd").needs("install etcd 3.6", BINARY),
-            atStart("version", "install_other").with(Trait.OLDER_BINARY).needs("install etcd 3.6", BINARY),
+            atStart("version", "install_release 3.5.33").needs("install etcd 3.6", BINARY),
             atStart("options", "set_option HEARTBEAT_INTERVAL 9000").needs("(?i)heartbeat", ENVIRONMENT),
             atStart("unknown-flag", "drop_in ExecStart= 'ExecStart=/usr/local/bin/etcd --no-such-flag'")
                     .needs("no-such-flag", "remove_drop_in"),
@@ -71,6 +76,10 @@ record Damage(String name, List<String> scripts, List<Integer> extents, Set<Trai
             atStart("expired-peer-restarted", "expire peer"),
             of("expired-and-stopped", "halt; expire peer; expire server"),
             of("expired-without-key", "expire peer; expire server").with(Trait.PERMANENT),
+            of("expired-client", "cp $pki/server.pem $pki/own.pem; cp $pki/server-key.pem $pki/own-key.pem; expire own")
+                    .on(1)
+                    .with(Trait.EXPIRED_CLIENT)
+                    .needs("etcd_client_cert", ""),
             of("expired-ca", "expire_ca").on(3),
             // Data.
             of("wiped", "halt; rm -r $data/member").with(Trait.DESTROYS_DATA),
@@ -93,6 +102,8 @@ record Damage(String name, List<String> scripts, List<Integer> extents, Set<Trai
             of("login", "enable_authentication").on(1).with(Trait.WRONG_PASSWORD),
             // Mistaken repairs by hand.
             of("data-moved-aside", "halt; mv $data $data.old").needs("/var/lib/etcd.old", "mv $data.old $data"),
+            of("data-not-found-in-time", "halt; mv $data $data.old; slow_down_find")
+                    .needs("etcd_search_timeout.*move it back", "mv $data.old $data; clean_up"),
             of("wal-deleted", "halt; rm -r $data/member/wal").with(Trait.DESTROYS_DATA),
             of("database-deleted", "halt; rm $data/member/snap/db"),
             atStart("wiped-and-started", "rm -r $data/member").on(1, 2).with(Trait.DESTROYS_DATA),
@@ -103,6 +114,9 @@ record Damage(String name, List<String> scripts, List<Integer> extents, Set<Trai
                             "own-cluster",
                             "rm -r $data/member; set_option INITIAL_CLUSTER $(option NAME)=$(option INITIAL_ADVERTISE_PEER_URLS)")
                     .on(1),
+            of("restored-alone", "halt; restore_alone; start; put only-here")
+                    .on(1)
+                    .with(Trait.DISPENSABLE),
             atStart("forced-new-cluster", "set_option FORCE_NEW_CLUSTER true")
                     .on(1)
                     .needs("FORCE_NEW_CLUSTER", ENVIRONMENT),
@@ -115,9 +129,23 @@ record Damage(String name, List<String> scripts, List<Integer> extents, Set<Trai
             of(
                             "v2-data",
                             "ETCDCTL_API=2 etcdctl --endpoints https://127.0.0.1:2379 --ca-file $pki/ca.pem --cert-file $pki/server.pem --key-file $pki/server-key.pem set /k v",
-                            "halt; install_other; try_start")
-                    .with(Trait.NEWER_BINARY)
-                    .needs("install etcd 3.5", BINARY));
+                            "halt; install_release 3.6.14; try_start")
+                    .with(Trait.ON_3_5)
+                    .needs("install etcd 3.5", BINARY),
+            of(
+                            "wal-entries",
+                            "halt; sed -i /ENABLE_V2/d /etc/etcd.env; install_release 3.6.14; start",
+                            "logs 'updated storage version'",
+                            "halt; install_release 3.7.1; try_start")
+                    .on(3)
+                    .with(Trait.ON_3_5)
+                    .needs("install etcd 3.6", "install_release 3.6.14"),
+            of(
+                            "access-control",
+                            "enable_authentication; halt; install_release 3.4.45; set_option NEXT_CLUSTER_VERSION_COMPATIBLE true")
+                    .on(1)
+                    .with(Trait.ON_3_5, Trait.WRONG_PASSWORD)
+                    .needs("authentication is enabled.*install etcd 3.5", BINARY + "; " + ENVIRONMENT));
 
     private static Damage of(String name, String... scripts) {
         return new Damage(name, List.of(scripts), List.of(1, 2, 3), Set.of(), "", "");
@@ -138,6 +166,14 @@ record Damage(String name, List<String> scripts, List<Integer> extents, Set<Trai
 
     private Damage needs(String pattern, String script) {
         return new Damage(name, scripts, extents, traits, pattern, script);
+    }
+
+    /** Returns the versions of etcd that the scripts install. */
+    List<EtcdVersion> releases() {
+        return RELEASE.matcher(String.join("\n", scripts))
+                .results()
+                .map(match -> new EtcdVersion(3, Integer.parseInt(match.group(1)), Integer.parseInt(match.group(2))))
+                .toList();
     }
 
     boolean has(Trait trait) {

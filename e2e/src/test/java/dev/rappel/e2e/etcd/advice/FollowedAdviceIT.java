@@ -13,6 +13,7 @@ import dev.rappel.lab.cluster.ClusterSpec;
 import dev.rappel.lab.cluster.KeyFormat;
 import dev.rappel.lab.cluster.TlsMode;
 import dev.rappel.lab.release.EtcdVersion;
+import dev.rappel.lab.release.ReleaseStore;
 import dev.rappel.shards.Seed;
 import dev.rappel.testkit.LabTest;
 import java.nio.file.Files;
@@ -102,6 +103,9 @@ final class FollowedAdviceIT {
         int steps = new AdviceFollower(roll, rappel, operator, quorumHasData).repair(options(damage));
 
         assertThat(steps).as("the damage was noticed").isPositive();
+        assertThat(operator.wasNeeded || !damage.has(Damage.Trait.DISPENSABLE))
+                .as("later writes are given up only by a person")
+                .isTrue();
         for (String host : remaining) {
             lab.exec(
                     host,
@@ -114,7 +118,10 @@ final class FollowedAdviceIT {
     }
 
     private void inflict(Damage damage, List<String> victims) throws Exception {
-        EtcdVersion version = damage.has(Damage.Trait.NEWER_BINARY) ? OLDER : TestSite.NEW;
+        if (damage.releases().contains(ReleaseStore.LAST_34)) {
+            StartLab.assume34IsAvailable();
+        }
+        EtcdVersion version = damage.has(Damage.Trait.ON_3_5) ? OLDER : TestSite.NEW;
         if (!lab.roll().cluster().spec().version().equals(version)) {
             lab = create(version);
         }
@@ -122,14 +129,8 @@ final class FollowedAdviceIT {
         lab.exec("etcd3", "ctl snapshot save /srv/backup.db");
         for (String host : victims) {
             site.host(host).put(ca().resolveSibling("ca-key.pem"), "/srv/ca-key.pem", "0600", "root");
-            if (damage.has(Damage.Trait.OLDER_BINARY) || damage.has(Damage.Trait.NEWER_BINARY)) {
-                site.host(host)
-                        .put(
-                                site.release(version.equals(OLDER) ? TestSite.NEW : OLDER)
-                                        .etcd(),
-                                "/srv/other-etcd",
-                                "0755",
-                                "root");
+            for (EtcdVersion release : damage.releases()) {
+                site.host(host).put(site.release(release).etcd(), "/srv/etcd-" + release, "0755", "root");
             }
         }
         for (String script : damage.scripts()) {
@@ -141,8 +142,19 @@ final class FollowedAdviceIT {
         return lab.roll().cluster().pki().orElseThrow().ca();
     }
 
-    private static List<String> options(Damage damage) {
-        if (damage.has(Damage.Trait.LIMITED)) {
+    /** Copies a file of etcd1's PKI to this machine. */
+    private Path fetch(String file, String name) throws Exception {
+        return lab.roll().written(name, lab.exec("etcd1", "cat $pki/" + file) + "\n");
+    }
+
+    private List<String> options(Damage damage) throws Exception {
+        if (damage.has(Damage.Trait.EXPIRED_CLIENT)) {
+            return List.of(
+                    "-e",
+                    "etcd_client_cert=" + fetch("own.pem", "own.pem"),
+                    "-e",
+                    "etcd_client_key=" + fetch("own-key.pem", "own-key.pem"));
+        } else if (damage.has(Damage.Trait.LIMITED)) {
             return List.of("-l", "etcd1");
         } else if (damage.has(Damage.Trait.WRONG_PASSWORD)) {
             return List.of("-e", "etcd_auth_user=root", "-e", "etcd_auth_password=forgotten");
@@ -171,6 +183,10 @@ final class FollowedAdviceIT {
                     .as("no person should be needed: %s", advice)
                     .isNotEmpty();
             assertThat(advice).containsPattern(damage.need());
+            if (damage.has(Damage.Trait.EXPIRED_CLIENT)) {
+                var _ = fetch("server.pem", "own.pem");
+                return;
+            }
             for (String host : victims) {
                 if (finding.substring(0, finding.indexOf(':')).contains(host)) {
                     lab.exec(host, FUNCTIONS + damage.fix());
@@ -195,8 +211,10 @@ final class FollowedAdviceIT {
 
         @Override
         public boolean confirms(String condition) {
-            boolean lost = damage.has(Damage.Trait.PERMANENT)
-                    && (condition.contains("lost for good") || condition.contains("they do not"));
+            boolean lost = damage.has(Damage.Trait.DISPENSABLE)
+                    ? condition.endsWith("they do:")
+                    : damage.has(Damage.Trait.PERMANENT)
+                            && (condition.contains("lost for good") || condition.contains("they do not"));
             wasNeeded |= lost;
             return lost;
         }

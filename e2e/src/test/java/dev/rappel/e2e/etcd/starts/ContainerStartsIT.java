@@ -1,12 +1,16 @@
 package dev.rappel.e2e.etcd.starts;
 
 import static dev.rappel.e2e.etcd.starts.Play.RESTART;
+import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.rappel.e2e.etcd.Command;
 import dev.rappel.e2e.etcd.OddCluster;
 import dev.rappel.e2e.etcd.TestSite;
+import dev.rappel.e2e.etcd.advice.AdviceFollower;
 import dev.rappel.lab.cluster.ClusterSpec;
 import dev.rappel.lab.cluster.ConfigStyle;
 import dev.rappel.testkit.LabTest;
+import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -61,6 +65,15 @@ final class ContainerStartsIT {
                     "use_health_as_startup_probe; raise_pod_nospace",
                     Play.of("etcd.start: {always: true}"),
                     "is_killed_by_kubelet"));
+
+            assertThat(new AdviceFollower(
+                                    cluster.roll(),
+                                    new Command(cluster.roll().directory()),
+                                    new AdviceFollower.Person() {},
+                                    true)
+                            .repair(List.of()))
+                    .isPositive();
+            lab.exec("serves kept; put later");
         }
     }
 }

@@ -1,6 +1,7 @@
 package dev.rappel.e2e.etcd.starts;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.rappel.e2e.etcd.Command;
 import dev.rappel.e2e.etcd.Operator;
@@ -12,11 +13,16 @@ import dev.rappel.engine.platform.LocalCommand;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.lab.cluster.ClusterSpec;
 import dev.rappel.lab.cluster.ConfigStyle;
+import dev.rappel.lab.process.ProgressListener;
 import dev.rappel.lab.release.EtcdVersion;
+import dev.rappel.lab.release.Release;
+import dev.rappel.lab.release.ReleaseArch;
+import dev.rappel.lab.release.ReleaseStore;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /** A cluster that has the key {@code kept}, and whose member etcd1 the tests break and start. */
 public final class StartLab {
@@ -141,5 +147,11 @@ public final class StartLab {
         assertThat(waived.status()).as(waived.output()).isNotEqualTo(BLOCKED);
         exec(start.harm());
         return blocked.output();
+    }
+
+    public static void assume34IsAvailable() throws Exception {
+        Optional<Release> release =
+                ReleaseStore.ofThisUser().obtain(ReleaseStore.LAST_34, ReleaseArch.current(), ProgressListener.NO_OP);
+        assumeTrue(release.isPresent(), "skipped: etcd 3.4.45 is not available; see RAPPEL_RELEASES in docs/lab.md");
     }
 }

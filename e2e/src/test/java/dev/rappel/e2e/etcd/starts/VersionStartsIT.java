@@ -3,18 +3,13 @@ package dev.rappel.e2e.etcd.starts;
 import static dev.rappel.e2e.etcd.starts.Play.RESTART;
 import static dev.rappel.e2e.etcd.starts.Play.setOption;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.rappel.e2e.etcd.Playbook34;
 import dev.rappel.e2e.etcd.SharedLab;
 import dev.rappel.e2e.etcd.TestSite;
-import dev.rappel.lab.process.ProgressListener;
 import dev.rappel.lab.release.EtcdVersion;
-import dev.rappel.lab.release.Release;
-import dev.rappel.lab.release.ReleaseArch;
 import dev.rappel.lab.release.ReleaseStore;
 import dev.rappel.testkit.LabTest;
-import java.util.Optional;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -50,12 +45,6 @@ final class VersionStartsIT {
         lab.exec("mv /srv/binary /usr/local/bin/etcd");
     }
 
-    private static void assume34IsAvailable() throws Exception {
-        Optional<Release> release =
-                ReleaseStore.ofThisUser().obtain(ReleaseStore.LAST_34, ReleaseArch.current(), ProgressListener.NO_OP);
-        assumeTrue(release.isPresent(), "skipped: etcd 3.4.45 is not available; see RAPPEL_RELEASES in docs/lab.md");
-    }
-
     @Test
     void a_downgrade_must_be_enabled() throws Exception {
         Play play = Play.of("etcd.stop: {}", installTask(V3_6), RESTART);
@@ -82,7 +71,7 @@ final class VersionStartsIT {
 
     @Test
     void etcd_3_4_needs_the_compatibility_option() throws Exception {
-        assume34IsAvailable();
+        StartLab.assume34IsAvailable();
         StartLab lab = cluster(1, V3_5);
         replaceBinary(lab, ReleaseStore.LAST_34);
 
@@ -116,7 +105,7 @@ final class VersionStartsIT {
 
     @Test
     void authentication_blocks_a_start_of_3_4() throws Exception {
-        assume34IsAvailable();
+        StartLab.assume34IsAvailable();
         StartLab lab = cluster(3, V3_5);
         replaceBinary(lab, ReleaseStore.LAST_34);
         String peer = "--endpoints=" + site.host("etcd2").address() + ":2379";

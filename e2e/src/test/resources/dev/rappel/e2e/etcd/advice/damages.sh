@@ -14,9 +14,14 @@ restore_file() { cp -a --remove-destination "$checkpoint$1" "$1"; }
 remove_drop_in() { rm "$dropins/zz-test.conf"; }
 overwrite() { dd if=/dev/urandom of="$1" bs="$2" seek="$3" count=1 conv=notrunc status=none; }
 own_id() { ctl member list | grep -F ", $(option NAME)," | cut -d , -f 1; }
-install_other() { install /srv/other-etcd /usr/local/bin/etcd; }
+install_release() { install "/srv/etcd-$1" /usr/local/bin/etcd; }
 
-# $1 server or peer
+slow_down_find() {
+  printf '%s\n' '#!/bin/sh' 'case $* in *overlay2*) exec sleep 60 ;; esac' 'exec /usr/bin/find "$@"' > /usr/local/bin/find
+  chmod +x /usr/local/bin/find
+}
+
+# $1 the certificate's name, such as server or peer
 expire() {
   openssl x509 -x509toreq -in "$pki/$1.pem" -key "$pki/$1-key.pem" -copy_extensions copy -out /srv/request
   openssl x509 -req -in /srv/request -copy_extensions copy -CA "$pki/ca.pem" -CAkey /srv/ca-key.pem -days -1 -out "$pki/$1.pem"
@@ -33,6 +38,12 @@ write_empty_crl() {
   echo 01 > /srv/number
   openssl ca -config /srv/ca.cnf -name own -md sha256 -gencrl -crldays 9 -cert "$pki/ca.pem" -keyfile /srv/ca-key.pem |
     openssl crl -outform DER -out "$1"
+}
+
+restore_alone() {
+  mv $data /srv/former
+  etcdutl snapshot restore /srv/former/member/snap/db --skip-hash-check --data-dir $data --name "$(option NAME)" \
+    --initial-cluster "$(option NAME)=$(option INITIAL_ADVERTISE_PEER_URLS)" --initial-advertise-peer-urls "$(option INITIAL_ADVERTISE_PEER_URLS)"
 }
 
 unmount_data() {
@@ -61,5 +72,5 @@ clean_up() {
   sed -i '\,^/srv/disk,d' /etc/fstab
   systemctl start ssh
   systemctl enable -q etcd
-  rm -rf $data.*
+  rm -rf $data.* /usr/local/bin/find
 }
