@@ -114,6 +114,9 @@ find_container_unit() {
 # shellcheck disable=SC2086 # counts the words
 count() { set -- $1; echo $#; }
 
+# A member in a crash loop may exit at any moment after it was listed. A zombie has no arguments.
+has_exited() { ! grep -qs . "/proc/$1/cmdline"; }
+
 # Sets containers to the etcd servers in containers, and native if there are others.
 list_containers() {
   local process
@@ -121,7 +124,7 @@ list_containers() {
   scan_processes
   for process in $server_pids; do
     if is_nested "$process" || ! may_run_etcd "$process"; then continue; fi
-    if container_of "$process"; then containers="$containers $process"; else native=yes; fi
+    if container_of "$process"; then containers="$containers $process"; elif ! has_exited "$process"; then native=yes; fi
   done
 }
 
@@ -234,8 +237,9 @@ adopt_container() {
   [ -z "$native" ] || return 1
   adopt_stopped_container etcd && return
   if [ -n "$containers" ]; then
-    [ "$(count "$containers")" = 1 ] && select_container "$1" "${containers# }"
-    return
+    [ "$(count "$containers")" = 1 ] || return 1
+    select_container "$1" "${containers# }" && return
+    has_exited "${containers# }" || return 1
   fi
   only_container_unit '' || adopt_stopped_container ''
 }

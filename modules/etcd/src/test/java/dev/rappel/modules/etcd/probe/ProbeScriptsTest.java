@@ -19,6 +19,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Checks the probes as whole programs. */
@@ -98,6 +99,24 @@ final class ProbeScriptsTest {
                         .map(MatchResult::group))
                 .isNotEmpty()
                 .doesNotHaveDuplicates();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"containers=' 0', store", "server_pids=0, store", "server_pids=$$, none"})
+    void only_a_server_that_still_runs_hides_a_stopped_container(String listed, String found) throws Exception {
+        ScriptResult result =
+                run("sh -c \"$1\" sh \"$2\"", ScriptFactory.text(ProbeScripts.class, "containers.sh") + """
+                listed=$1 container_note=/nonexistent/
+                scan_processes() { eval "$listed"; }
+                may_run_etcd() { :; }
+                is_nested() { false; }
+                systemctl() { :; }
+                find_created_container() { [ -z "$1" ] && container=store; }
+                adopt_container etcd.service
+                echo "${container:-none}"
+                """, listed);
+
+        assertThat(result.lines()).as(result.err()).containsExactly(found);
     }
 
     private ScriptResult run(String script, String... parameters) throws InterruptedException {
