@@ -284,7 +284,7 @@ final class PlanAndRun {
         }
         if (plan.blocked()) {
             Failure refusal = made.classify(refusal(made, resultsOnly, style));
-            throw RepairAdvice.of(made, output).addTo(refusal);
+            throw RepairAdvice.of(made, refusal.reason(), output).addTo(refusal);
         }
         UnfinishedRunWarning.print(plan, output);
         Pace pace = pace(made, resumed);
@@ -313,7 +313,8 @@ final class PlanAndRun {
             output.text(List.of(text.end(plan, Optional.empty())));
         }
         if (ended.failure().map(Failure::kind).filter(DIAGNOSED::contains).isPresent()) {
-            RepairAdvice.of(made, output).print(output);
+            RepairAdvice.of(made, ended.failure().orElseThrow().reason(), output)
+                    .print(output);
         }
         return ended.failure().map(f -> ExitCode.of(f.kind())).orElse(ExitCode.DONE);
     }

@@ -10,6 +10,7 @@ import dev.rappel.engine.plan.saved.PlanJson;
 import dev.rappel.engine.report.OutputSanitizer;
 import dev.rappel.engine.report.PlanText;
 import dev.rappel.engine.report.UnknownHostsText;
+import dev.rappel.engine.text.Failure;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -33,7 +34,7 @@ record PlanReport(CommandOutput output, ConnectingCommandOptions options) {
         }
         UnfinishedRunWarning.print(made.plan(), output);
         if (made.plan().blocked()) {
-            RepairAdvice.of(made, output).print(output);
+            RepairAdvice.of(made, Failure.Reason.UNKNOWN, output).print(output);
         }
         return made.isBlockedByUnreachableHost() ? ExitCode.UNREACHABLE : PlanCommand.code(made.plan(), detailed);
     }

@@ -165,7 +165,8 @@ final class ClusterSessions implements AutoCloseable {
     static void requireRunnable(PlanCreation.Result.Created made, Optional<RecordedRun> resumed)
             throws Failure, InterruptedException {
         if (made.plan().blocked()) {
-            throw RepairAdvice.of(made).addTo(made.classify(new BlockedPlanText(made.plan()).failure()));
+            throw RepairAdvice.of(made, Failure.Reason.UNKNOWN)
+                    .addTo(made.classify(new BlockedPlanText(made.plan()).failure()));
         }
         if (resumed.isPresent()) {
             resumed.get().requireSameServices(made.plan());

@@ -34,20 +34,21 @@ public final class RepairAdvice {
         this.found = found;
     }
 
-    public static RepairAdvice of(PlanCreation.Result.Created made, CommandOutput output) throws InterruptedException {
+    public static RepairAdvice of(PlanCreation.Result.Created made, Failure.Reason reason, CommandOutput output)
+            throws InterruptedException {
         try (WaitLine _ = WaitLine.show(output, () -> "diagnosing the cluster")) {
-            return of(made);
+            return of(made, reason);
         }
     }
 
     /** Diagnoses without showing progress. */
-    public static RepairAdvice of(PlanCreation.Result.Created made) throws InterruptedException {
+    public static RepairAdvice of(PlanCreation.Result.Created made, Failure.Reason reason) throws InterruptedException {
         PlaybookSession session = made.session();
         return new RepairAdvice(
                 made.plan(),
                 new NextCommands(made.plan(), session.secrets()),
                 new DiagnosisProbe(session.calls(), session.connections(), made.learnedValues(), made.unreachable())
-                        .of(session.plays(), made.plan().plays()));
+                        .of(session.plays(), made.plan().plays(), reason));
     }
 
     /** Adds the advice to a failure's help, in place of the short form that a task may have printed. */

@@ -191,12 +191,10 @@ public interface ServiceGuard {
      * Diagnoses the cluster on the {@link HostAccess#partitionHosts}. Called after a plan that involves the service was
      * blocked, or its run has failed. Read-only.
      *
-     * @param modules the names of the modules that the playbooks use
      * @param excludedHosts the other hosts of the inventory group that is named like the service
      * @return what to do next, in order; empty if the cluster is healthy, or the guard has no advice
      */
-    default List<Remedy> diagnose(
-            HostAccess host, Set<String> modules, Set<String> excludedHosts, GuardSettings settings)
+    default List<Remedy> diagnose(HostAccess host, Symptoms symptoms, Set<String> excludedHosts, GuardSettings settings)
             throws Failure, InterruptedException {
         return List.of();
     }

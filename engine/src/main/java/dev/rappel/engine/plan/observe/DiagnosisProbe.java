@@ -6,6 +6,7 @@ import dev.rappel.engine.module.ForwardingHost;
 import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.module.Remedy;
 import dev.rappel.engine.module.ServiceGuard;
+import dev.rappel.engine.module.Symptoms;
 import dev.rappel.engine.plan.PlayPlan;
 import dev.rappel.engine.plan.TaskPlan;
 import dev.rappel.engine.plan.resolve.CallResolver;
@@ -36,7 +37,7 @@ public record DiagnosisProbe(CallResolver calls, Hosts hosts, LearnedValues valu
      */
     public record Found(List<Remedy> remedies, Optional<String> limit) {}
 
-    public List<Found> of(List<Play> plays, List<PlayPlan> plans) throws InterruptedException {
+    public List<Found> of(List<Play> plays, List<PlayPlan> plans, Failure.Reason reason) throws InterruptedException {
         Set<String> modules = plans.stream()
                 .flatMap(plan -> plan.tasks().stream())
                 .map(TaskPlan::module)
@@ -47,7 +48,8 @@ public record DiagnosisProbe(CallResolver calls, Hosts hosts, LearnedValues valu
                     .filter(plan -> involves(plan, guard.service()))
                     .findFirst();
             if (first.isPresent()) {
-                ask(guard, plays.get(first.get().number()), modules).ifPresent(found::add);
+                ask(guard, plays.get(first.get().number()), new Symptoms(modules, reason))
+                        .ifPresent(found::add);
             }
         }
         return found;
@@ -58,7 +60,7 @@ public record DiagnosisProbe(CallResolver calls, Hosts hosts, LearnedValues valu
                 || plan.tasks().stream().anyMatch(task -> task.module().startsWith(service + "."));
     }
 
-    private Optional<Found> ask(ServiceGuard guard, Play play, Set<String> modules) throws InterruptedException {
+    private Optional<Found> ask(ServiceGuard guard, Play play, Symptoms symptoms) throws InterruptedException {
         Set<String> group = play.names().addresses(guard.service(), play.span()).keySet();
         List<String> members = play.hosts().stream().filter(group::contains).toList();
         if (members.isEmpty() || play.strategy().partition().isPresent()) {
@@ -82,7 +84,7 @@ public record DiagnosisProbe(CallResolver calls, Hosts hosts, LearnedValues valu
         };
         try {
             return Optional.of(new Found(
-                    guard.diagnose(host, modules, excluded, new MemberFinder(calls, play, values).settings()),
+                    guard.diagnose(host, symptoms, excluded, new MemberFinder(calls, play, values).settings()),
                     Optional.of(Stream.concat(members.stream(), lost.stream()).collect(Collectors.joining(",")))
                             .filter(_ -> !play.pattern().equals(guard.service()))));
         } catch (Failure unknown) {

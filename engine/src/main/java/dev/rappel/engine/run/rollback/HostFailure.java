@@ -41,6 +41,7 @@ public record HostFailure(String host, Failure failure, Optional<Failure> stuck,
                 all.stream().filter(HostFailure::isUnreachable).findFirst().orElseGet(() -> primaryFailure(all));
         Failure failure = first.failure();
         Failure named = Failure.of(kind(first, changed), describeHosts(first, all) + ": " + failure.what())
+                .reason(failure.reason())
                 .why(failure.why())
                 .help(help(first, all))
                 .evidence(others(first, all));

@@ -20,7 +20,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.SequencedMap;
-import java.util.Set;
 import java.util.stream.Stream;
 
 /**
@@ -45,7 +44,6 @@ public record DataComparator(HostAccess host, MemberAccessByHost connections) {
     private static final Duration RETRY_INTERVAL = Duration.ofSeconds(1);
 
     private static final Duration REVISIONS_LIFETIME = Duration.ofSeconds(3);
-    private static final Duration DIFFERENCE_LIFETIME = Duration.ofMinutes(1);
 
     /**
      * Compares revisions. This finds missing and extra writes, but not a damaged value. Tasks that share the state of the
@@ -53,21 +51,6 @@ public record DataComparator(HostAccess host, MemberAccessByHost connections) {
      */
     public DataComparison revisions(ClusterState cluster) throws Failure, InterruptedException {
         return host.share(List.of("revisions", cluster), REVISIONS_LIFETIME, () -> readRevisions(cluster));
-    }
-
-    /** Like {@link #revisions}, but returns a difference that the hashes have just proven. */
-    public DataComparison knownDifferences(ClusterState cluster) throws Failure, InterruptedException {
-        return host.share(differenceKey(cluster), DIFFERENCE_LIFETIME, () -> readRevisions(cluster));
-    }
-
-    private DataComparison publish(DataComparison comparison) throws Failure, InterruptedException {
-        return comparison.isDiverged()
-                ? host.share(differenceKey(comparison.cluster()), Duration.ZERO, () -> comparison)
-                : comparison;
-    }
-
-    private static Object differenceKey(ClusterState cluster) {
-        return List.of("difference", Set.copyOf(cluster.voters()));
     }
 
     private DataComparison readRevisions(ClusterState cluster) throws InterruptedException {
@@ -121,17 +104,17 @@ public record DataComparator(HostAccess host, MemberAccessByHost connections) {
      */
     public DataComparison hashes(Duration timeout) throws Failure, InterruptedException {
         ClusterState cluster = ClusterSurvey.ofAllMembers(host, connections);
-        return publish(latest(cluster).get(_ -> false, () -> hashes(cluster, timeout)));
+        return latest(cluster).get(_ -> false, () -> hashes(cluster, timeout));
     }
 
     /** Like {@link #hashes}, but reuses a comparison of this run, unless members that differed have been removed. */
     public DataComparison hashesOncePerRun(Duration timeout) throws Failure, InterruptedException {
         ClusterState cluster = ClusterSurvey.ofAllMembers(host, connections);
-        return publish(latest(cluster)
+        return latest(cluster)
                 .get(
                         earlier -> !earlier.isDiverged()
                                 || earlier.cluster().voters().equals(cluster.voters()),
-                        () -> hashes(cluster, timeout)));
+                        () -> hashes(cluster, timeout));
     }
 
     private LatestComparison latest(ClusterState cluster) {

@@ -48,6 +48,10 @@ public record DataComparison(ClusterState cluster, List<Group> groups, List<Clus
         }
     }
 
+    public enum Reason implements Failure.Reason {
+        DIVERGED
+    }
+
     public DataComparison {
         groups = groups.stream()
                 .sorted(Comparator.comparingInt(group -> -group.voters().size()))
@@ -165,9 +169,15 @@ public record DataComparison(ClusterState cluster, List<Group> groups, List<Clus
                 .collect(Collectors.joining("; "));
     }
 
-    private static void failIfAny(Failure.Kind kind, String what, List<ClusterProblem> problems) throws Failure {
+    /** Returns a failure whose reason says whether a difference is proven. */
+    public Failure failure(Failure.Kind kind, String what, List<ClusterProblem> problems) {
+        return ClusterProblem.failure(kind, what, problems)
+                .reason(isDiverged() ? Reason.DIVERGED : Failure.Reason.UNKNOWN);
+    }
+
+    private void failIfAny(Failure.Kind kind, String what, List<ClusterProblem> problems) throws Failure {
         if (!problems.isEmpty()) {
-            throw ClusterProblem.failure(kind, what, problems);
+            throw failure(kind, what, problems);
         }
     }
 }

@@ -13,12 +13,15 @@ import dev.rappel.engine.module.ScriptResult;
 import dev.rappel.engine.module.ServiceGuard;
 import dev.rappel.engine.module.ServiceMember;
 import dev.rappel.engine.module.StartReview;
+import dev.rappel.engine.module.Symptoms;
 import dev.rappel.engine.module.UpcomingStart;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.value.Value;
 import dev.rappel.modules.etcd.auth.KeptAuthentication;
 import dev.rappel.modules.etcd.cluster.MemberAccess;
 import dev.rappel.modules.etcd.cluster.MemberAccessByHost;
+import dev.rappel.modules.etcd.consistency.DataComparison;
+import dev.rappel.modules.etcd.consistency.HashTimeout;
 import dev.rappel.modules.etcd.diagnosis.ClusterExaminer;
 import dev.rappel.modules.etcd.diagnosis.DiagnosisSettings;
 import dev.rappel.modules.etcd.host.member.BinaryVersionCache;
@@ -48,7 +51,8 @@ public final class EtcdGuard implements ServiceGuard {
                 EtcdGuardSettings.Mounts.class,
                 Waivers.class,
                 KeptAuthentication.class,
-                DiagnosisSettings.class);
+                DiagnosisSettings.class,
+                HashTimeout.class);
     }
 
     @Override
@@ -209,22 +213,25 @@ public final class EtcdGuard implements ServiceGuard {
     }
 
     @Override
-    public List<Remedy> diagnose(
-            HostAccess host, Set<String> modules, Set<String> excludedHosts, GuardSettings settings)
+    public List<Remedy> diagnose(HostAccess host, Symptoms symptoms, Set<String> excludedHosts, GuardSettings settings)
             throws Failure, InterruptedException {
         // These expect members that are down, and starting one could leave two clusters.
-        if (modules.contains("etcd.restore") || modules.contains("etcd.bootstrap")) {
+        if (symptoms.modules().contains("etcd.restore") || symptoms.modules().contains("etcd.bootstrap")) {
             return List.of();
         }
         MemberAccessByHost connections =
                 EtcdGuardSettings.connections(settings, host, EtcdGuardSettings.unit(settings, host.name()), true);
+        // Hashing stalls the members, so it needs a reason.
+        Optional<HashTimeout> hashing = symptoms.reason() == DataComparison.Reason.DIVERGED
+                ? Optional.of(settings.fromVariables(HashTimeout.class, host.name()))
+                : Optional.empty();
         return new ClusterExaminer(
                         host,
                         connections,
                         new MemberDiscovery(BinaryVersionCache.persistent()),
                         excludedHosts,
                         settings.fromVariables(DiagnosisSettings.class, host.name()))
-                .diagnose()
+                .diagnose(hashing)
                 .remedies();
     }
 }

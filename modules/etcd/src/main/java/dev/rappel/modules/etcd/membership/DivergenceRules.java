@@ -22,7 +22,7 @@ final class DivergenceRules {
             return;
         }
         List<ClusterProblem> why = comparison.obstacles().isEmpty() ? comparison.differences() : comparison.obstacles();
-        throw ClusterProblem.failure(
+        throw comparison.failure(
                 Failure.Kind.REFUSED,
                 "no member is removed without a majority that agrees by hash",
                 why.isEmpty() ? List.of(uncompared(comparison)) : why);
@@ -54,7 +54,7 @@ final class DivergenceRules {
         }
         String what = name + " is not removed: it holds the same data as the majority";
         return comparison.isDiverged()
-                ? ClusterProblem.failure(Failure.Kind.REFUSED, what, comparison.differences())
+                ? comparison.failure(Failure.Kind.REFUSED, what, comparison.differences())
                 : Failure.of(Failure.Kind.REFUSED, what)
                         .why("no member that answers differs from the others")
                         .help("disarm the alarm first: etcd-replace-member.yml without etcd_remove");
@@ -87,7 +87,7 @@ final class DivergenceRules {
                             "remove it, keeping a copy of its data: etcd-replace-member.yml -e etcd_remove=" + name)));
         }
         if (!why.isEmpty()) {
-            throw ClusterProblem.failure(
+            throw comparison.failure(
                     Failure.Kind.REFUSED, "the CORRUPT alarm stays until all voters agree by hash", why);
         }
     }
