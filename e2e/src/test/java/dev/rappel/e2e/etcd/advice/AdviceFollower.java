@@ -58,6 +58,7 @@ public final class AdviceFollower {
     private final Person person;
     private final boolean quorumHasData;
     private final Set<List<String>> followed = new HashSet<>();
+    private List<String> health = List.of();
 
     public AdviceFollower(TestRoll roll, Command rappel, Person person, boolean quorumHasData) {
         this.roll = roll;
@@ -68,7 +69,7 @@ public final class AdviceFollower {
 
     /** Returns the number of steps. */
     public int repair(List<String> options) throws Exception {
-        List<String> health = Stream.concat(
+        health = Stream.concat(
                         Stream.of("run", "etcd-health", "-i", roll.inventory().toString()), options.stream())
                 .toList();
         LocalCommand.Result result = rappel.run(health);
@@ -132,7 +133,11 @@ public final class AdviceFollower {
                     person.follow(advice.heading, line.substring(BY_HAND.length()));
                 } else if (!INPUT.matcher(line).matches()) {
                     assertThat(line).startsWith("rappel ");
-                    LocalCommand.Result result = run(rappel, withInputs(line, advice));
+                    String typed = withInputs(line, advice);
+                    if (line.contains("etcd-health") && !typed.equals(line)) {
+                        health = arguments(typed); // The operator keeps what they had to supply, such as a login.
+                    }
+                    LocalCommand.Result result = rappel.run(arguments(typed));
                     if (!result.ok() || line.contains("etcd-health")) {
                         return Optional.of(result);
                     }
@@ -147,11 +152,11 @@ public final class AdviceFollower {
         return Optional.empty();
     }
 
-    /** Runs a printed command line, and approves its plan. */
-    static LocalCommand.Result run(Command rappel, String line) throws Exception {
+    /** Splits a printed command line, and approves its plan. */
+    static List<String> arguments(String line) {
         List<String> words =
                 ShellWords.split(line + " --yes", ShellWords.Dialect.POSIX).texts();
-        return rappel.run(words.subList(1, words.size()));
+        return words.subList(1, words.size());
     }
 
     private String withInputs(String command, Advice advice) throws Exception {

@@ -116,7 +116,7 @@ final class RefusalAdviceIT {
         assertThat(commands).as(unhealthy.out()).hasSize(2).allMatch(line -> line.contains("--cluster north"));
 
         for (String command : commands) {
-            LocalCommand.Result result = AdviceFollower.run(rappel, command);
+            LocalCommand.Result result = rappel.run(AdviceFollower.arguments(command));
             assertThat(result.status()).as(result.out() + result.err()).isZero();
         }
 
