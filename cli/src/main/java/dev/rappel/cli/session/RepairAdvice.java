@@ -6,6 +6,7 @@ import dev.rappel.cli.terminal.WaitLine;
 import dev.rappel.engine.event.NextCommand;
 import dev.rappel.engine.journal.NextCommands;
 import dev.rappel.engine.journal.RecordedRun;
+import dev.rappel.engine.module.Disruption;
 import dev.rappel.engine.module.Remedy;
 import dev.rappel.engine.plan.Plan;
 import dev.rappel.engine.plan.PlanRequest;
@@ -143,17 +144,41 @@ public final class RepairAdvice {
                         .anyMatch(change -> hosts.contains(change.on()) && reached.contains(change.on()));
     }
 
-    private static List<String> deferTo(RecordedRun run, List<String> otherwise) {
+    /**
+     * Whether the remedies only start members that the run was restarting. A resumed run may need them to serve. One that the run has stopped, or left to a command, may be half changed.
+     */
+    private boolean onlyCompletesRestarts(RecordedRun run) {
+        return remedies()
+                .flatMap(remedy -> remedy.actions().stream())
+                .allMatch(action -> action instanceof Remedy.OnHost command && wasRestarting(run, command.host()));
+    }
+
+    private static boolean wasRestarting(RecordedRun run, String host) {
+        return run.entries().reversed().stream()
+                .filter(entry -> entry.on().equals(host))
+                .limit(1)
+                .filter(entry -> !entry.ranProgram())
+                .flatMap(entry -> entry.acts().stream())
+                .flatMap(act -> act.effects(Disruption.class))
+                .anyMatch(disruption -> disruption.extent() == Disruption.Extent.TEMPORARY);
+    }
+
+    private List<String> deferTo(RecordedRun run, List<String> repairs) {
         if (run.state() instanceof RecordedRun.State.Running) {
             return List.of("run " + run.name() + " is changing these hosts: wait until it has ended");
         }
-        List<String> lines =
-                new ArrayList<>(List.of("run " + run.name() + " was interrupted while it changed these hosts:"));
-        run.next().stream().limit(1).flatMap(next -> lines(next).stream()).forEach(line -> lines.add("  " + line));
         // Starting members in the middle of a restore could leave two clusters.
-        if (run.plan().plays().stream().noneMatch(PlayPlan::involvesOutage)) {
+        boolean outage = run.plan().plays().stream().anyMatch(PlayPlan::involvesOutage);
+        boolean startsFirst = !outage && onlyCompletesRestarts(run);
+        List<String> lines = new ArrayList<>(startsFirst ? repairs : List.of());
+        lines.add(
+                startsFirst
+                        ? "then continue run " + run.name() + ", which was interrupted during that restart:"
+                        : "run " + run.name() + " was interrupted while it changed these hosts:");
+        run.next().stream().limit(1).flatMap(next -> lines(next).stream()).forEach(line -> lines.add("  " + line));
+        if (!outage && !startsFirst) {
             lines.add("only if that run is not to be continued:");
-            otherwise.forEach(line -> lines.add("  " + line));
+            repairs.forEach(line -> lines.add("  " + line));
         }
         return lines;
     }

@@ -27,6 +27,8 @@ public final class AdviceFollower {
     private static final Pattern ON_HOST = Pattern.compile("on (\\S+) as root: (.*)");
     private static final Pattern INPUT = Pattern.compile("where (\\S+) is (.*)");
     private static final Pattern DATABASE = Pattern.compile("a copy of (/\\S+) from (\\w+)");
+    private static final Pattern OTHER_WAY = Pattern.compile("(undo|roll back|plan again):");
+    private static final String RESUME = "resume:";
     private static final String BY_HAND = "by hand: ";
     private static final String HELP = "  help: ";
 
@@ -99,7 +101,12 @@ public final class AdviceFollower {
                 .forEach(line -> {
                     if (line.startsWith(" ")) {
                         all.getLast().lines.add(line.strip());
-                    } else {
+                    } else if (line.startsWith(RESUME)) {
+                        all.add(new Advice(
+                                RESUME,
+                                new ArrayList<>(
+                                        List.of(line.substring(RESUME.length()).strip()))));
+                    } else if (!OTHER_WAY.matcher(line).lookingAt()) {
                         all.add(new Advice(line, new ArrayList<>()));
                     }
                 });
@@ -133,6 +140,9 @@ public final class AdviceFollower {
                     person.follow(advice.heading, line.substring(BY_HAND.length()));
                 } else if (!INPUT.matcher(line).matches()) {
                     assertThat(line).startsWith("rappel ");
+                    if (starting) {
+                        awaitStart();
+                    }
                     String typed = withInputs(line, advice);
                     if (line.contains("etcd-health") && !typed.equals(line)) {
                         health = arguments(typed); // The operator keeps what they had to supply, such as a login.
@@ -146,8 +156,7 @@ public final class AdviceFollower {
             }
         }
         if (starting) {
-            // An operator needs a moment too. The kubelet takes longest to start a member.
-            TimeUnit.SECONDS.sleep(roll.cluster().spec().style().isContainerized() ? 20 : 3);
+            awaitStart();
         }
         return Optional.empty();
     }
@@ -157,6 +166,11 @@ public final class AdviceFollower {
         List<String> words =
                 ShellWords.split(line + " --yes", ShellWords.Dialect.POSIX).texts();
         return words.subList(1, words.size());
+    }
+
+    private void awaitStart() throws InterruptedException {
+        // An operator needs a moment too. The kubelet takes longest to start a member.
+        TimeUnit.SECONDS.sleep(roll.cluster().spec().style().isContainerized() ? 20 : 3);
     }
 
     private String withInputs(String command, Advice advice) throws Exception {

@@ -92,7 +92,7 @@ final class KilledRestartAdviceIT {
         int steps = new AdviceFollower(roll, new Command(roll.directory()), new AdviceFollower.Person() {}, !outage)
                 .repair(List.of());
 
-        assertThat(steps).isPositive();
+        assertThat(steps).as("the first advice works").isOne();
         stage.done().verify();
         if (!outage) {
             assertThat(cluster.on(host, "examine")).contains("voters: 3 of 3", "key/kept");
