@@ -13,6 +13,7 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SequencedMap;
 
 /**
@@ -67,5 +68,14 @@ record HostFile(String path, String sha256, String mode, String owner, String te
 
     List<X509Certificate> certificates() throws Failure {
         return new PemReader(path, text).certificates();
+    }
+
+    /** Returns its first certificate; empty if the file is damaged. */
+    Optional<X509Certificate> leaf() {
+        try {
+            return Optional.of(certificates().getFirst());
+        } catch (Failure damaged) {
+            return Optional.empty();
+        }
     }
 }

@@ -60,7 +60,7 @@ public record LocalCertificateDirectory(Optional<Path> directory) {
 
     /** Returns the local path at which the operator should put a host's file. */
     public String expectedPath(String host, String path) {
-        return directory.map(f -> f.resolve(host).toString()).orElse("FOLDER/" + host) + "/" + name(path);
+        return directory.map(f -> f.resolve(host).toString()).orElse("DIR/" + host) + "/" + name(path);
     }
 
     /** Wraps a local file for upload to a host. */

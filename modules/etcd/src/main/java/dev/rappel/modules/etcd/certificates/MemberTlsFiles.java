@@ -155,12 +155,15 @@ record MemberTlsFiles(
                         .anyMatch(ca -> ca.getSubjectX500Principal().equals(certificate.getIssuerX500Principal())));
     }
 
-    /** Whether a certificate has expired, or an intermediate CA without which it is not trusted. */
+    /** Whether a certificate has expired, or an intermediate CA without which it is not trusted. A damaged one counts too. */
     boolean hasExpiredCertificate(Instant now) throws Failure {
         for (String prefix : KEY_PAIR_PREFIXES) {
             Optional<HostFile> file = file(prefix + "cert-file");
             if (file.isEmpty()) {
                 continue;
+            }
+            if (file.get().leaf().isEmpty()) {
+                return true;
             }
             List<X509Certificate> chain = file.get().certificates();
             Optional<HostFile> cas = file(prefix.startsWith("peer-") ? "peer-trusted-ca-file" : "trusted-ca-file");
@@ -191,6 +194,24 @@ record MemberTlsFiles(
                 .flatMap(path -> path.startsWith("/")
                         ? Optional.of(path)
                         : member.process().map((EtcdProcess p) -> p.workingDirectory() + "/" + path));
+    }
+
+    /** Returns the files that its TLS listeners need, and that do not exist. */
+    List<String> missing() {
+        return Stream.of(
+                        "cert-file",
+                        "key-file",
+                        "trusted-ca-file",
+                        "peer-cert-file",
+                        "peer-key-file",
+                        "peer-trusted-ca-file")
+                .filter(name -> !files.containsKey(name)
+                        && option(name.startsWith("peer-") ? "listen-peer-urls" : "listen-client-urls")
+                                .orElse("")
+                                .contains("https://"))
+                .flatMap(name -> path(member, name).stream())
+                .distinct()
+                .toList();
     }
 
     Optional<String> option(String name) {

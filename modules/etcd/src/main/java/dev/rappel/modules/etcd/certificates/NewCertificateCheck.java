@@ -92,7 +92,13 @@ final class NewCertificateCheck {
     }
 
     private void member(RenewedMember member) throws Failure {
-        if (member.current().files().isEmpty()) {
+        List<String> missing = member.current().missing();
+        if (!missing.isEmpty()) {
+            add(
+                    member,
+                    "missing on the host: " + String.join(", ", missing),
+                    "a renewal only replaces files: copy these from the directory to the host, readable by etcd's user");
+        } else if (member.current().files().isEmpty()) {
             add(member, "etcd is not configured with certificates", "configure TLS for etcd first");
         } else if (member.newFiles().isEmpty()) {
             String names = member.current().files().values().stream()
@@ -149,7 +155,9 @@ final class NewCertificateCheck {
             checkKeyUsage(member, name, chain, prefix, SERVER, "servers");
             checkNames(member, name, leaf, prefix);
             Optional<String> suites = member.current().option("cipher-suites");
-            if (KeyType.mismatch(currentCertificate(member, prefix), suites).isEmpty()) {
+            if (currentCertificate(member, prefix)
+                    .flatMap(old -> KeyType.mismatch(old, suites))
+                    .isEmpty()) {
                 KeyType.mismatch(leaf, suites)
                         .ifPresent(why -> add(
                                 member,
@@ -176,15 +184,13 @@ final class NewCertificateCheck {
             RenewedMember member, String prefix, Optional<PemReader> key, X509Certificate leaf) throws Failure {
         return key.isPresent()
                 ? KeyPairCheck.of(key.get().privateKey(), leaf.getPublicKey())
-                : currentCertificate(member, prefix).getPublicKey().equals(leaf.getPublicKey());
+                : currentCertificate(member, prefix)
+                        .filter(old -> old.getPublicKey().equals(leaf.getPublicKey()))
+                        .isPresent();
     }
 
-    private static X509Certificate currentCertificate(RenewedMember member, String prefix) throws Failure {
-        return member.current()
-                .file(prefix + "cert-file")
-                .orElseThrow()
-                .certificates()
-                .getFirst();
+    private static Optional<X509Certificate> currentCertificate(RenewedMember member, String prefix) {
+        return member.current().file(prefix + "cert-file").flatMap(HostFile::leaf);
     }
 
     private void checkValidity(RenewedMember member, String name, X509Certificate leaf) {
@@ -223,13 +229,14 @@ final class NewCertificateCheck {
      */
     private void checkNames(RenewedMember member, String name, X509Certificate leaf, String prefix) throws Failure {
         String option = prefix.isEmpty() ? "advertise-client-urls" : "initial-advertise-peer-urls";
-        CertificateNames before = CertificateNames.of(currentCertificate(member, prefix));
+        Optional<CertificateNames> before = currentCertificate(member, prefix).map(CertificateNames::of);
         for (String url : member.current().option(option).orElse("").split(",", -1)) {
             if (!url.startsWith("https")) {
                 continue;
             }
             String host = Endpoint.Url.parse(url.strip()).host();
-            if (before.has(host) && !CertificateNames.of(leaf).has(host)) {
+            if (before.map(names -> names.has(host)).orElse(true)
+                    && !CertificateNames.of(leaf).has(host)) {
                 add(
                         member,
                         name + " is not valid for " + host + ", the member's address",
