@@ -27,7 +27,9 @@ record StatusWarning(Kind kind, List<String> members, String message, String rem
         RESTART_UNSAFE,
         UNCHECKED,
         UNSUPPORTED_VERSION,
-        FAULTY_RELEASE;
+        FAULTY_RELEASE,
+        CLIENT_URL,
+        NOT_ENABLED;
 
         String id() {
             return name().toLowerCase(Locale.ROOT);

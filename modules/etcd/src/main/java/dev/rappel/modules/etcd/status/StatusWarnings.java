@@ -7,7 +7,9 @@ import dev.rappel.modules.etcd.cluster.PendingDowngradeProbe;
 import dev.rappel.modules.etcd.config.UnsupportedVersion;
 import dev.rappel.modules.etcd.host.member.HostProblem;
 import dev.rappel.modules.etcd.host.member.Member;
+import dev.rappel.modules.etcd.host.peer.PeerUrlCheck;
 import dev.rappel.modules.etcd.host.start.StartFindings;
+import dev.rappel.modules.etcd.probe.Deployment;
 import dev.rappel.modules.etcd.rpc.ListedMember;
 import dev.rappel.modules.etcd.rpc.MemberStatus;
 import dev.rappel.modules.etcd.space.DatabaseUsage;
@@ -47,6 +49,7 @@ final class StatusWarnings {
                         fault,
                         "install the latest patch: etcd-patch.yml -e etcd_archive=ARCHIVE")));
         duplicateNames(status).forEach(warnings::add);
+        foreignClientUrls(status).forEach(warnings::add);
         quota(status).forEach(warnings::add);
         for (MemberRow row : status.members()) {
             List<String> member = List.of(row.name());
@@ -147,6 +150,24 @@ final class StatusWarnings {
                         "give each its own `name` option, keep its data-dir, and run etcd-rolling-restart.yml"));
     }
 
+    /** Members may share the URL of a load balancer, but not one at the peer address of only one of them. */
+    private static Stream<StatusWarning> foreignClientUrls(StatusReport status) {
+        return status.listed().stream()
+                .flatMap(
+                        member -> member.clientUrls().stream()
+                                .filter(url -> !PeerUrlCheck.hasHostOf(member.peerUrls(), url)
+                                        && status.listed().stream()
+                                                .anyMatch(other ->
+                                                        other.clientUrls().contains(url)
+                                                                && PeerUrlCheck.hasHostOf(other.peerUrls(), url)))
+                                .map(
+                                        url -> new StatusWarning(
+                                                Kind.CLIENT_URL,
+                                                List.of(status.cluster().name(member.id())),
+                                                "it advertises another member's client URL, " + url,
+                                                "correct its advertise-client-urls and initial-advertise-peer-urls, and run etcd-rolling-restart.yml")));
+    }
+
     /** Reports the fullest voter, whose remedy covers all voters, and every learner. */
     private static Stream<StatusWarning> quota(StatusReport status) {
         List<DatabaseUsage> nearQuota =
@@ -175,6 +196,16 @@ final class StatusWarnings {
                         Kind.RESTART_UNSAFE, hosts, "do not restart it: " + problem.what(), problem.help())));
         if (warnings.isEmpty()) {
             pendingRestart(hosts, member).ifPresent(warnings::add);
+        }
+        if (member.deployment()
+                .unit()
+                .filter(unit -> unit.state().enablement() == Deployment.Enablement.DISABLED)
+                .isPresent()) {
+            warnings.add(new StatusWarning(
+                    Kind.NOT_ENABLED,
+                    hosts,
+                    "its unit is disabled, so it may not start after a reboot",
+                    "systemctl enable " + member.unit()));
         }
         findings.all().stream()
                 .filter(finding -> !finding.checked())

@@ -166,6 +166,22 @@ final class StatusReportTest {
     }
 
     @Test
+    void another_members_client_url_is_a_warning_and_a_load_balancers_is_not() {
+        listed.replaceAll(member -> new ListedMember(
+                member.id(),
+                member.name(),
+                List.of("http://10.0.0." + member.id() + ":2380"),
+                List.of("http://balancer:2379", "http://10.0.0." + Math.min(2, member.id()) + ":2379"),
+                false));
+        answer(1, 2, 3);
+
+        assertThat(warnings()).singleElement().satisfies(warning -> {
+            assertThat(warning.kind()).isEqualTo(Kind.CLIENT_URL);
+            assertThat(warning.members()).containsExactly("etcd3");
+        });
+    }
+
+    @Test
     void members_with_one_name_are_a_warning_and_are_removed_by_id() {
         listed.set(2, new ListedMember(3, "etcd1", List.of(), List.of(), false));
         listed.add(new ListedMember(5, "", List.of(), List.of(), true));

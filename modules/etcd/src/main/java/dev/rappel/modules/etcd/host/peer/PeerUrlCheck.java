@@ -88,6 +88,21 @@ public final class PeerUrlCheck {
         return parse(peerUrls).stream().anyMatch(url -> listeners.stream().anyMatch(listener -> serves(listener, url)));
     }
 
+    /** Whether one of the URLs has the same host as another URL. */
+    public static boolean hasHostOf(List<String> urls, String other) {
+        return parse(urls).stream()
+                .anyMatch(url -> parse(List.of(other)).stream()
+                        .anyMatch(given -> given.host().equals(url.host())));
+    }
+
+    /** Returns the peer URL at which the listeners would serve, if the listed one differs from it only in its port. */
+    public static Optional<String> withListeningPort(List<String> listenUrls, List<String> peerUrls) {
+        return parse(listenUrls).stream()
+                .flatMap(listener -> peerUrls.stream().map(url -> url.replaceFirst(":\\d+$", ":" + listener.port())))
+                .filter(url -> serves(String.join(",", listenUrls), List.of(url)))
+                .findFirst();
+    }
+
     private static boolean serves(Endpoint.Url listener, Endpoint.Url url) {
         if (listener.tls() != url.tls() || listener.port() != url.port()) {
             return false;
