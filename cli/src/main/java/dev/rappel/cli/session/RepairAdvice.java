@@ -79,6 +79,7 @@ public final class RepairAdvice {
         List<String> lines = found.stream()
                 .filter(cluster -> cluster.remedies().stream().limit(1).noneMatch(this::isThisCommand))
                 .flatMap(cluster -> cluster.remedies().stream()
+                        .filter(remedy -> remedy.kind() != Remedy.Kind.FALLBACK || !isThisCommand(remedy))
                         .flatMap(remedy ->
                                 remedy
                                         .lines(run -> lines(commands.remedy(

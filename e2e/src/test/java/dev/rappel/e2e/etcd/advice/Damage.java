@@ -27,6 +27,7 @@ record Damage(String name, List<String> scripts, List<Integer> extents, Set<Trai
         /** The health check is run on the first host only. */
         LIMITED,
         WRONG_PASSWORD,
+        WRONG_MEMBER_LIST,
         HASHES
     }
 
@@ -104,6 +105,17 @@ record Damage(String name, List<String> scripts, List<Integer> extents, Set<Trai
             of("data-moved-aside", "halt; mv $data $data.old").needs("/var/lib/etcd.old", "mv $data.old $data"),
             of("data-not-found-in-time", "halt; mv $data $data.old; slow_down_find")
                     .needs("etcd_search_timeout.*move it back", "mv $data.old $data; clean_up"),
+            of("owned-by-root", "run_as_nobody; halt; chown -R root $data/member/wal")
+                    .on(1)
+                    .needs("member/wal cannot be written.*chown -R", "chown -R nobody $data"),
+            of("unit-deleted", "halt; mv /etc/systemd/system/etcd.service /srv/; systemctl daemon-reload")
+                    .needs(
+                            "restore the unit's file",
+                            "mv /srv/etcd.service /etc/systemd/system/; systemctl daemon-reload"),
+            of("wrong-port-listed", "ctl member update $(own_id) --peer-urls=$(option INITIAL_ADVERTISE_PEER_URLS)0")
+                    .on(1)
+                    .with(Trait.WRONG_MEMBER_LIST)
+                    .needs("etcdctl member update", ""),
             of("wal-deleted", "halt; rm -r $data/member/wal").with(Trait.DESTROYS_DATA),
             of("database-deleted", "halt; rm $data/member/snap/db"),
             atStart("wiped-and-started", "rm -r $data/member").on(1, 2).with(Trait.DESTROYS_DATA),

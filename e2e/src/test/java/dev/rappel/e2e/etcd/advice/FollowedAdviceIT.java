@@ -3,6 +3,7 @@ package dev.rappel.e2e.etcd.advice;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rappel.e2e.etcd.Command;
+import dev.rappel.e2e.etcd.Operator;
 import dev.rappel.e2e.etcd.SharedLab;
 import dev.rappel.e2e.etcd.TestRoll;
 import dev.rappel.e2e.etcd.TestSite;
@@ -27,6 +28,7 @@ import java.util.SplittableRandom;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -117,15 +119,47 @@ final class FollowedAdviceIT {
                 "%s on %d: %d steps%s%n", damage, members, steps, operator.wasNeeded ? ", with a person" : "");
     }
 
-    private void inflict(Damage damage, List<String> victims) throws Exception {
-        if (damage.releases().contains(ReleaseStore.LAST_34)) {
-            StartLab.assume34IsAvailable();
-        }
-        EtcdVersion version = damage.has(Damage.Trait.ON_3_5) ? OLDER : TestSite.NEW;
+    @Test
+    void a_renewal_replaces_a_damaged_certificate_and_names_a_missing_one() throws Exception {
+        reset(TestSite.NEW);
+        TestRoll roll = lab.roll();
+        Path renew = Command.PLAYBOOKS.resolve("etcd-renew-certificates.yml");
+        Operator.run(
+                roll,
+                0,
+                Command.PLAYBOOKS.resolve("etcd-issue-certificates.yml"),
+                "-e",
+                "etcd_ca_cert=" + ca(),
+                "-e",
+                "etcd_ca_key=" + ca().resolveSibling("ca-key.pem"));
+        lab.exec("etcd2", FUNCTIONS + "halt; systemctl disable etcd; rm $pki/peer.pem");
+        assertThat(Operator.run(roll, 4, renew)).contains("etcd2: missing on the host: /etc/etcd/pki/peer.pem");
+
+        lab.exec("etcd2", "touch $pki/peer.pem");
+        Operator.run(roll, 0, renew);
+
+        lab.exec("etcd2", "serves kept");
+        lab.exec(
+                "etcd2",
+                Operator.remedy(
+                                        Operator.run(roll, 0, Command.PLAYBOOKS.resolve("etcd-health.yml")),
+                                        "etcd2: its unit is disabled.*? fix: (systemctl enable \\S+)")
+                                .group(1)
+                        + "; systemctl is-enabled etcd");
+    }
+
+    private void reset(EtcdVersion version) throws Exception {
         if (!lab.roll().cluster().spec().version().equals(version)) {
             lab = create(version);
         }
         lab.reset();
+    }
+
+    private void inflict(Damage damage, List<String> victims) throws Exception {
+        if (damage.releases().contains(ReleaseStore.LAST_34)) {
+            StartLab.assume34IsAvailable();
+        }
+        reset(damage.has(Damage.Trait.ON_3_5) ? OLDER : TestSite.NEW);
         lab.exec("etcd3", "ctl snapshot save /srv/backup.db");
         for (String host : victims) {
             site.host(host).put(ca().resolveSibling("ca-key.pem"), "/srv/ca-key.pem", "0600", "root");
@@ -186,6 +220,9 @@ final class FollowedAdviceIT {
             if (damage.has(Damage.Trait.EXPIRED_CLIENT)) {
                 var _ = fetch("server.pem", "own.pem");
                 return;
+            } else if (damage.has(Damage.Trait.WRONG_MEMBER_LIST)) {
+                lab.exec("etcd3", Operator.remedy(instruction, "`etcd(ctl .*)`").group(1));
+                return;
             }
             for (String host : victims) {
                 if (finding.substring(0, finding.indexOf(':')).contains(host)) {
@@ -211,6 +248,9 @@ final class FollowedAdviceIT {
 
         @Override
         public boolean confirms(String condition) {
+            if (damage.has(Damage.Trait.WRONG_MEMBER_LIST)) {
+                return condition.contains("wrong port");
+            }
             boolean lost = damage.has(Damage.Trait.DISPENSABLE)
                     ? condition.endsWith("they do:")
                     : damage.has(Damage.Trait.PERMANENT)

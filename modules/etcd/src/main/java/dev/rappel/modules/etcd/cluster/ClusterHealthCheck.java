@@ -53,6 +53,8 @@ public final class ClusterHealthCheck {
     public static Optional<ClusterProblem> serving(ClusterState state, int voters) {
         long healthy = state.answered().stream()
                 .filter(a -> a.isHealthy() && !a.status().learner())
+                .map(a -> a.status().id())
+                .distinct()
                 .count();
         if (healthy == (voters == 0 ? state.reports().size() : voters)
                 || !state.isOneCluster()
@@ -185,7 +187,7 @@ public final class ClusterHealthCheck {
                 found.add(new ClusterProblem(
                         a.host(),
                         "its endpoint points to the member on " + other,
-                        "set etcd_endpoint for each host to the address of its own member"));
+                        "check ansible_host, or set etcd_endpoint for each host to the address of its own member"));
             }
             clusters.add(MemberStatus.hex(a.status().cluster()));
         }

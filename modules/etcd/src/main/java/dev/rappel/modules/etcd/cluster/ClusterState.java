@@ -150,7 +150,7 @@ public record ClusterState(List<MemberReport> reports, Map<String, String> units
     public String name(long id) {
         return byId(id).map(MemberReport::host)
                 .or(() -> listed().stream()
-                        .filter(l -> l.id() == id)
+                        .filter(l -> l.id() == id && !l.name().isEmpty())
                         .map(l -> l.name() + " (" + MemberStatus.hex(id) + ")")
                         .findFirst())
                 .orElseGet(() -> "member " + MemberStatus.hex(id));

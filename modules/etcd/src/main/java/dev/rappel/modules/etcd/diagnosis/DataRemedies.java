@@ -253,7 +253,7 @@ record DataRemedies(ClusterEvidence evidence, ClusterCondition condition) {
         }
         boolean quorum = evidence.cluster().hasQuorum();
         String instruction = names(evidence.hosts()).containsAll(missing)
-                ? "its host has no such unit: if that has another name, set the host's etcd_unit in the inventory"
+                ? "its host has no such unit: restore the unit's file, or correct the host's ansible_host or etcd_unit in the inventory"
                 : "bring its host back, or add it to the inventory group etcd";
         List<String> unstarted = evidence.withoutHost().stream()
                 .filter(member -> member.name().isEmpty())

@@ -14,6 +14,7 @@ import dev.rappel.modules.etcd.host.peer.PeerUrlCheck;
 import dev.rappel.modules.etcd.host.start.StartCheck;
 import dev.rappel.modules.etcd.host.start.StartFindings;
 import dev.rappel.modules.etcd.rpc.ListedMember;
+import dev.rappel.modules.etcd.rpc.MemberStatus;
 import dev.rappel.modules.etcd.version.MinorVersion;
 import java.util.ArrayList;
 import java.util.List;
@@ -36,7 +37,9 @@ record MemberRemedies(ClusterEvidence evidence, DataRemedies data) {
         if (!ready.isEmpty()) {
             remedies.add(repair(
                     names(ready),
-                    "not running, and nothing was found that prevents a start",
+                    ready.stream().anyMatch(HostEvidence::isDown)
+                            ? "not running, and nothing was found that prevents a start"
+                            : "its process is suspended",
                     ready.stream().map(HostEvidence::start).toList()));
         }
         for (HostEvidence host : broken) {
@@ -87,7 +90,11 @@ record MemberRemedies(ClusterEvidence evidence, DataRemedies data) {
         if (obstacles.isEmpty() && !passed) {
             host.exit()
                     .ifPresent(exit -> obstacles.add(new Obstacle(
-                            exit.why(),
+                            exit.why()
+                                    + (host.name().isEmpty()
+                                                    && stored.directory().isEmpty()
+                                            ? "; no name or data-dir was found in its configuration"
+                                            : ""),
                             host.byHand("fix that, unless it is fixed already; see "
                                     + host.controls().log()))));
         }
@@ -125,14 +132,31 @@ record MemberRemedies(ClusterEvidence evidence, DataRemedies data) {
         if (!serving.isEmpty()) {
             remedies.add(repair(names(serving), "then apply the change", List.of(run("etcd-rolling-restart.yml"))));
         }
-        if (hosts.stream().anyMatch(this::listensElsewhere)) {
-            remedies.add(fallback(
-                    "the new addresses are intended",
-                    List.of(
-                            new Remedy.ByHand("set each moved host's etcd_address in the inventory"),
-                            run("etcd-change-address.yml"))));
-        }
+        remedies.addAll(keepListeners(hosts));
         return remedies;
+    }
+
+    /** Returns the alternatives that change the member list instead of the listeners. */
+    private List<Remedy> keepListeners(List<HostEvidence> hosts) {
+        return hosts.stream()
+                .filter(this::listensElsewhere)
+                .map(host -> PeerUrlCheck.withListeningPort(host.listenUrls(), peerUrls(host))
+                        .map(url -> fallback(
+                                "the member list has the wrong port for " + host.host(),
+                                List.of(new Remedy.ByHand(
+                                        "while there is a quorum, run `etcdctl member update %s --peer-urls=%s`"
+                                                .formatted(
+                                                        MemberStatus.hex(evidence.entryOf(host)
+                                                                .orElseThrow()
+                                                                .id()),
+                                                        url)))))
+                        .orElseGet(() -> fallback(
+                                "the new addresses are intended",
+                                List.of(
+                                        new Remedy.ByHand("set each moved host's etcd_address in the inventory"),
+                                        run("etcd-change-address.yml")))))
+                .distinct()
+                .toList();
     }
 
     private Remedy reconnect(HostEvidence host) {
@@ -195,7 +219,8 @@ record MemberRemedies(ClusterEvidence evidence, DataRemedies data) {
                 .map(this::reconnect)
                 .toList();
         if (!explained.isEmpty()) {
-            return explained;
+            return Stream.concat(explained.stream(), keepListeners(silent).stream())
+                    .toList();
         }
         List<HostEvidence> stalled = silent.stream().filter(this::isStalled).toList();
         List<Remedy> remedies = new ArrayList<>();

@@ -64,7 +64,7 @@ record DataDirectories(String data, String wal) {
     }
 
     String kept() {
-        return keptPrefix() + "DATE";
+        return keptPrefix() + "*";
     }
 
     private String keptPrefix() {

@@ -121,7 +121,11 @@ final class FilesRule implements StartRule {
                                 MemberScripts.DIRECTORY_FUNCTIONS + MemberDiscovery.text("unreadable.sh"),
                                 unit,
                                 TlsFiles.paths(start)),
-                        denied(start, "written", keptData(start).stream().map(data -> data + "/member/snap/db")))
+                        denied(
+                                start,
+                                "written",
+                                keptData(start).flatMap(_ -> start.directories()).stream()
+                                        .flatMap(next -> Stream.of(next.data() + "/member/snap/db", next.wal()))))
                 .toList();
     }
 
@@ -156,7 +160,10 @@ final class FilesRule implements StartRule {
                                     + (line.endsWith(".tmp")
                                             ? ", so etcd would exit at its next WAL file"
                                             : ", so etcd would fail to start"),
-                            "check that it exists, its owner and mode, and those of its parent directories")));
+                            "check that it exists, its owner and mode, and those of its parent directories"
+                                    + (line.startsWith("written ")
+                                            ? "; if root has run etcd or copied its data, `chown -R` all of it"
+                                            : ""))));
         }
         for (String path : TlsFiles.outsideMounts(start)) {
             faults.add(Fault.advice(new HostProblem(

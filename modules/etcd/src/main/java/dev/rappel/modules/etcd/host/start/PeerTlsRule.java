@@ -105,7 +105,8 @@ final class PeerTlsRule implements StartRule {
                 "%s rejects %s (%s): the other members would reject this member after a restart"
                         .formatted(other, start.file("peer-cert-file").orElse("peer-cert-file"), refusal.why()),
                 refusal.cause() == PeerHandshake.Cause.CLOSED
-                        ? "see the reason on " + other + ": journalctl -u " + unit + " | grep 'rejected connection'"
+                        ? "install this member's own peer certificate, as etcd-renew-certificates.yml does; if it has that, see the reason on "
+                                + other + ": journalctl -u " + unit + " | grep 'rejected connection'"
                         : RENEWAL_HELP);
     }
 }

@@ -47,14 +47,16 @@ final class WalDirectoryRule implements StartRule {
         Optional<NextData> found = probe.nextData();
         boolean hasWal = found.filter(NextData::hasWal).isPresent();
         if (open.first("deleted").isPresent()) {
-            return List.of(Fault.harmIf(
-                    !hasWal
-                            && !start.has(MemberStart.Trait.OUTAGE_ALLOWED)
-                            && probe.standing() != StartProbe.Standing.ADDED,
-                    new HostProblem(
-                            "the member's WAL in " + open.first("deleted").get()
-                                    + " was deleted, so it could not start again",
-                            "replace the member: etcd-replace-member.yml")));
+            return List.of(
+                    Fault.harmIf(
+                            !hasWal
+                                    && !start.has(MemberStart.Trait.OUTAGE_ALLOWED)
+                                    && probe.standing() != StartProbe.Standing.ADDED,
+                            new HostProblem(
+                                    "the member's WAL in "
+                                            + open.first("deleted").get()
+                                            + " was deleted, so it could not start again, and may exit at any moment",
+                                    "take a snapshot now with etcd-backup.yml, then replace the member: etcd-replace-member.yml")));
         }
         Optional<String> previous = open.first("log").or(() -> start.lastSeen().map(MemberStart.Directories::wal));
         if (found.isEmpty()

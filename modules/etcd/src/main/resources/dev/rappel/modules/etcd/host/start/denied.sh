@@ -10,5 +10,5 @@ use=$3
 shift 3
 case $use in run) access=-x ;; *) access=-w ;; esac
 for file; do
-  if [ -f "$file" ] && is_denied "$access" "$file"; then printf '%s\n' "$use $file"; fi
+  if [ -e "$file" ] && is_denied "$access" "$file"; then printf '%s\n' "$use $file"; fi
 done
