@@ -109,9 +109,8 @@ record Damage(String name, List<String> scripts, List<Integer> extents, Set<Trai
                     .on(1)
                     .needs("member/wal cannot be written.*chown -R", "chown -R nobody $data"),
             of("unit-deleted", "halt; mv /etc/systemd/system/etcd.service /srv/; systemctl daemon-reload")
-                    .needs(
-                            "restore the unit's file",
-                            "mv /srv/etcd.service /etc/systemd/system/; systemctl daemon-reload"),
+                    .on(1, 2)
+                    .needs("restore the unit's file", "clean_up"),
             of("wrong-port-listed", "ctl member update $(own_id) --peer-urls=$(option INITIAL_ADVERTISE_PEER_URLS)0")
                     .on(1)
                     .with(Trait.WRONG_MEMBER_LIST)

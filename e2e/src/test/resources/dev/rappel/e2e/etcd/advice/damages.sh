@@ -71,6 +71,7 @@ clean_up() {
   nft delete table inet damage 2> /dev/null || :
   sed -i '\,^/srv/disk,d' /etc/fstab
   systemctl start ssh
+  [ ! -e /srv/etcd.service ] || mv /srv/etcd.service /etc/systemd/system/
   systemctl enable -q etcd
   rm -rf $data.* /usr/local/bin/find
 }

@@ -365,11 +365,13 @@ final class NewMemberSetup {
         if (!missing.isEmpty()) {
             throw Failure.of(Failure.Kind.REFUSED, host.name() + " has no certificates")
                     .why("missing " + String.join(", ", missing))
-                    .help("issue certificates for "
-                            + String.join(
-                                    ", ",
-                                    new LinkedHashSet<>(mapping.addresses().values()))
-                            + ", and pass their directory: -e etcd_certificates=DIR");
+                    .help(
+                            "issue certificates for "
+                                    + String.join(
+                                            ", ",
+                                            new LinkedHashSet<>(
+                                                    mapping.addresses().values()))
+                                    + " with etcd-issue-certificates.yml or your own CA, and pass their directory: -e etcd_certificates=DIR");
         }
     }
 

@@ -91,6 +91,6 @@ public record OtherEtcdInstances(
         } else if (!users.isEmpty()) {
             return "run etcd as a system unit instead";
         }
-        return "set etcd_unit to the unit that starts etcd itself, or set etcd_endpoint";
+        return "set etcd_unit to the unit that starts etcd itself, or set etcd_endpoint; if that unit was deleted, restore its file";
     }
 }
