@@ -93,10 +93,20 @@ public final class PlanText {
 
     /** Returns the warnings and messages of a plan, which often explain why it is blocked. */
     private List<String> findings(Plan plan) {
+        int lastBlocked = plan.plays().stream()
+                .filter(play -> play.tasks().stream()
+                        .flatMap(TaskPlan::outcomes)
+                        .anyMatch(PlannedOutcome.Blocked.class::isInstance))
+                .mapToInt(PlayPlan::number)
+                .max()
+                .orElse(Integer.MAX_VALUE);
         List<String> lines = new ArrayList<>();
         for (PlayPlan play : plan.plays()) {
             lines.addAll(warnings(play.warnings()));
             play.clusters().forEach(cluster -> lines.addAll(warnings(cluster.warnings())));
+            if (play.number() > lastBlocked) {
+                continue; // Its messages may say what to do after a change that will not be made.
+            }
             lines.addAll(byTask(play.withTasks(play.tasks().stream()
                     .filter(task -> task.outcomes()
                             .anyMatch(outcome -> outcome instanceof PlannedOutcome.Same(Optional<String> message)
