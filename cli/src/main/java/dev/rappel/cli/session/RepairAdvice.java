@@ -146,7 +146,8 @@ public final class RepairAdvice {
     }
 
     /**
-     * Whether the remedies only start members that the run was restarting. A resumed run may need them to serve. One that the run has stopped, or left to a command, may be half changed.
+     * Whether the remedies only start members that the run was restarting. A resumed run may need them to serve.
+     * One that the run has stopped, or left to a command, may be half changed.
      */
     private boolean onlyCompletesRestarts(RecordedRun run) {
         return remedies()

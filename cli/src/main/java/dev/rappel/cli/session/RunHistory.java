@@ -241,6 +241,8 @@ public record RunHistory(Path directory, Optional<Path> former) {
         List<RecordedRun> later = stopped.isDone() ? List.of() : since(stopped.began());
         return later.reversed().stream()
                 .filter(other -> supersedes(other, stopped))
+                // A repetition skips the tasks that react to the earlier changes.
+                .filter(other -> stopped.missedFollowUps().tasks().isEmpty() || isRollback(other.plan(), stopped))
                 .findFirst()
                 .filter(_ -> dueHooks(stopped, later).isEmpty());
     }

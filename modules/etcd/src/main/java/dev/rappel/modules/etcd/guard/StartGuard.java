@@ -83,10 +83,8 @@ record StartGuard(HostAccess host, UpcomingStart upcoming, GuardSettings setting
                     String unit = MemberDiscovery.fullName(name);
                     if (unit.equals(configuredUnit())
                             || (name.contains("etcd") && !name.matches(".*\\.(timer|target|mount|socket|path)"))
-                            || (interruptedUnits().isEmpty()
-                                    && isInEtcdGroup()
-                                    && !unit.contains("@.")
-                                    && mayRunEtcd(unit))) {
+                            || (interruptedUnits().isEmpty() && isInEtcdGroup() && mayRunEtcd(unit))) {
+
                         units.add(unit);
                     }
                 }
@@ -214,8 +212,8 @@ record StartGuard(HostAccess host, UpcomingStart upcoming, GuardSettings setting
 
     /** A stopped member has no process by which the guard could find it. The review reports a query that fails. */
     private boolean mayRunEtcd(String unit) throws Failure, InterruptedException {
-        try {
-            return runsEtcd(unit);
+        try { // systemd answers no query about a template.
+            return !unit.contains("@.") && runsEtcd(unit);
         } catch (Failure failure) {
             Failures.throwIfUnreachable(failure);
             return !lacksSystemd();
