@@ -19,11 +19,6 @@ public record ClusterProblem(String who, String seen, String help) {
     /** The help for a symptom whose remedy depends on the rest of the cluster. */
     public static final String SEE_DIAGNOSIS = "etcd-health.yml prints the repair";
 
-    /** Returns a copy that has the repair itself, if this one only refers to the diagnosis. */
-    public ClusterProblem withDiagnosis(String repair) {
-        return help.contains(SEE_DIAGNOSIS) ? new ClusterProblem(who, seen, repair) : this;
-    }
-
     /** Merges the problems that differ only in whom they affect. */
     public static List<ClusterProblem> merged(List<ClusterProblem> findings) {
         SequencedMap<List<String>, SequencedSet<String>> affected = new LinkedHashMap<>();

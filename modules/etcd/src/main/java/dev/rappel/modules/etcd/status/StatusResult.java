@@ -95,10 +95,8 @@ final class StatusResult {
                         "problems",
                         list(
                                 status.problems(),
-                                found -> problem(status.diagnosis()
-                                        .help()
-                                        .map(found::withDiagnosis)
-                                        .orElse(found))))
+                                found ->
+                                        problem(found, status.diagnosis().help().orElse(found.help()))))
                 .put("warnings", list(warnings, StatusResult::warning))
                 .put("error", ClusterProblem.seen(status.problems(), "\n"))
                 .put("help", status.diagnosis().help().orElseGet(() -> ClusterProblem.help(status.problems(), "\n")))
@@ -134,11 +132,11 @@ final class StatusResult {
                 .fields();
     }
 
-    private static Value problem(ClusterProblem problem) {
+    private static Value problem(ClusterProblem problem, String remedy) {
         return new ResultBuilder()
                 .put("subject", problem.who())
                 .put("message", problem.seen())
-                .put("remedy", problem.help())
+                .put("remedy", remedy)
                 .fields();
     }
 
