@@ -4,7 +4,7 @@
 #   rappel run etcd-health.yml -i INVENTORY
 #
 # With --json, the same data is the result of the first task. Members whose host is unreachable or excluded with -l are
-# queried at their client URLs. --metrics FILE writes it for Prometheus; see docs/monitoring.md.
+# queried at their client URLs. --metrics FILE writes it for Prometheus; see docs/guides/monitoring.md.
 #
 # Connection settings are read from each member's configuration. The example inventory documents variables such as
 # etcd_unit or etcd_start_deadline: rappel playbooks --copy etcd-tls.yml

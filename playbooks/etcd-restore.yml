@@ -11,7 +11,7 @@
 # the cluster serves again, add new hosts with etcd-replace-member.yml.
 #
 # After an interruption, use `rappel resume`. The old data is kept on each host, in a directory that the run prints.
-# docs/restore.md says how to return to it.
+# docs/guides/restore.md says how to return to it.
 #
 # The revision is bumped, so that watchers notice the restore. -e etcd_restore_bump_revision=N overrides how far.
 #

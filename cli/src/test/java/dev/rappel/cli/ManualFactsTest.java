@@ -103,7 +103,7 @@ final class ManualFactsTest {
         assertThat(commands(Main.commandLine(), "rappel"))
                 .hasSizeGreaterThan(15)
                 .allMatch(command -> manual.toString().contains("| `" + command));
-        String page = Files.readString(ManualTest.TOP.resolve("docs/commands.md"));
+        String page = Files.readString(ManualTest.TOP.resolve("docs/reference/commands.md"));
         for (ExitCode code : ExitCode.values()) {
             assertThat(page).containsPattern("(?m)^\\|[0-9, ]*\\b" + code.number() + "\\b");
         }
@@ -193,7 +193,7 @@ final class ManualFactsTest {
 
     @Test
     void the_error_that_the_page_of_playbooks_shows_is_printed(@TempDir Path directory) throws IOException {
-        String page = Files.readString(ManualTest.TOP.resolve("docs/language.md"));
+        String page = Files.readString(ManualTest.TOP.resolve("docs/reference/language.md"));
         String shown = page.substring(page.indexOf("error[")).split("\n```", 2)[0];
         Path playbook = Files.writeString(directory.resolve("roll.yml"), """
             - hosts: all

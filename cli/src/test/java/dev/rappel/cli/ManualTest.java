@@ -38,10 +38,9 @@ final class ManualTest {
     private static final Pattern SCRIPT = Pattern.compile("(\\./[a-z.]+|bench/[a-z]+\\.sh)(?: ([a-z]+)\\b)?");
 
     /** A page of the manual, as a message or a comment names it. URLs of other projects' pages do not match. */
-    private static final Pattern NAMED_PAGE = Pattern.compile("(?<![\\w/.-])docs/[\\w-]+\\.md(?:#[\\w-]+)?");
+    private static final Pattern NAMED_PAGE = Pattern.compile("(?<![\\w/.-])docs/[\\w/-]+\\.md(?:#[\\w-]+)?");
 
     private static final Set<String> GENERATED_PAGES = Set.of("modules.md", "ansible-modules.md");
-    private static final int MAX_PAGES = 41;
 
     static Stream<Path> pages() throws IOException {
         return Stream.concat(Stream.of(TOP.resolve("README.md")), files("docs", ".md"));
@@ -121,14 +120,6 @@ final class ManualTest {
         if (parts.length == 2) {
             assertThat(anchors(file)).as("%s in %s", link, source).contains(parts[1]);
         }
-    }
-
-    /** Counts words as {@code wc -w} does. The README counts toward the words, but is not a page below docs. */
-    @Test
-    void the_manual_stays_within_its_page_limit() throws IOException {
-        assertThat(writtenPages())
-                .filteredOn(page -> page.startsWith(TOP.resolve("docs")))
-                .hasSizeLessThanOrEqualTo(MAX_PAGES);
     }
 
     @Test

@@ -68,12 +68,12 @@ final class ModulesManualTest {
     }
 
     private void assertMatches(String name) throws IOException {
-        Path file = ManualTest.TOP.resolve("docs").resolve(name);
+        Path file = ManualTest.TOP.resolve("docs/reference").resolve(name);
         if (Boolean.getBoolean("golden.update")) {
             Path _ = Files.writeString(file, page);
         }
         assertThat(Files.readString(file))
-                .as("docs/%s is out of date; -Dgolden.update=true regenerates it", name)
+                .as("docs/reference/%s is out of date; -Dgolden.update=true regenerates it", name)
                 .isEqualTo(page.toString());
     }
 

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Runs {@code web.yml} of docs/rolling.md on three local hosts, each with an HTTP server on its own loopback address.
+ * Runs {@code web.yml} of docs/reference/rolling.md on three local hosts, each with an HTTP server on its own loopback address.
  * The strategy is the page's. The restart is replaced by a command that declares the same disruption and logs its host.
  */
 @Tag("full")
@@ -51,7 +51,7 @@ final class RollingExampleTest {
             port = server.getAddress().getPort();
         }
         String example = ManualExamplesTest.examples().stream()
-                .filter(found -> found.page().equals("docs/rolling.md"))
+                .filter(found -> found.page().equals("docs/reference/rolling.md"))
                 .map(ManualExamplesTest.Example::text)
                 .filter(text -> text.startsWith("# web.yml"))
                 .findFirst()

@@ -144,7 +144,7 @@ final class PackageIT {
         LocalCommand.of("../install.sh", "--prefix", prefix.toString())
                 .within(Duration.ofMinutes(10))
                 .expect();
-        assertThat(prefix.resolve("share/doc/rappel/docs/etcd.md")).exists();
+        assertThat(prefix.resolve("share/doc/rappel/docs/reference/etcd.md")).exists();
         assertThat(LocalCommand.of(prefix + "/bin/rappel", "playbooks").expect().out())
                 .contains("etcd-health");
         LocalCommand.of("../install.sh", "--uninstall", "--prefix", prefix.toString())

@@ -60,7 +60,7 @@ final class RunReversal {
                     .evidence(latest.run().irreversible().stream()
                             .map(change -> change.place().host() + "  " + change.line())
                             .toList())
-                    .help("for a restore, docs/restore.md describes how to return to the previous data");
+                    .help("for a restore, docs/guides/restore.md describes how to return to the previous data");
         }
         if (!latest.run().isUndoable()) {
             List<String> lines = new ArrayList<>(

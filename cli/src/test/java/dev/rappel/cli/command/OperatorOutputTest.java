@@ -229,7 +229,7 @@ final class OperatorOutputTest {
     @Test
     void the_jobs_of_the_page_on_ci_plan_apply_and_resume_in_separate_checkouts() throws Exception {
         List<String> jobs = Pattern.compile("(?ms)^```sh\\n(.*?)^```$")
-                .matcher(Files.readString(Path.of("../docs/ci.md")))
+                .matcher(Files.readString(Path.of("../docs/guides/ci.md")))
                 .results()
                 .map(block -> block.group(1))
                 .toList();

@@ -225,7 +225,7 @@ final class AnsibleListsIT {
 
     private static String manual() {
         try {
-            return Files.readString(Path.of("../docs/ansible.md"));
+            return Files.readString(Path.of("../docs/reference/ansible.md"));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

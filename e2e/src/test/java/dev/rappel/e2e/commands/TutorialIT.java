@@ -44,7 +44,7 @@ final class TutorialIT {
     @ParameterizedTest
     @ValueSource(strings = {"tutorial.md", "etcd-create.md"})
     void every_step_does_what_the_page_says(String page) throws Exception {
-        List<MatchResult> blocks = BLOCK.matcher(Files.readString(Path.of("../docs", page)))
+        List<MatchResult> blocks = BLOCK.matcher(Files.readString(Path.of("../docs/guides", page)))
                 .results()
                 .toList();
         assertThat(blocks).extracting(block -> block.group(1)).contains("sh").isSubsetOf("yaml", "sh", "");

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** The tables of operators and functions in docs/expressions.md. */
+/** The tables of operators and functions in docs/reference/expressions.md. */
 final class ExpressionManualTest {
     @Test
     void the_page_lists_exactly_the_functions_that_exist() throws IOException {
@@ -39,7 +39,7 @@ final class ExpressionManualTest {
 
     /** The rows of the tables whose first column has this heading. */
     private static Stream<String> rows(String heading) throws IOException {
-        String page = Files.readString(Path.of("../docs/expressions.md"));
+        String page = Files.readString(Path.of("../docs/reference/expressions.md"));
         return matches("(?m)^\\| (?:" + heading + ") \\|.*\\n.*\\n((?:\\|.*\\n)+)", page)
                 .flatMap(String::lines);
     }

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The rules of {@code docs/recovery.md} for paths, packages and accounts. */
+/** The rules of {@code docs/reference/recovery.md} for paths, packages and accounts. */
 final class SubjectRulesTest {
     private static Set<Fact> facts(String names) {
         return States.words(names).stream().map(Fact::valueOf).collect(Collectors.toSet());

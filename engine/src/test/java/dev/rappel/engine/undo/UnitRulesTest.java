@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The rules of {@code docs/recovery.md} for units. */
+/** The rules of {@code docs/reference/recovery.md} for units. */
 final class UnitRulesTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """

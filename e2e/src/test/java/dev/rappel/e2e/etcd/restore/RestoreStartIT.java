@@ -143,7 +143,7 @@ final class RestoreStartIT {
     /** Runs the commands of the manual's section. */
     private static void returnToThePreviousData(OddCluster cluster) throws Exception {
         List<String> commands = Pattern.compile("(?m)^m(v|kdir) .*member\\.before-TIME.*$")
-                .matcher(Files.readString(Command.PLAYBOOKS.resolveSibling("docs/restore.md")))
+                .matcher(Files.readString(Command.PLAYBOOKS.resolveSibling("docs/guides/restore.md")))
                 .results()
                 .map(match -> match.group().replaceFirst(" *#.*", "").replace("TIME", "*"))
                 .toList();

@@ -71,7 +71,7 @@ final class ClusterUrlsIT {
                         || ReleaseStore.ofThisUser()
                                 .obtain(version, ReleaseArch.current(), ProgressListener.NO_OP)
                                 .isPresent(),
-                "etcd 3.4.45 is not available; see docs/lab.md");
+                "etcd 3.4.45 is not available; see docs/reference/lab.md");
         TestRoll roll = site.cluster(ClusterSpec.of(3, version).style(style));
         ClusterUrls urls = new ClusterUrls(roll);
         run(roll, 0, ISSUE);

@@ -152,6 +152,8 @@ public final class StartLab {
     public static void assume34IsAvailable() throws Exception {
         Optional<Release> release =
                 ReleaseStore.ofThisUser().obtain(ReleaseStore.LAST_34, ReleaseArch.current(), ProgressListener.NO_OP);
-        assumeTrue(release.isPresent(), "skipped: etcd 3.4.45 is not available; see RAPPEL_RELEASES in docs/lab.md");
+        assumeTrue(
+                release.isPresent(),
+                "skipped: etcd 3.4.45 is not available; see RAPPEL_RELEASES in docs/reference/lab.md");
     }
 }

@@ -44,7 +44,7 @@ abstract class SweepSuite {
         return scenarios.stream()
                 .filter(scenario -> selected.test(scenario.name()))
                 .map(scenario -> DynamicTest.dynamicTest(scenario.name() + ", seed " + selection.seed(), () -> {
-                    assumeTrue(isAvailable(scenario), "etcd 3.4.45 is not available; see docs/lab.md");
+                    assumeTrue(isAvailable(scenario), "etcd 3.4.45 is not available; see docs/reference/lab.md");
                     runOnNewHosts(sweep, scenario);
                 }))
                 .onClose(() -> System.out.print(sweep.table()));

@@ -192,7 +192,7 @@ final class KeptAuthenticationIT {
                         roll, 4, Playbook34.SHIPPED, Playbook34.to(Playbook34.release(Playbook34.TOO_OLD), KEEP)))
                 .contains("authentication cannot stay on with 3.4.23");
         String script = Operator.remedy(
-                        Files.readString(Command.PLAYBOOKS.resolveSibling("docs/etcd-versions.md")),
+                        Files.readString(Command.PLAYBOOKS.resolveSibling("docs/reference/etcd-versions.md")),
                         "(?s)```sh\n(rappel run etcd-auth.*?)```")
                 .group(1)
                 .replaceAll(

@@ -101,7 +101,7 @@ final class RestoreNotices {
 
     /** Says why a new run has nothing to do. */
     static String alreadyRestored(RestoredCluster cluster) {
-        return "nothing is restored: these hosts were already restored from this snapshot at %s, and keep the writes made since. docs/restore.md says how to restore it again"
+        return "nothing is restored: these hosts were already restored from this snapshot at %s, and keep the writes made since. docs/guides/restore.md says how to restore it again"
                 .formatted(TIME.format(cluster.token().time()));
     }
 

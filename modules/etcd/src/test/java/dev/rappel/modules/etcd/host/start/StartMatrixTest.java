@@ -127,7 +127,7 @@ final class StartMatrixTest {
 
     @Test
     void the_manual_lists_every_check() throws Exception {
-        assertThat(Files.readString(Path.of("../../docs/start-checks.md")))
+        assertThat(Files.readString(Path.of("../../docs/reference/start-checks.md")))
                 .contains(Stream.of(StartCheck.values())
                         .map(check -> "\n| `" + check.id() + "` |")
                         .toList());
