@@ -15,8 +15,8 @@
 # Until then no other member is restarted, because one more failure could cost the quorum. If only two members remain,
 # add a third first.
 #
-# The cluster version rises automatically once all members run 3.5. Until then you can continue the downgrade instead,
-# by running etcd-downgrade-3.5-to-3.4.yml again.
+# The cluster version rises automatically once all members run 3.5. If you change your mind,
+# etcd-downgrade-3.5-to-3.4.yml starts a new downgrade from any mix of the two versions.
 #
 # Connection settings are read from each member's configuration. The example inventory documents variables such as
 # etcd_unit or etcd_start_deadline: rappel playbooks --copy etcd-tls.yml

@@ -6,7 +6,7 @@
 # -e etcd_tls=false needs no certificates. -e '{etcd_options: {quota-backend-bytes: 8589934592}}' adds options. A member
 # listens at its host's etcd_address, or else at ansible_host.
 #
-# It never bootstraps over or beside a cluster. If it is interrupted, run it again; nothing is rolled back or undone.
+# It never bootstraps over or beside a cluster. After an interruption, use `rappel resume`; nothing is rolled back.
 # If it fails before any write, correct the cause and run it again: the members' data is set aside.
 
 - name: Create

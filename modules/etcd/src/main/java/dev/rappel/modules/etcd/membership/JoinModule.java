@@ -337,7 +337,7 @@ public record JoinModule(MemberDiscovery discovery, MemberRestartModule start)
         return change.acts().stream().noneMatch(act -> act.kind().changes())
                 ? new Undo.Nothing()
                 : new Undo.Impossible(
-                        "the member is not promoted until it is serving; run the playbook again to resume the join");
+                        "the member is not promoted until it is serving; `rappel resume` continues the join");
     }
 
     @Override

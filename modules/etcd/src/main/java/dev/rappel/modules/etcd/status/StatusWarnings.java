@@ -30,7 +30,7 @@ import java.util.stream.Stream;
 final class StatusWarnings {
     private static final String DOWNGRADE = "a downgrade is enabled";
     private static final String CONTINUE =
-            "to continue: resume the run that `rappel status` shows, or run its playbook again; ";
+            "to continue: resume the run that `rappel status` shows, or run the playbook if it shows none; ";
 
     private StatusWarnings() {}
 
