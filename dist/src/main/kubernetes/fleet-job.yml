@@ -1,4 +1,4 @@
-# Patches a fleet of etcd clusters, with one shard in each pod of an Indexed Job. See docs/guides/fleet.md.
+# Patches a fleet of etcd clusters, with one shard in each pod of an Indexed Job. See docs/reference/fleet.md.
 #
 # It needs Kubernetes 1.33 or later, the image from rappel-VERSION-linux-ARCH.oci.tar, and:
 #   kubectl create configmap rappel-inventory --from-file=fleet.yml
