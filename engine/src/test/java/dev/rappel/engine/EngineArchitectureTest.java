@@ -90,7 +90,7 @@ final class EngineArchitectureTest {
             .whereLayer("platform")
             .mayOnlyAccessLayers("text")
             .whereLayer("download")
-            .mayOnlyAccessLayers("platform", "text")
+            .mayOnlyAccessLayers("platform", "value", "text")
             .whereLayer("settings")
             .mayOnlyAccessLayers("module", "value")
             .whereLayer("host")

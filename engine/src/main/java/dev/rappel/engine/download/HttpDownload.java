@@ -49,20 +49,6 @@ public final class HttpDownload {
      */
     public record Timeouts(Duration connect, Duration answer, Duration stall, Optional<Duration> total) {}
 
-    /** How servers are reached and trusted. */
-    public interface Network {
-        /** No proxy, and Java's trust store. */
-        Network DEFAULT = new Network() {};
-
-        default Optional<HttpProxy> proxy(URI target) throws Failure {
-            return Optional.empty();
-        }
-
-        default Optional<SSLContext> tls() throws Failure {
-            return Optional.empty();
-        }
-    }
-
     /** Why a download failed. */
     public enum Reason implements Failure.Reason {
         UNREACHABLE,
@@ -75,9 +61,9 @@ public final class HttpDownload {
     }
 
     private final Timeouts timeouts;
-    private final Network network;
+    private final NetworkSettings network;
 
-    public HttpDownload(Timeouts timeouts, Network network) {
+    public HttpDownload(Timeouts timeouts, NetworkSettings network) {
         this.timeouts = timeouts;
         this.network = network;
     }
@@ -106,7 +92,6 @@ public final class HttpDownload {
     public Result get(URI from, Optional<String> authorization, Path to, long maxBytes, Consumer<String> progress)
             throws Failure, IOException, InterruptedException {
         long start = System.nanoTime();
-        Optional<SSLContext> tls = network.tls();
         URI uri = from;
         for (int hop = 0; hop <= MAX_REDIRECTS; hop++) {
             HttpRequest.Builder request = HttpRequest.newBuilder(uri).GET();
@@ -117,7 +102,7 @@ public final class HttpDownload {
             proxy.flatMap(HttpProxy::authorization).ifPresent(a -> request.header("Proxy-Authorization", a));
             String host = shown(uri)
                     + proxy.map(via -> " (through the proxy " + via + ")").orElse("");
-            HttpClient client = client(proxy, tls);
+            HttpClient client = client(proxy, isHttps(uri) ? network.tls() : Optional.empty());
             HttpResponse<Void> response;
             try (OngoingDownload file = new OngoingDownload(to, maxBytes)) {
                 response = await(client.sendAsync(request.build(), file::handler), file, host, start, progress);

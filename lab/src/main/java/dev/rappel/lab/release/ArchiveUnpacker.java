@@ -19,8 +19,9 @@ import org.apache.commons.compress.archivers.tar.TarArchiveInputStream;
 import org.apache.commons.compress.archivers.tar.TarConstants;
 
 /**
- * Extracts an untrusted archive in etcd's layout. Accepts only regular files and directories under
- * the expected top-level directory, within size limits.
+ * Extracts an untrusted archive in etcd's layout. Creates only regular files and directories under
+ * the expected top-level directory, within size limits. Links are skipped: the official archives of 3.4 have one in
+ * their documentation.
  *
  * @param limits the maximum sizes and entry count
  */
@@ -53,7 +54,9 @@ record ArchiveUnpacker(Limits limits) {
                 if (count > limits.entries() || totalBytes > limits.allBytes()) {
                     throw refused(archive, "the archive exceeds the size limits for an etcd release");
                 }
-                extract(archive, tar, entry, into.resolve(entry.getName()));
+                if (isPlain(entry)) {
+                    extract(archive, tar, entry, into.resolve(entry.getName()));
+                }
             }
             // Read to the end so that the gzip checksum is verified.
             unzipped.skip(Long.MAX_VALUE);
@@ -88,10 +91,7 @@ record ArchiveUnpacker(Limits limits) {
         if (!segments[0].equals(id.topDirectory())) {
             throw refused(archive, "it contains %s, which is outside %s/".formatted(quoted(name), id.topDirectory()));
         }
-        if (entry.isSymbolicLink() || entry.isLink()) {
-            throw refused(archive, "it contains a link, " + quoted(name));
-        }
-        if (!isPlain(entry)) {
+        if (!isPlain(entry) && !entry.isSymbolicLink() && !entry.isLink()) {
             throw refused(archive, "it contains a special file, " + quoted(name));
         }
         if (entry.getSize() < 0 || entry.getSize() > limits.fileBytes()) {

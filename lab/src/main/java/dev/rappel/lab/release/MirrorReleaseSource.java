@@ -2,6 +2,7 @@ package dev.rappel.lab.release;
 
 import dev.rappel.engine.download.ChecksumFile;
 import dev.rappel.engine.download.HttpDownload;
+import dev.rappel.engine.download.NetworkSettings;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.lab.process.ProgressListener;
 import java.io.IOException;
@@ -20,7 +21,8 @@ import java.util.Optional;
  * @param base the base URL; credentials in it are sent as basic authentication and never displayed
  * @param kind the origin recorded for archives from this source
  */
-record MirrorReleaseSource(String name, URI base, ArchiveOrigin.Kind kind, ReleaseTimeouts deadlines)
+record MirrorReleaseSource(
+        String name, URI base, ArchiveOrigin.Kind kind, ReleaseTimeouts deadlines, NetworkSettings network)
         implements ReleaseSource {
     /** The address at which etcd publishes its releases. */
     static final URI ETCD = URI.create("https://github.com/etcd-io/etcd/releases/download");
@@ -28,24 +30,29 @@ record MirrorReleaseSource(String name, URI base, ArchiveOrigin.Kind kind, Relea
     private static final long MAX_SUMS_BYTES = 1 << 20;
     private static final long MAX_ARCHIVE_BYTES = 512 << 20;
 
-    static MirrorReleaseSource ofEtcd(URI base, ReleaseTimeouts deadlines) {
+    static MirrorReleaseSource ofEtcd(URI base, ReleaseTimeouts deadlines, NetworkSettings network) {
         return new MirrorReleaseSource(
                 "etcd's official downloads (" + HttpDownload.shown(base) + ")",
                 base,
                 ArchiveOrigin.Kind.OFFICIAL,
-                deadlines);
+                deadlines,
+                network);
     }
 
-    static MirrorReleaseSource ofUser(URI base, ReleaseTimeouts deadlines) {
+    static MirrorReleaseSource ofUser(URI base, ReleaseTimeouts deadlines, NetworkSettings network) {
         return new MirrorReleaseSource(
-                "RAPPEL_RELEASES (" + HttpDownload.shown(base) + ")", base, ArchiveOrigin.Kind.MIRROR, deadlines);
+                "RAPPEL_RELEASES (" + HttpDownload.shown(base) + ")",
+                base,
+                ArchiveOrigin.Kind.MIRROR,
+                deadlines,
+                network);
     }
 
     @Override
     public Outcome fetch(ReleaseId id, Path work, ProgressListener.Step step) throws Failure, InterruptedException {
         HttpDownload download = new HttpDownload(
                 new HttpDownload.Timeouts(deadlines.connect(), deadlines.answer(), deadlines.stall(), Optional.empty()),
-                HttpDownload.Network.DEFAULT);
+                network);
         try {
             boolean perVersionOnly = kind == ArchiveOrigin.Kind.OFFICIAL;
             String reason = id.archiveName() + " was not found (HTTP 404)";
@@ -82,7 +89,7 @@ record MirrorReleaseSource(String name, URI base, ArchiveOrigin.Kind kind, Relea
             String expectedSha256,
             Path work,
             ProgressListener.Step step)
-            throws Failure, IOException, InterruptedException {
+            throws IOException, InterruptedException {
         Path archive = work.resolve(id.archiveName());
         return switch (get(download, directory + id.archiveName(), archive, step)) {
             case HttpDownload.Result.Done done ->
@@ -94,9 +101,15 @@ record MirrorReleaseSource(String name, URI base, ArchiveOrigin.Kind kind, Relea
     }
 
     private HttpDownload.Result get(HttpDownload download, String path, Path to, ProgressListener.Step step)
-            throws Failure, IOException, InterruptedException {
+            throws IOException, InterruptedException {
         long maxBytes = path.endsWith(ReleaseId.SUMS) ? MAX_SUMS_BYTES : MAX_ARCHIVE_BYTES;
-        return download.get(URI.create(urlWithoutCredentials(path)), authorization(), to, maxBytes, step::now);
+        try {
+            return download.get(URI.create(urlWithoutCredentials(path)), authorization(), to, maxBytes, step::now);
+        } catch (Failure invalidSettings) {
+            // The other sources may still work: Go and apt also support SOCKS proxies.
+            return new HttpDownload.Result.Failed(
+                    HttpDownload.Reason.OTHER, String.valueOf(invalidSettings.getMessage()));
+        }
     }
 
     private String urlWithoutCredentials(String path) {

@@ -1,5 +1,6 @@
 package dev.rappel.lab.release;
 
+import dev.rappel.engine.download.NetworkSettings;
 import dev.rappel.engine.text.Failure;
 import java.net.URI;
 import java.net.URISyntaxException;
@@ -28,17 +29,18 @@ record ReleaseSources(List<ReleaseSource> inOrder) {
     static ReleaseSources of(Map<String, String> environment, URI etcd, ReleaseTimeouts timeouts, GoBuildCache goCache)
             throws Failure {
         List<ReleaseSource> all = new ArrayList<>();
+        NetworkSettings network = new NetworkSettings(environment);
         String named = environment.getOrDefault(VARIABLE, "").strip();
         if (!named.isEmpty()) {
-            all.add(named(named, timeouts));
+            all.add(named(named, timeouts, network));
         }
-        all.add(MirrorReleaseSource.ofEtcd(etcd, timeouts));
+        all.add(MirrorReleaseSource.ofEtcd(etcd, timeouts, network));
         all.add(new GoReleaseSource(timeouts.build(), goCache));
         all.add(new DebianReleaseSource(timeouts.build()));
         return new ReleaseSources(all);
     }
 
-    private static ReleaseSource named(String text, ReleaseTimeouts timeouts) throws Failure {
+    private static ReleaseSource named(String text, ReleaseTimeouts timeouts, NetworkSettings network) throws Failure {
         int colon = text.indexOf(':');
         String scheme = colon < 0 ? "" : text.substring(0, colon).toLowerCase(Locale.ROOT);
         if (!scheme.matches("[a-z][a-z0-9+.-]*")) {
@@ -52,7 +54,7 @@ record ReleaseSources(List<ReleaseSource> inOrder) {
                         Path.of(uri.getPath()).toAbsolutePath().normalize());
             }
             if ((scheme.equals("http") || scheme.equals("https")) && plain && uri.getHost() != null) {
-                return MirrorReleaseSource.ofUser(uri, timeouts);
+                return MirrorReleaseSource.ofUser(uri, timeouts, network);
             }
         } catch (URISyntaxException e) {
             // The parser's message would repeat the URL, which may contain a password.

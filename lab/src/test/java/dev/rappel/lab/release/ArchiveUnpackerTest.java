@@ -31,6 +31,17 @@ final class ArchiveUnpackerTest {
         assertThat(into.resolve(TOP).resolve("README.md")).content().hasSize(200);
     }
 
+    @Test
+    void links_are_skipped_and_nothing_is_written_through_them() throws Exception {
+        Path into = unpack(TestArchive.sound()
+                .symbolicLink(TOP + "/out", temp.toString())
+                .file(TOP + "/out/evil", 0644, "x")
+                .bytes());
+
+        assertThat(into.resolve(TOP + "/Documentation/README.md")).doesNotExist();
+        assertThat(temp.resolve("evil")).doesNotExist();
+    }
+
     static Stream<Arguments> evilArchives() {
         return Stream.of(
                 Arguments.of(TestArchive.sound().file("../evil", 0644, "x"), "escapes the archive, `../evil`"),
@@ -42,11 +53,11 @@ final class ArchiveUnpackerTest {
                         TestArchive.sound().file("etc/evil", 0644, "x"),
                         "contains `etc/evil`, which is outside " + TOP + "/"),
                 Arguments.of(
-                        TestArchive.sound().symbolicLink(TOP + "/evil", "/etc/passwd"),
-                        "contains a link, `" + TOP + "/evil`"),
+                        new TestArchive().symbolicLink(TOP + "/etcd", "/bin/sh"),
+                        "missing the executable " + TOP + "/etcd"),
                 Arguments.of(
-                        TestArchive.sound().hardLink(TOP + "/evil", "/etc/passwd"),
-                        "contains a link, `" + TOP + "/evil`"),
+                        new TestArchive().hardLink(TOP + "/etcd", "/bin/sh"),
+                        "missing the executable " + TOP + "/etcd"),
                 Arguments.of(TestArchive.sound().device(TOP + "/null"), "a special file, `" + TOP + "/null`"),
                 Arguments.of(
                         TestArchive.sound().program(TOP + "/etcd", ID.version()), "contains `" + TOP + "/etcd` twice"),

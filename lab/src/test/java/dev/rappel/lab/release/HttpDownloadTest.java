@@ -94,11 +94,6 @@ final class HttpDownloadTest {
         server.release(ID, TestArchive.sound().file("../../evil", 0644, "x").bytes());
         assertThat(store.refused().why()).contains("escapes the archive, `../../evil`");
 
-        String top = ID.topDirectory();
-        server.release(
-                ID, TestArchive.sound().symbolicLink(top + "/etc", "/etc").bytes());
-        assertThat(store.refused().why()).contains("contains a link, `" + top + "/etc`");
-
         assertThat(store.files()).isEmpty();
         assertThat(temp.toFile().list()).containsExactly("store");
     }

@@ -38,7 +38,11 @@ final class StoreFixture {
     }
 
     StoreFixture named(String rappelReleases) {
-        environment.put("RAPPEL_RELEASES", rappelReleases);
+        return variable("RAPPEL_RELEASES", rappelReleases);
+    }
+
+    StoreFixture variable(String name, String value) {
+        environment.put(name, value);
         return this;
     }
 

@@ -27,13 +27,14 @@ final class TestArchive {
     private final List<TarArchiveEntry> entries = new ArrayList<>();
     private final List<byte[]> contents = new ArrayList<>();
 
-    /** A small archive in etcd's layout. */
+    /** A small archive in etcd's layout, with the link that those of 3.4 have. */
     static TestArchive sound(ReleaseId id) {
         TestArchive archive = new TestArchive().directory(id.topDirectory() + "/");
         for (String program : List.of("etcd", "etcdctl", "etcdutl")) {
             archive.program(id.topDirectory() + "/" + program, id.version());
         }
-        return archive.file(id.topDirectory() + "/README.md", 0644, "a".repeat(200));
+        return archive.file(id.topDirectory() + "/README.md", 0644, "a".repeat(200))
+                .symbolicLink(id.topDirectory() + "/Documentation/README.md", "docs.md");
     }
 
     static TestArchive sound() {

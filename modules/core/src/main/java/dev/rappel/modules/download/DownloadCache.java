@@ -2,13 +2,14 @@ package dev.rappel.modules.download;
 
 import dev.rappel.engine.download.ChecksumFile;
 import dev.rappel.engine.download.HttpDownload;
+import dev.rappel.engine.download.NetworkSettings;
+import dev.rappel.engine.download.UrlParts;
 import dev.rappel.engine.host.LocalFileDigest;
 import dev.rappel.engine.module.FileContent;
 import dev.rappel.engine.module.Sha256;
 import dev.rappel.engine.platform.DurableFiles;
 import dev.rappel.engine.platform.UserCacheDirectory;
 import dev.rappel.engine.text.Failure;
-import dev.rappel.modules.net.UrlParts;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.DirectoryStream;

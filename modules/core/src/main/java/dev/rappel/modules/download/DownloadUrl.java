@@ -1,8 +1,8 @@
 package dev.rappel.modules.download;
 
 import dev.rappel.engine.download.ChecksumFile;
+import dev.rappel.engine.download.UrlParts;
 import dev.rappel.engine.text.Failure;
-import dev.rappel.modules.net.UrlParts;
 import java.net.URI;
 import java.util.Optional;
 

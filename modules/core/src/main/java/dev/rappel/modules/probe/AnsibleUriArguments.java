@@ -1,5 +1,6 @@
 package dev.rappel.modules.probe;
 
+import dev.rappel.engine.download.UrlParts;
 import dev.rappel.engine.module.Probe;
 import dev.rappel.engine.value.DefaultValue;
 import dev.rappel.engine.value.Doc;
@@ -10,7 +11,6 @@ import dev.rappel.modules.EnvironmentNames;
 import dev.rappel.modules.file.download.DownloadTarget;
 import dev.rappel.modules.file.download.RequestedPermissions;
 import dev.rappel.modules.net.RequestTarget;
-import dev.rappel.modules.net.UrlParts;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;

@@ -1,5 +1,6 @@
 package dev.rappel.modules.probe;
 
+import dev.rappel.engine.download.UrlParts;
 import dev.rappel.engine.module.Act;
 import dev.rappel.engine.module.Change;
 import dev.rappel.engine.module.HostAccess;
@@ -15,7 +16,6 @@ import dev.rappel.modules.Countdown;
 import dev.rappel.modules.ResultBuilder;
 import dev.rappel.modules.file.download.DownloadTarget;
 import dev.rappel.modules.net.HttpReply;
-import dev.rappel.modules.net.UrlParts;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;

@@ -1,14 +1,14 @@
 package dev.rappel.modules.probe;
 
+import dev.rappel.engine.download.NoProxy;
+import dev.rappel.engine.download.UrlParts;
 import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.module.ModuleCall;
 import dev.rappel.engine.module.Script;
 import dev.rappel.engine.platform.PemReader;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.modules.ScriptFactory;
-import dev.rappel.modules.net.NoProxy;
 import dev.rappel.modules.net.RequestTarget;
-import dev.rappel.modules.net.UrlParts;
 import dev.rappel.modules.tls.TlsSettings;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;

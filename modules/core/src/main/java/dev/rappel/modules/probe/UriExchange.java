@@ -1,11 +1,11 @@
 package dev.rappel.modules.probe;
 
+import dev.rappel.engine.download.UrlParts;
 import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.modules.net.HostHttpClient;
 import dev.rappel.modules.net.HttpReply;
 import dev.rappel.modules.net.RequestTarget;
-import dev.rappel.modules.net.UrlParts;
 import dev.rappel.modules.tls.TlsSettings;
 import java.io.IOException;
 import java.io.OutputStream;

@@ -2,6 +2,7 @@ package dev.rappel.modules.probe;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.rappel.engine.download.UrlParts;
 import dev.rappel.engine.module.Change;
 import dev.rappel.engine.module.ModuleCall;
 import dev.rappel.engine.module.Undo;
@@ -11,7 +12,6 @@ import dev.rappel.engine.value.Value;
 import dev.rappel.modules.Arguments;
 import dev.rappel.modules.LoopbackServer;
 import dev.rappel.modules.ResultBuilder;
-import dev.rappel.modules.net.UrlParts;
 import dev.rappel.testkit.LocalHost;
 import dev.rappel.testkit.Rounds;
 import java.io.IOException;

@@ -1,5 +1,6 @@
 package dev.rappel.modules.file.archive;
 
+import dev.rappel.engine.download.UrlParts;
 import dev.rappel.engine.value.DefaultValue;
 import dev.rappel.engine.value.Doc;
 import dev.rappel.engine.value.ExampleValue;
@@ -10,7 +11,6 @@ import dev.rappel.modules.file.download.Download;
 import dev.rappel.modules.file.download.RequestedPermissions;
 import dev.rappel.modules.file.path.ExpandedPath;
 import dev.rappel.modules.file.path.HostPath;
-import dev.rappel.modules.net.UrlParts;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;

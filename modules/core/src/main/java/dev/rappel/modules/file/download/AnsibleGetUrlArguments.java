@@ -1,5 +1,6 @@
 package dev.rappel.modules.file.download;
 
+import dev.rappel.engine.download.UrlParts;
 import dev.rappel.engine.value.DefaultValue;
 import dev.rappel.engine.value.Doc;
 import dev.rappel.engine.value.ExampleValue;
@@ -7,7 +8,6 @@ import dev.rappel.engine.value.FlattenedRecord;
 import dev.rappel.engine.value.UnimplementedValues;
 import dev.rappel.modules.EnvironmentNames;
 import dev.rappel.modules.file.path.ExpandedPath;
-import dev.rappel.modules.net.UrlParts;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;

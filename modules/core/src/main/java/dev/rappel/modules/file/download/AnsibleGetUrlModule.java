@@ -1,5 +1,6 @@
 package dev.rappel.modules.file.download;
 
+import dev.rappel.engine.download.UrlParts;
 import dev.rappel.engine.module.Act;
 import dev.rappel.engine.module.Change;
 import dev.rappel.engine.module.HostAccess;
@@ -22,7 +23,6 @@ import dev.rappel.modules.file.path.NewContent;
 import dev.rappel.modules.file.path.PathEntry;
 import dev.rappel.modules.file.path.PathQuery;
 import dev.rappel.modules.file.path.PlannedAccount;
-import dev.rappel.modules.net.UrlParts;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;

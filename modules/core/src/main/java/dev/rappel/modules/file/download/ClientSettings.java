@@ -1,6 +1,6 @@
 package dev.rappel.modules.file.download;
 
-import dev.rappel.modules.net.UrlParts;
+import dev.rappel.engine.download.UrlParts;
 import java.util.Map;
 import java.util.Optional;
 

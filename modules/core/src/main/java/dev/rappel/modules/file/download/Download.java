@@ -1,10 +1,10 @@
 package dev.rappel.modules.file.download;
 
+import dev.rappel.engine.download.UrlParts;
 import dev.rappel.engine.module.Script;
 import dev.rappel.engine.module.Step;
 import dev.rappel.engine.value.Value;
 import dev.rappel.modules.file.path.HostPath;
-import dev.rappel.modules.net.UrlParts;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -1,6 +1,6 @@
 package dev.rappel.modules.file.download;
 
-import dev.rappel.modules.net.UrlParts;
+import dev.rappel.engine.download.UrlParts;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Matcher;

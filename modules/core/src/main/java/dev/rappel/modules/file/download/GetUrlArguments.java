@@ -1,5 +1,6 @@
 package dev.rappel.modules.file.download;
 
+import dev.rappel.engine.download.UrlParts;
 import dev.rappel.engine.value.DefaultValue;
 import dev.rappel.engine.value.Doc;
 import dev.rappel.engine.value.ExampleValue;
@@ -8,7 +9,6 @@ import dev.rappel.engine.value.Value;
 import dev.rappel.modules.file.path.FileDestinationArguments;
 import dev.rappel.modules.file.path.FileOwnership;
 import dev.rappel.modules.file.path.HostPath;
-import dev.rappel.modules.net.UrlParts;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;

@@ -1,8 +1,7 @@
-package dev.rappel.modules.net;
+package dev.rappel.engine.download;
 
-import dev.rappel.modules.CommaSeparated;
-import java.util.List;
 import java.util.Locale;
+import java.util.stream.Stream;
 
 /** The value of {@code no_proxy}. Like Python, it matches by domain suffix, not by network. */
 public record NoProxy(String exceptions) {
@@ -10,7 +9,9 @@ public record NoProxy(String exceptions) {
     public boolean matches(String host, int port) {
         String name = "." + host.toLowerCase(Locale.ROOT);
         return exceptions.equals("*")
-                || CommaSeparated.split(List.of(exceptions.toLowerCase(Locale.ROOT))).stream()
+                || Stream.of(exceptions.toLowerCase(Locale.ROOT).split(","))
+                        .map(String::strip)
+                        .filter(suffix -> !suffix.isEmpty())
                         .map(suffix -> "." + suffix.replaceFirst("^\\.+", ""))
                         .anyMatch(suffix -> name.endsWith(suffix) || (name + ":" + port).endsWith(suffix));
     }

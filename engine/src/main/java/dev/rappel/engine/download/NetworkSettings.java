@@ -1,26 +1,26 @@
-package dev.rappel.modules.download;
+package dev.rappel.engine.download;
 
-import dev.rappel.engine.download.HttpDownload;
-import dev.rappel.engine.download.HttpProxy;
 import dev.rappel.engine.platform.PemReader;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.text.LocalPaths;
-import dev.rappel.modules.net.NoProxy;
-import dev.rappel.modules.net.UrlParts;
-import dev.rappel.modules.tls.TlsSettings;
+import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.security.KeyStore;
 import java.security.cert.X509Certificate;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLContext;
+import javax.net.ssl.TrustManagerFactory;
 
-/** The proxy and the trusted CAs that the control machine's environment sets for HTTPS. */
-final class NetworkSettings implements HttpDownload.Network {
+/** The proxy and the trusted CAs that the control machine's environment sets for downloads. */
+public final class NetworkSettings {
     /** The trust stores of Debian, Red Hat, SUSE and Alpine. The bundled Java runtime knows none of them. */
     private static final List<String> SYSTEM_BUNDLES = List.of(
             "/etc/ssl/certs/ca-certificates.crt",
@@ -34,20 +34,21 @@ final class NetworkSettings implements HttpDownload.Network {
 
     private final Map<String, String> environment;
 
-    NetworkSettings(Map<String, String> environment) {
+    public NetworkSettings(Map<String, String> environment) {
         this.environment = environment;
     }
 
-    @Override
-    public Optional<HttpProxy> proxy(URI target) throws Failure {
-        Optional<String> proxy = variable("https_proxy", "HTTPS_PROXY");
+    Optional<HttpProxy> proxy(URI target) throws Failure {
+        boolean https = target.getScheme().equalsIgnoreCase("https");
+        String name = https ? "https_proxy" : "http_proxy";
+        Optional<String> proxy = variable(name, name.toUpperCase(Locale.ROOT));
         NoProxy exceptions = new NoProxy(variable("no_proxy", "NO_PROXY").orElse(""));
-        return proxy.isEmpty() || exceptions.matches(target.getHost(), port(target, HTTPS_PORT))
+        return proxy.isEmpty() || exceptions.matches(target.getHost(), port(target, https ? HTTPS_PORT : HTTP_PORT))
                 ? Optional.empty()
-                : Optional.of(parseProxy(proxy.get()));
+                : Optional.of(parseProxy(name, proxy.get()));
     }
 
-    private static HttpProxy parseProxy(String written) throws Failure {
+    private static HttpProxy parseProxy(String name, String written) throws Failure {
         try {
             UrlParts parts = UrlParts.of(written.contains("://") ? written : "http://" + written);
             URI uri = URI.create(parts.url());
@@ -58,7 +59,7 @@ final class NetworkSettings implements HttpDownload.Network {
         } catch (IllegalArgumentException _) {
             // Reported below, without the exception's message, which may quote the password.
         }
-        throw Failure.of(Failure.Kind.INVALID, "https_proxy does not name an HTTP proxy")
+        throw Failure.of(Failure.Kind.INVALID, name + " does not name an HTTP proxy")
                 .help("set it to http://[USER:PASSWORD@]HOST:PORT, with special characters percent-encoded");
     }
 
@@ -67,8 +68,7 @@ final class NetworkSettings implements HttpDownload.Network {
     }
 
     /** Trusts the system's CAs and those in {@code SSL_CERT_FILE}, or Java's if there are none. */
-    @Override
-    public Optional<SSLContext> tls() throws Failure {
+    Optional<SSLContext> tls() throws Failure {
         List<X509Certificate> trusted = new ArrayList<>();
         Optional<String> own = variable("SSL_CERT_FILE");
         if (own.isPresent()) {
@@ -85,8 +85,24 @@ final class NetworkSettings implements HttpDownload.Network {
         if (system.isPresent()) {
             trusted.addAll(PemReader.read(system.get()).certificates());
         }
-        return Optional.of(
-                TlsSettings.of(trusted, List.of(), Optional.empty(), true).context());
+        return trusted.isEmpty() ? Optional.empty() : Optional.of(trusting(trusted));
+    }
+
+    private static SSLContext trusting(List<X509Certificate> certificates) {
+        try {
+            KeyStore store = KeyStore.getInstance("JKS");
+            store.load(null, null);
+            for (X509Certificate certificate : certificates) {
+                store.setCertificateEntry("ca" + store.size(), certificate);
+            }
+            TrustManagerFactory trust = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
+            trust.init(store);
+            SSLContext context = SSLContext.getInstance("TLS");
+            context.init(null, trust.getTrustManagers(), null);
+            return context;
+        } catch (GeneralSecurityException | IOException e) {
+            throw new IllegalStateException("this Java runtime cannot set up TLS", e);
+        }
     }
 
     private Optional<String> variable(String... names) {

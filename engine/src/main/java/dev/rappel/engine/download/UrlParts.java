@@ -1,4 +1,4 @@
-package dev.rappel.modules.net;
+package dev.rappel.engine.download;
 
 import dev.rappel.engine.value.Value;
 import java.net.URLDecoder;
