@@ -6,12 +6,17 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.io.OutputStreamWriter;
 import java.io.PrintWriter;
+import java.nio.ByteBuffer;
+import java.nio.channels.Pipe;
 import java.nio.charset.Charset;
+import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** Wraps standard output and records any write error. */
 public final class StandardOutput extends OutputStream {
+    private static final String BROKEN_PIPE = "Broken pipe";
+
     private final OutputStream out = new FileOutputStream(FileDescriptor.out);
     private @Nullable IOException writeError;
 
@@ -54,6 +59,20 @@ public final class StandardOutput extends OutputStream {
     public synchronized Optional<String> errorMessage() {
         return Optional.ofNullable(writeError)
                 .map(e -> String.valueOf(e.getMessage()))
-                .filter(why -> !why.contains("Broken pipe"));
+                .filter(why -> !why.equals(brokenPipeMessage()));
+    }
+
+    /** Java reports EPIPE only as text in the user's language, so this provokes one to compare with. */
+    private static String brokenPipeMessage() {
+        try {
+            Pipe pipe = Pipe.open();
+            try (Pipe.SinkChannel sink = pipe.sink()) {
+                pipe.source().close();
+                sink.write(ByteBuffer.allocate(1));
+            }
+        } catch (IOException e) {
+            return Objects.requireNonNullElse(e.getMessage(), BROKEN_PIPE);
+        }
+        return BROKEN_PIPE;
     }
 }

@@ -3,6 +3,7 @@ package dev.rappel.engine.value;
 import dev.rappel.engine.text.Diagnostic;
 import dev.rappel.engine.text.SourceSpan;
 import dev.rappel.engine.text.SourceText;
+import java.util.Locale;
 import java.util.Optional;
 
 /**
@@ -52,7 +53,9 @@ final class LongLineCheck {
         int end = Math.min(line + SHOWN, text.length());
         SourceSpan place = new SourceText(source.name(), text.substring(0, end)).span(line, end);
         return Optional.of(Diagnostic.error(
-                        YamlErrorCode.LONG_LINE, "a line with %,d characters is too long".formatted(longest), place)
+                        YamlErrorCode.LONG_LINE,
+                        String.format(Locale.ROOT, "a line with %,d characters is too long", longest),
+                        place)
                 .note("the limit is about a million characters per line")
                 .help("break it into several lines, or move the value to a separate file"));
     }
