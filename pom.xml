@@ -45,6 +45,8 @@
     <test.jvm>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:+EnableDynamicAgentLoading --enable-native-access=ALL-UNNAMED</test.jvm>
     <!-- The home of a unit test's JVM, which is also what its local runs lock. A test with state sets its own. -->
     <test.home>${project.build.directory}/home-$${surefire.forkNumber}</test.home>
+    <!-- Hides the machine's Ansible. A test that needs one installs it, and clears RAPPEL_ANSIBLE_PATH. -->
+    <test.ansible>/nonexistent</test.ansible>
     <lab.forks>2</lab.forks>
     <!-- -DskipTests skips all tests, -DskipUTs the unit tests, -DskipITs the integration tests. -->
     <skipTests>false</skipTests>
@@ -413,6 +415,9 @@
             <environmentVariables>
               <!-- Without a locale Java cannot open a file whose name is not ASCII; the launcher sets one too. -->
               <LC_ALL>C.UTF-8</LC_ALL>
+              <LANGUAGE>C</LANGUAGE>
+              <RAPPEL_ANSIBLE_PATH>${test.ansible}</RAPPEL_ANSIBLE_PATH>
+              <RAPPEL_ANSIBLE_ETC>${test.ansible}</RAPPEL_ANSIBLE_ETC>
               <HOME>${test.home}</HOME>
             </environmentVariables>
             <excludedEnvironmentVariables>RAPPEL_STATE,RAPPEL_CACHE,RAPPEL_PLUGINS,XDG_STATE_HOME,XDG_CACHE_HOME,XDG_CONFIG_HOME</excludedEnvironmentVariables>
@@ -474,6 +479,9 @@
               <TESTCONTAINERS_RYUK_DISABLED>true</TESTCONTAINERS_RYUK_DISABLED>
               <TESTCONTAINERS_HOST_OVERRIDE>localhost</TESTCONTAINERS_HOST_OVERRIDE>
               <LC_ALL>C.UTF-8</LC_ALL>
+              <LANGUAGE>C</LANGUAGE>
+              <RAPPEL_ANSIBLE_PATH>${test.ansible}</RAPPEL_ANSIBLE_PATH>
+              <RAPPEL_ANSIBLE_ETC>${test.ansible}</RAPPEL_ANSIBLE_ETC>
             </environmentVariables>
           </configuration>
           <executions>

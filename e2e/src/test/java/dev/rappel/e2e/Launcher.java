@@ -3,7 +3,10 @@ package dev.rappel.e2e;
 import dev.rappel.engine.platform.LocalCommand;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.testkit.LabTest;
+import java.io.IOException;
+import java.net.URISyntaxException;
 import java.net.URL;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -23,8 +26,16 @@ public final class Launcher {
 
     /** Makes local runs lock the command's home directory instead of this machine, as the testkit does for any JVM. */
     public static LocalCommand lockingItsHome(LocalCommand command) {
-        URL testkit = LabTest.class.getProtectionDomain().getCodeSource().getLocation();
-        return command.with("RAPPEL_JAVA_OPTS", "-Xbootclasspath/a:" + testkit.getPath());
+        try {
+            URL testkit = LabTest.class.getProtectionDomain().getCodeSource().getLocation();
+            // RAPPEL_JAVA_OPTS is split at spaces, which the checkout's path may contain.
+            Path options = Files.createTempFile("rappel-java", ".options");
+            options.toFile().deleteOnExit();
+            Files.writeString(options, "\"-Xbootclasspath/a:" + Path.of(testkit.toURI()) + "\"");
+            return command.with("RAPPEL_JAVA_OPTS", "@" + options);
+        } catch (IOException | URISyntaxException e) {
+            throw new IllegalStateException("cannot pass the testkit to the command", e);
+        }
     }
 
     public static LocalCommand.Result run(String... arguments) throws Failure, InterruptedException {

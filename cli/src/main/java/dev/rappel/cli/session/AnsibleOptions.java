@@ -4,6 +4,7 @@ import dev.rappel.cli.help.OptionGroup;
 import dev.rappel.cli.help.OptionGroup.Heading;
 import dev.rappel.engine.inventory.config.AnsibleConfig;
 import dev.rappel.engine.inventory.config.AnsibleConfigReader;
+import dev.rappel.engine.inventory.config.AnsibleInstallation;
 import dev.rappel.engine.inventory.config.AnsibleSetting;
 import dev.rappel.engine.plan.PlanRequest;
 import dev.rappel.engine.text.DiagnosticCollector;
@@ -19,8 +20,6 @@ import picocli.CommandLine.Option;
 /** The options that select Ansible's language and configuration. */
 @OptionGroup(Heading.PLAYBOOK)
 public final class AnsibleOptions {
-    private static final Path DEFAULT_INVENTORY = Path.of("/etc/ansible/hosts");
-
     @Option(names = "--ansible", description = "Read ansible.cfg, and read playbooks as Ansible playbooks.")
     private boolean ansible;
 
@@ -97,9 +96,10 @@ public final class AnsibleOptions {
         AnsibleConfig read = reader.read(Optional.ofNullable(configFile));
         config = Optional.of(version == null ? read : read.with(AnsibleSetting.ANSIBLE_VERSION, version));
         List<String> inventories = read.list(AnsibleSetting.INVENTORY);
+        Path defaultInventory = AnsibleInstallation.of(System.getenv()).defaultInventory();
         hosts.useByDefault(
-                inventories.isEmpty() && Files.exists(DEFAULT_INVENTORY)
-                        ? List.of(DEFAULT_INVENTORY.toString())
+                inventories.isEmpty() && Files.exists(defaultInventory)
+                        ? List.of(defaultInventory.toString())
                         : inventories);
         hosts.access().inherit(read);
     }

@@ -3,6 +3,7 @@ package dev.rappel.cli.session;
 import dev.rappel.cli.help.OptionGroup;
 import dev.rappel.cli.help.OptionGroup.Heading;
 import dev.rappel.engine.inventory.config.AnsibleConfig;
+import dev.rappel.engine.inventory.config.AnsibleInstallation;
 import dev.rappel.engine.inventory.config.AnsibleSetting;
 import dev.rappel.engine.plan.AccessSettings;
 import dev.rappel.engine.playbook.read.AnsibleCoreUse;
@@ -10,8 +11,6 @@ import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.text.LocalPaths;
 import dev.rappel.engine.value.DurationText;
 import dev.rappel.engine.value.Vault;
-import java.io.File;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -92,10 +91,7 @@ public final class InputOptions {
         AnsibleCoreUse.Mode allowed = isRehearsal ? AnsibleCoreUse.Mode.REHEARSAL : AnsibleCoreUse.Mode.ALLOWED;
         return new AnsibleCoreUse(
                 noAnsibleCore ? AnsibleCoreUse.Mode.FORBIDDEN : allowed,
-                Stream.of(System.getenv().getOrDefault("PATH", "").split(File.pathSeparator))
-                        .map(Path::of)
-                        .filter(Path::isAbsolute)
-                        .toList(),
+                AnsibleInstallation.of(System.getenv()).searchPath(),
                 config.file());
     }
 

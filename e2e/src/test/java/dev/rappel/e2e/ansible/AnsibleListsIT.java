@@ -251,6 +251,7 @@ final class AnsibleListsIT {
     private LocalCommand.Result rappel(String... arguments) throws Exception {
         return site.rappel(Stream.concat(Stream.of(arguments), Stream.of("--ansible", "-i", "hosts.yml"))
                         .toArray(String[]::new))
+                .with("RAPPEL_ANSIBLE_PATH", "")
                 .with("PATH", ansible.bin() + ":" + System.getenv("PATH"))
                 .within(Duration.ofMinutes(10))
                 .run();

@@ -402,6 +402,7 @@ final class AnsiblePluginsIT {
     private String execute(int status, String... arguments) throws Exception {
         LocalCommand command = LocalCommand.of(Launcher.commandLine(arguments))
                 .in(directory)
+                .with("RAPPEL_ANSIBLE_PATH", "")
                 .with("PATH", AnsibleCore.install().bin() + File.pathSeparator + System.getenv("PATH"))
                 .with("HOME", directory.toString())
                 .with("ANSIBLE_HOME", directory.resolve("ansible-home").toString())

@@ -72,6 +72,7 @@ final class AnsibleSeriesIT {
         LocalCommand.Result result = Launcher.lockingItsHome(
                         LocalCommand.of(Launcher.commandLine("run", "-y", "--ansible", "site.yml"))
                                 .in(directory)
+                                .with("RAPPEL_ANSIBLE_PATH", "")
                                 .with("PATH", bin + File.pathSeparator + System.getenv("PATH"))
                                 .with("HOME", directory.toString())
                                 .with("RAPPEL_STATE", directory + "/state")

@@ -316,6 +316,7 @@ final class ThroughAnsibleIT {
                 .redirectErrorStream(true)
                 .redirectOutput(log.toFile());
         builder.environment().put("PATH", path());
+        builder.environment().remove("RAPPEL_ANSIBLE_PATH");
         builder.environment()
                 .put("RAPPEL_STATE", site.directory().resolve("state").toString());
         Process run = builder.start();
@@ -344,7 +345,7 @@ final class ThroughAnsibleIT {
     }
 
     private LocalCommand withAnsible(LocalCommand command) {
-        return command.with("PATH", path()).within(Duration.ofMinutes(10));
+        return command.with("RAPPEL_ANSIBLE_PATH", "").with("PATH", path()).within(Duration.ofMinutes(10));
     }
 
     private String path() {

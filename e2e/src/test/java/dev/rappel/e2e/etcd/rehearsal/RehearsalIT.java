@@ -439,6 +439,7 @@ final class RehearsalIT {
         return LocalCommand.of(Launcher.commandLine(
                         Stream.concat(Stream.of(command), inputs.stream()).toArray(String[]::new)))
                 .in(roll.directory())
+                .with("RAPPEL_ANSIBLE_PATH", "")
                 .with("PATH", bin + ":" + System.getenv("PATH"))
                 .with("RAPPEL_STATE", roll.directory().resolve("state").toString())
                 .within(Duration.ofMinutes(20))

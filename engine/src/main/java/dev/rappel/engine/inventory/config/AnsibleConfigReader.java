@@ -72,7 +72,9 @@ public final class AnsibleConfigReader {
                 .map(name -> Files.isDirectory(name) ? name.resolve(AnsibleConfigFile.NAME) : name);
         return named.filter(Files::isReadable)
                 .or(this::inWorkingDirectory)
-                .or(() -> Stream.of(absolute("~/.ansible.cfg", workingDirectory), Path.of("/etc/ansible/ansible.cfg"))
+                .or(() -> Stream.of(
+                                absolute("~/.ansible.cfg", workingDirectory),
+                                AnsibleInstallation.of(environment).configFile())
                         .filter(Files::isReadable)
                         .findFirst());
     }

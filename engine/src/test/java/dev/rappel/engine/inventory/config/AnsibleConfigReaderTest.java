@@ -24,6 +24,7 @@ final class AnsibleConfigReaderTest {
     private AnsibleConfig read(String text) throws IOException {
         Files.writeString(directory.resolve("ansible.cfg"), text);
         environment.put("HOME", directory.resolve("home").toString());
+        environment.putIfAbsent("RAPPEL_ANSIBLE_ETC", directory.resolve("etc").toString());
         return new AnsibleConfigReader(environment, directory, problems).read(Optional.empty());
     }
 
