@@ -14,14 +14,17 @@ jobs:
     timeout-minutes: 90
     steps:
       - uses: actions/checkout@v4
-      - uses: actions/setup-java@v4
-        with:
-          distribution: temurin
-          java-version: "25"
-      - uses: actions/setup-go@v5
-        with:
-          go-version: "1.26"
-          cache: false
-      - uses: mamba-org/setup-micromamba@v2
+      - uses: ./.github/actions/setup
+        id: setup
       - name: Run the checks as root, which the labs need
         run: sudo env "PATH=$PATH" "JAVA_HOME=$JAVA_HOME" .ci/run
+      - name: Archive the caches for later runs and the shards
+        if: steps.setup.outputs.cache-hit != 'true'
+        run: >-
+          sudo tar -C /root -cf ~/caches.tar --exclude=releases/unpacked
+          .m2/repository .cache/rappel/{images,packages,releases} --ignore-failed-read
+      - if: steps.setup.outputs.cache-hit != 'true'
+        uses: actions/cache/save@v4
+        with:
+          path: ~/caches.tar
+          key: ${{ steps.setup.outputs.cache-key }}

@@ -30,15 +30,7 @@ jobs:
         shard: ${{ fromJSON(needs.list.outputs.shards) }}
     steps:
       - uses: actions/checkout@v4
-      - uses: actions/setup-java@v4
-        with:
-          distribution: temurin
-          java-version: "25"
-      - uses: actions/setup-go@v5
-        with:
-          go-version: "1.26"
-          cache: false
-      - uses: mamba-org/setup-micromamba@v2
+      - uses: ./.github/actions/setup
       - name: Run the shard as root, which the labs need
         env:
           SHARD: ${{ matrix.shard }}

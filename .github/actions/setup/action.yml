@@ -1,0 +1,37 @@
+name: Set up
+description: Installs the build tools, and restores root's caches of Maven and the lab from the archive that CI has saved.
+
+outputs:
+  cache-key:
+    description: The key under which to save the archive
+    value: ${{ steps.cache.outputs.cache-primary-key }}
+  cache-hit:
+    description: Whether an archive with this key exists
+    value: ${{ steps.cache.outputs.cache-hit }}
+
+runs:
+  using: composite
+  steps:
+    - uses: actions/setup-java@v4
+      with:
+        distribution: temurin
+        java-version: "25"
+    - uses: actions/setup-go@v5
+      with:
+        go-version: "1.26"
+        cache: false
+    - uses: mamba-org/setup-micromamba@v2
+    - name: Expire the cache monthly, so that the host image gets Debian's updates
+      id: month
+      shell: bash
+      run: date +month=%Y-%m >>"$GITHUB_OUTPUT"
+    # An archive, because the cache action cannot access root's files.
+    - id: cache
+      uses: actions/cache/restore@v4
+      with:
+        path: ~/caches.tar
+        key: root-${{ runner.arch }}-${{ steps.month.outputs.month }}-${{ hashFiles('**/pom.xml', 'lab/src/main/resources/**') }}
+        restore-keys: root-${{ runner.arch }}-${{ steps.month.outputs.month }}-
+    - if: steps.cache.outputs.cache-matched-key != ''
+      shell: bash
+      run: sudo tar -C /root -xf ~/caches.tar
