@@ -26,6 +26,7 @@ final class DockerSetup {
     private final ProgressListener progress;
     private final LocalAptInstaller apt;
     private final LabDockerDaemon daemon;
+    private final DockerUnits units;
     private final DockerUsers users;
 
     /**
@@ -39,6 +40,7 @@ final class DockerSetup {
         this.progress = progress;
         this.apt = new LocalAptInstaller(machine, cache, progress);
         this.daemon = new LabDockerDaemon(machine, cache);
+        this.units = new DockerUnits(machine, cache.root().resolve("docker.units"));
         this.users = new DockerUsers(cache.root().resolve("docker.users"));
         this.lockFile = cache.root().resolve("docker.lock");
     }
@@ -68,8 +70,13 @@ final class DockerSetup {
         boolean systemd = machine.init().equals("systemd");
         try (var _ = InterprocessLock.hold(lockFile)) {
             if (!answers()) {
+                // Before the installation, which starts them.
+                List<String> stoppedUnits = systemd ? units.stopped() : List.of();
                 install(reason);
                 start(systemd);
+                if (systemd) {
+                    units.recordStarted(stoppedUnits);
+                }
             }
         }
     }
@@ -83,6 +90,7 @@ final class DockerSetup {
         try (var _ = InterprocessLock.hold(lockFile)) {
             if (users.release(ProcessHandle.current().pid()) && unused.run()) {
                 daemon.stop();
+                units.stop();
             }
         }
     }

@@ -28,6 +28,7 @@ final class DockerSetupTest {
         final Map<String, String> variables = new HashMap<>();
         final Set<String> binaries = new HashSet<>(Set.of("apt-get", "ssh-keygen", "iptables"));
         final List<String> done = new ArrayList<>();
+        final Map<String, String> invocations = new HashMap<>();
         boolean root = true;
         List<String> distribution = List.of("debian");
         String init = "systemd";
@@ -65,12 +66,19 @@ final class DockerSetupTest {
             if (line.startsWith("docker version")) {
                 return new LocalCommand.Result(words, answers ? 0 : 1, "20.10\n", answers ? "" : silence);
             }
+            if (line.startsWith("systemctl show")) {
+                String invocation = invocations.getOrDefault(words.getLast(), "");
+                String state = invocation.isEmpty() ? "inactive" : "active";
+                return new LocalCommand.Result(words, 0, words.contains("ActiveState") ? state : invocation, "");
+            }
             done.add(line);
             if (line.contains("install") && line.contains("docker.io")) {
                 binaries.addAll(Set.of("docker", "dockerd"));
             }
             if (line.equals("systemctl start docker")) {
                 answers = true;
+                List.of("docker.socket", "docker.service", "containerd.service")
+                        .forEach(unit -> invocations.putIfAbsent(unit, "started"));
             }
             return new LocalCommand.Result(words, 0, "", "");
         }
@@ -115,6 +123,32 @@ final class DockerSetupTest {
         Files.delete(users.resolve("1"));
         setup.stopIfOurs(() -> true);
         assertThat(started).doesNotExist();
+    }
+
+    @Test
+    void only_the_units_that_the_lab_has_started_are_stopped_with_the_last_container() throws Exception {
+        Scripted machine = new Scripted();
+        machine.invocations.put("containerd.service", "booted");
+        ready(machine);
+
+        assertThat(commandsToStop(machine, false)).isEmpty();
+        assertThat(commandsToStop(machine, true)).containsExactly("systemctl stop docker.socket docker.service");
+        assertThat(commandsToStop(machine, true)).isEmpty();
+    }
+
+    @Test
+    void a_docker_that_someone_has_restarted_keeps_running() throws Exception {
+        Scripted machine = new Scripted();
+        ready(machine);
+        machine.invocations.put("docker.service", "restarted");
+
+        assertThat(commandsToStop(machine, true)).isEmpty();
+    }
+
+    private List<String> commandsToStop(Scripted machine, boolean unused) throws Exception {
+        machine.done.clear();
+        new DockerSetup(machine, new CacheDirectory(directory), ProgressListener.NO_OP).stopIfOurs(() -> unused);
+        return machine.done;
     }
 
     @Test
