@@ -13,6 +13,8 @@
 
   <properties>
     <maven.build.timestamp.format>yyyy-MM-dd'T'HH:mm:ss.SSS'Z'</maven.build.timestamp.format>
+    <!-- Keeps the image of the previous build. CI builds twice from the same sources. -->
+    <reuseImage>false</reuseImage>
   </properties>
 
   <dependencies>
@@ -102,6 +104,7 @@
                 <argument>${project.build.outputTimestamp}</argument>
                 <argument>${maven.build.timestamp}</argument>
                 <argument>${rappel.packages}</argument>
+                <argument>${reuseImage}</argument>
               </arguments>
             </configuration>
           </execution>

@@ -29,22 +29,24 @@ public final class PackageBuild {
 
     /**
      * @param args the project directory, each module's output directory, the version, the timestamp for all files,
-     *     the start time of the build, and whether to build packages
+     *     the start time of the build, whether to build packages, and whether to reuse the current image
      */
     public static void main(String[] args) throws Exception {
         Path project = Path.of(args[0]).toRealPath();
         String version = args[2];
         Instant time = Instant.parse(args[3]);
         Path target = project.resolve("dist/target");
-        Path image = Files.createTempDirectory(target, IMAGE + "-");
-        new ProductImage(project, args[1], image).build(version, time);
-        makeCurrent(target, image);
-        // ./rappel compares against this time, so that a source saved during the build causes a
-        // rebuild.
-        Files.setLastModifiedTime(
-                Files.write(target.resolve("built"), new byte[0]), FileTime.from(Instant.parse(args[4])));
+        if (!Boolean.parseBoolean(args[6])) {
+            Path image = Files.createTempDirectory(target, IMAGE + "-");
+            new ProductImage(project, args[1], image).build(version, time);
+            makeCurrent(target, image);
+            // ./rappel compares against this time, so that a source saved during the build causes a
+            // rebuild.
+            Files.setLastModifiedTime(
+                    Files.write(target.resolve("built"), new byte[0]), FileTime.from(Instant.parse(args[4])));
+        }
         if (Boolean.parseBoolean(args[5])) {
-            packages(project, image, version, time);
+            packages(project, target.resolve(IMAGE).toRealPath(), version, time);
         }
     }
 

@@ -1,12 +1,14 @@
 package dev.rappel.dist;
 
 import java.io.IOException;
+import java.nio.file.OpenOption;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.Locale;
 import org.eclipse.packager.rpm.RpmTag;
 import org.eclipse.packager.rpm.RpmVersion;
 import org.eclipse.packager.rpm.build.BuilderContext;
+import org.eclipse.packager.rpm.build.BuilderOptions;
 import org.eclipse.packager.rpm.build.RpmBuilder;
 
 /** A package for Red Hat and SUSE systems. */
@@ -16,8 +18,11 @@ final class RpmPackage {
     static Path write(FileTree image, String version, String machine, Path directory) throws IOException {
         RpmVersion rpm = new RpmVersion(version, "1");
         Path file = directory.resolve(String.format(Locale.ROOT, "rappel-%s.%s.rpm", rpm, machine));
-        try (RpmBuilder builder =
-                new RpmBuilder("rappel", rpm, machine, file, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE)) {
+        BuilderOptions options = new BuilderOptions();
+        options.setOpenOptions(new OpenOption[] {StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE});
+        // The library's gzip level, 9, takes several times as long to save 1 %.
+        options.setPayloadFlags("6");
+        try (RpmBuilder builder = new RpmBuilder("rappel", rpm, machine, file, options)) {
             RpmBuilder.PackageInformation information = builder.getInformation();
             information.setSummary(PackageDescription.SUMMARY);
             information.setDescription(PackageDescription.DESCRIPTION);
