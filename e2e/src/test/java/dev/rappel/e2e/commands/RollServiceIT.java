@@ -231,6 +231,7 @@ final class RollServiceIT {
     }
 
     @Test
+    @Tag("slow")
     void a_host_whose_new_version_does_not_run_serves_the_old_one_again_and_the_next_is_not_touched() throws Exception {
         inventory(", program: files/broken");
         String before = site.on("host3", "systemctl show -p MainPID hello");

@@ -30,6 +30,7 @@ import org.junit.jupiter.api.TestMethodOrder;
 @LabTest
 @Tag("maintenance")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+@Tag("slow")
 final class PatroniIT {
     private static final int REFUSED = 4;
     private static final int PUT_BACK = 8;
@@ -148,7 +149,6 @@ final class PatroniIT {
         assertThat(patroni.startTimes()).doesNotContainAnyElementsOf(before).doesNotContain("");
     }
 
-    @Tag("slow")
     @Test
     @Order(2)
     void raised_and_lowered_limits_and_a_new_binary_are_applied() throws Exception {
@@ -165,7 +165,6 @@ final class PatroniIT {
         assertThat(patroni.rappel(0, "plan", ROLLING_RESTART, "--no-save")).contains("No changes.");
     }
 
-    @Tag("slow")
     @Test
     @Order(3)
     void in_synchronous_mode_reboots_move_the_primary_and_the_etcd_leader_once_each() throws Exception {
@@ -188,7 +187,6 @@ final class PatroniIT {
         }
     }
 
-    @Tag("slow")
     @Test
     @Order(4)
     void a_package_update_that_restarts_patroni_is_guarded() throws Exception {
@@ -200,7 +198,6 @@ final class PatroniIT {
         patroni.execEverywhere("dpkg-query -W patroni | grep -F +lab1");
     }
 
-    @Tag("slow")
     @Test
     @Order(5)
     void with_replication_cut_the_primary_is_not_touched() throws Exception {
@@ -225,7 +222,6 @@ final class PatroniIT {
         }
     }
 
-    @Tag("slow")
     @Test
     @Order(6)
     void a_pause_and_a_stop_of_all_members_are_refused() throws Exception {
@@ -238,7 +234,6 @@ final class PatroniIT {
         }
     }
 
-    @Tag("slow")
     @Test
     @Order(7)
     void repair_a_failed_host_is_rolled_back_and_the_primary_stays() throws Exception {
@@ -258,7 +253,6 @@ final class PatroniIT {
         assertThat(patroni.primary()).isEqualTo(primary);
     }
 
-    @Tag("slow")
     @Test
     @Order(8)
     void repair_a_stopped_replica_is_started_before_the_others_restart() throws Exception {
@@ -267,7 +261,6 @@ final class PatroniIT {
         runCounted(1, systemd("patroni", "restarted"));
     }
 
-    @Tag("slow")
     @Test
     @Order(8)
     void repair_a_run_that_is_killed_while_a_replica_is_down_waits_for_it_when_resumed() throws Exception {
@@ -290,7 +283,6 @@ final class PatroniIT {
         assertThat(patroni.startTimes()).doesNotContainAnyElementsOf(before).doesNotContain("");
     }
 
-    @Tag("slow")
     @Test
     @Order(9)
     void repair_two_members_need_consent_and_a_single_one_gets_a_warning() throws Exception {
@@ -326,7 +318,6 @@ final class PatroniIT {
                 .isTrue();
     }
 
-    @Tag("slow")
     @Test
     @Order(10)
     void repair_a_cluster_that_is_down_with_its_etcd_gets_a_warning() throws Exception {
@@ -341,7 +332,6 @@ final class PatroniIT {
                 .contains("is not part of a running cluster");
     }
 
-    @Tag("slow")
     @Test
     @Order(11)
     void a_template_unit_with_tls_and_a_password_is_guarded() throws Exception {
@@ -357,7 +347,6 @@ final class PatroniIT {
         }
     }
 
-    @Tag("slow")
     @Test
     @Order(12)
     void an_upgrade_of_etcd_that_would_cut_patroni_off_is_blocked() throws Exception {

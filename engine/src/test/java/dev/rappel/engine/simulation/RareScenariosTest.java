@@ -16,7 +16,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Simulates every kill point of scenarios that few seeds generate. */
-@Tag("full")
+@Tag("slow")
 final class RareScenariosTest {
     private static final List<String> HOSTS = List.of("h1", "h2", "h3");
 

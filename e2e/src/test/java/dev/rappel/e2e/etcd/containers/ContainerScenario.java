@@ -45,6 +45,7 @@ import org.junit.jupiter.api.TestMethodOrder;
 @Tag("versions")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+@Tag("slow")
 abstract class ContainerScenario {
     private static final int ROLLED_BACK = 8;
 
@@ -91,7 +92,6 @@ abstract class ContainerScenario {
     }
 
     @Test
-    @Tag("slow")
     @Order(1)
     void health_backup_and_defragmentation_need_no_variables_and_restart_nothing() throws Exception {
         TestRoll bare = withoutVariables();
@@ -124,7 +124,6 @@ abstract class ContainerScenario {
 
     @Test
     @Order(3)
-    @Tag("slow")
     void a_killed_downgrade_is_resumed_and_then_rolled_back() throws Exception {
         Map<String, String> before = onEachHost("cat " + imageFile);
 
@@ -150,7 +149,6 @@ abstract class ContainerScenario {
     }
 
     @Test
-    @Tag("slow")
     @Order(4)
     void a_member_whose_new_image_cannot_serve_is_rolled_back() throws Exception {
         Map<String, String> before = onEachHost("cat " + imageFile);

@@ -6,10 +6,8 @@ import dev.rappel.lab.cluster.ClusterSpec;
 import dev.rappel.lab.cluster.ConfigStyle;
 import dev.rappel.lab.cluster.KeyFormat;
 import dev.rappel.lab.cluster.TlsMode;
-import org.junit.jupiter.api.Tag;
 
 /** Members under Podman, with TLS and a separate WAL directory. */
-@Tag("slow")
 final class PodmanMembersIT extends ContainerScenario {
     PodmanMembersIT() throws Failure {
         super(

@@ -33,6 +33,7 @@ import org.junit.jupiter.api.Test;
 /** Applies and reverts each part of etcd-tune.yml on a running cluster. */
 @LabTest
 @Tag("maintenance")
+@Tag("slow")
 final class TuneIT {
     /** Prints the distinct I/O and CPU priorities of the member's threads. */
     private static final String PRIORITIES = """
@@ -93,7 +94,6 @@ final class TuneIT {
     }
 
     @Test
-    @Tag("slow")
     void priorities_are_applied_and_reverted_without_a_restart() throws Exception {
         String traces = "tc qdisc show dev eth0; find /etc/systemd/system | sort";
         String before = on("etcd1", traces);
@@ -122,7 +122,6 @@ final class TuneIT {
     }
 
     @Test
-    @Tag("slow")
     void a_slow_network_gets_longer_timers_and_a_slow_disk_does_not() throws Exception {
         HostFault network = new HostFault.SlowNetwork(Duration.ofMillis(60));
         for (String host : roll.hosts()) {
@@ -155,7 +154,6 @@ final class TuneIT {
     }
 
     @Test
-    @Tag("slow")
     void options_with_which_a_member_would_not_restart_block_the_plan() throws Exception {
         Map<String, String> causes = Map.of(
                 "listen-metrics-urls: 'http://0.0.0.0:22'", "port 22, where sshd is already listening",
@@ -174,7 +172,6 @@ final class TuneIT {
     }
 
     @Test
-    @Tag("slow")
     void a_member_that_does_not_listen_at_its_peer_url_blocks_the_restart_of_others() throws Exception {
         roll.lead("etcd2");
         Operator.exec(roll, "etcd3", """
@@ -198,7 +195,6 @@ final class TuneIT {
     }
 
     @Test
-    @Tag("slow")
     void members_that_a_limit_leaves_out_are_not_taken_for_a_lost_quorum() throws Exception {
         LocalCommand.Result plan = tune("plan", "-l", "etcd1", "-e", "etcd_heartbeat=150");
 

@@ -81,6 +81,7 @@ final class ServiceGuardIT {
     }
 
     @Test
+    @Tag("slow")
     void a_drop_in_restarts_the_members_one_at_a_time_with_the_leader_last() throws Exception {
         TestRoll roll = cluster();
         Path playbook = play(

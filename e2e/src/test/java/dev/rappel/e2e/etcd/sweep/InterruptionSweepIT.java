@@ -11,10 +11,11 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** One trial of the sweep, which keeps its checks working between the runs of the slow {@link SweepSuite}s. */
+/** One fixed trial of the sweep, whatever the {@link SweepSuite}s sample. */
 @LabTest
 @ExtendWith(SharedLab.class)
 @Tag("maintenance")
+@Tag("slow")
 final class InterruptionSweepIT {
     @Test
     void a_downgrade_that_is_killed_halfway_is_resumed(TestSite site) throws Exception {
