@@ -57,7 +57,8 @@ public class LocalHost implements HostAccess {
         scripts.add(script);
         String text = notes.map(n -> script.text().replace("/var/lib/rappel", n.toString()))
                 .orElse(script.text());
-        List<String> command = new ArrayList<>(List.of("sh", "-c", text, "sh"));
+        // The umask of Rappel's shells, not the developer's.
+        List<String> command = new ArrayList<>(List.of("sh", "-c", "umask 022; " + text, "sh"));
         script.parameters().forEach(p -> command.add(reveal(p)));
         ProcessBuilder builder = new ProcessBuilder(command);
         Map<String, String> environment = builder.environment();

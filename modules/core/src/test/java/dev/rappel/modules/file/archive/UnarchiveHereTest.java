@@ -1,6 +1,7 @@
 package dev.rappel.modules.file.archive;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
 import dev.rappel.engine.module.Change;
 import dev.rappel.engine.module.FileContent;
@@ -32,6 +33,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** {@code unarchive} with the tar and unzip of this machine, and its rollback. */
@@ -117,8 +119,9 @@ class UnarchiveHereTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"-cf", "-czf", "-cJf", "-cjf", "--zstd -cf"})
-    void a_tar_is_unpacked_once_and_taken_back(String how) throws Exception {
+    @CsvSource({"-cf, tar", "-czf, gzip", "-cJf, xz", "-cjf, bzip2", "--zstd -cf, zstd"})
+    void a_tar_is_unpacked_once_and_taken_back(String how, String program) throws Exception {
+        assumeFalse(sh("command -v " + program + " || :", dest).isEmpty(), program + " is not installed");
         Path archive = tar(TREE, how + " a.tar app/deep/er/file app/bin app/a* app/[elns]*");
         ModuleCall<UnarchiveArguments> call = sent(archive, ", extra_opts: [--strip-components=1]");
         var round = Rounds.run(host, module, call);
@@ -139,7 +142,7 @@ class UnarchiveHereTest {
         var round = Rounds.run(host, module, sent(archive, ", mode: '0640'"));
         assertThat(round.acts().getFirst().description()).contains("a.tar: 4 new, 2 replaced, ");
         assertThat(state()).contains("f 640 bin/run", "d 755 bin", "d 750 empty", "f 644 own/file");
-        Files.writeString(dest.resolve("empty/used"), "");
+        sh(": > empty/used", dest);
         Rounds.undo(host, round.undo());
         Rounds.undo(host, round.undo());
         assertThat(notes).isEmptyDirectory();

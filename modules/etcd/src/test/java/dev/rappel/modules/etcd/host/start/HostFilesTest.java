@@ -29,6 +29,11 @@ import org.junit.jupiter.api.io.TempDir;
 /** The files and places that a member needs when it is started again. */
 @Tag("shell")
 final class HostFilesTest {
+    /** Only root may set groups. Any other user already has the IDs of the member, which it has started. */
+    private static final String SETPRIV = """
+        [ "$(id -u)" = 0 ] || setpriv() { shift 3; "$@"; }
+        """;
+
     @Test
     void a_key_that_is_closed_to_the_member_and_a_certificate_that_ran_out_are_told(@TempDir Path temporary)
             throws Exception {
@@ -162,6 +167,7 @@ final class HostFilesTest {
                     .start();
             var _ = member.getInputStream().read();
             host.wraps(member);
+            host.binaries(SETPRIV);
             assertThat(findings(host, directory, " --data-dir=data --wal-dir=fast"))
                     .singleElement()
                     .satisfies(why -> assertThat(why)
@@ -191,7 +197,7 @@ final class HostFilesTest {
     private static List<String> findings(Path directory, String flags, String binaries) throws Exception {
         Files.deleteIfExists(directory.resolve("bin/etcd"));
         try (UnitHere host = new UnitHere(directory, Map.of())) {
-            host.binaries(binaries);
+            host.binaries(SETPRIV + binaries);
             return findings(host, directory, flags);
         }
     }
