@@ -124,7 +124,8 @@ public record TaskCompiler(Modules modules, boolean becomeByDefault, Constants c
                         delegate.map(to -> context.variables()
                                         .withMagic(Connection.delegatedAddress(to))
                                         .withMagic(Connection.delegatedVariables(to)))
-                                .orElse(context.variables()),
+                                .orElse(context.variables())
+                                .inTask(action.span()),
                         parts,
                         action.span()),
                 new ResultRules(

@@ -331,7 +331,8 @@ public final class HostScope implements NameBindings {
                 this::environment,
                 new ScopePlugins(this),
                 rules(),
-                shared.tracer::markImpure);
+                shared.tracer::markImpure,
+                stack.task());
     }
 
     private Function<String, Binding> overriding(Map<String, Binding> values) {

@@ -3,6 +3,7 @@ package dev.rappel.ansible.vars;
 import dev.rappel.engine.inventory.Host;
 import dev.rappel.engine.playbook.model.TaskScope.SpareItem;
 import dev.rappel.engine.secret.SecretSink;
+import dev.rappel.engine.text.SourceSpan;
 import dev.rappel.engine.value.NameBindings;
 import java.util.ArrayList;
 import java.util.List;
@@ -16,6 +17,8 @@ import java.util.stream.Stream;
  * @param includeParams the {@code vars} and loop variables of the enclosing dynamic includes
  * @param magic the magic variables that describe the place, and the variables of the task's own loop
  * @param spareItems the enclosing items of lists that are known later
+ * @param task the task, which seeds {@code random}; empty for a value that is also evaluated while the playbook is read, such
+ *     as the target of an include, because both evaluations must agree
  */
 public record VariableStack(
         PlayVariables play,
@@ -23,7 +26,8 @@ public record VariableStack(
         List<Layer> taskVars,
         List<Layer> includeParams,
         List<Layer> magic,
-        List<SpareItem> spareItems) {
+        List<SpareItem> spareItems,
+        Optional<SourceSpan> task) {
 
     /** The variables of the current role, including those of its dependencies and of the roles that use it. */
     public record RoleLayers(List<Layer> defaults, List<Layer> vars, List<Layer> params) {
@@ -31,27 +35,31 @@ public record VariableStack(
     }
 
     public static VariableStack of(PlayVariables play) {
-        return new VariableStack(play, RoleLayers.NONE, List.of(), List.of(), List.of(), List.of());
+        return new VariableStack(play, RoleLayers.NONE, List.of(), List.of(), List.of(), List.of(), Optional.empty());
     }
 
     public VariableStack within(SpareItem item) {
-        return new VariableStack(play, role, taskVars, includeParams, magic, append(spareItems, item));
+        return new VariableStack(play, role, taskVars, includeParams, magic, append(spareItems, item), task);
+    }
+
+    public VariableStack inTask(SourceSpan span) {
+        return new VariableStack(play, role, taskVars, includeParams, magic, spareItems, Optional.of(span));
     }
 
     public VariableStack inRole(RoleLayers layers) {
-        return new VariableStack(play, layers, taskVars, includeParams, magic, spareItems);
+        return new VariableStack(play, layers, taskVars, includeParams, magic, spareItems, task);
     }
 
     public VariableStack withTaskVars(Layer layer) {
-        return new VariableStack(play, role, append(taskVars, layer), includeParams, magic, spareItems);
+        return new VariableStack(play, role, append(taskVars, layer), includeParams, magic, spareItems, task);
     }
 
     public VariableStack withIncludeParams(Layer layer) {
-        return new VariableStack(play, role, taskVars, append(includeParams, layer), magic, spareItems);
+        return new VariableStack(play, role, taskVars, append(includeParams, layer), magic, spareItems, task);
     }
 
     public VariableStack withMagic(Layer layer) {
-        return new VariableStack(play, role, taskVars, includeParams, append(magic, layer), spareItems);
+        return new VariableStack(play, role, taskVars, includeParams, append(magic, layer), spareItems, task);
     }
 
     private static <T> List<T> append(List<T> others, T last) {

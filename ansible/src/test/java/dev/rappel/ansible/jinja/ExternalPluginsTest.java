@@ -58,7 +58,8 @@ final class ExternalPluginsTest {
                         own.environment(),
                         plugins,
                         TemplateRules.CURRENT,
-                        () -> {}));
+                        () -> {},
+                        Optional.empty()));
     }
 
     private Diagnostic error(String text) {

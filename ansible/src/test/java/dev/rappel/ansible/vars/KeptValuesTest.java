@@ -18,6 +18,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -105,5 +106,16 @@ final class KeptValuesTest {
         var _ = inTask("unrelated", "");
 
         assertThat(evaluations).isPositive();
+    }
+
+    @Test
+    void each_task_draws_its_own_random_value_and_keeps_it() {
+        define("{{ (2 ** 60) | random }}");
+        Function<String, Binding> drawnIn = task -> VariableStack.of(play)
+                .inTask(new SourceText(task, "").all())
+                .on(Optional.empty(), NameBindings.of(learned), SecretSink.NONE)
+                .lookup("derived");
+
+        assertThat(drawnIn.apply("first")).isEqualTo(drawnIn.apply("first")).isNotEqualTo(drawnIn.apply("second"));
     }
 }

@@ -14,7 +14,7 @@ import java.util.Map;
 import java.util.function.Function;
 
 /**
- * The filters {@code random} and {@code shuffle}. Without a seed, the result is fixed for a position, host and loop item
+ * The filters {@code random} and {@code shuffle}. Without a seed, the result is fixed for a position, task, host and loop item
  * within one process, so that a run does what its plan showed.
  */
 final class RandomFilters {
@@ -77,6 +77,7 @@ final class RandomFilters {
         return List.of(
                         ProcessSeed.VALUE,
                         arguments.span().at(),
+                        evaluation.context().task(),
                         evaluation.nextRandomDraw(),
                         variables.apply("inventory_hostname"),
                         item)

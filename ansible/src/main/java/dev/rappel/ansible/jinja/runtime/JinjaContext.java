@@ -1,5 +1,6 @@
 package dev.rappel.ansible.jinja.runtime;
 
+import dev.rappel.engine.text.SourceSpan;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
@@ -12,6 +13,7 @@ import java.util.function.Function;
  * @param files the files for includes and lookups
  * @param environment the environment variables for {@code lookup('env', …)}
  * @param impurity is run when the evaluation uses something other than variables, such as a file or chance
+ * @param task the task that the evaluation is for
  */
 public record JinjaContext(
         Function<String, Binding> variables,
@@ -20,11 +22,20 @@ public record JinjaContext(
         Function<String, Optional<String>> environment,
         ExternalPlugins plugins,
         TemplateRules rules,
-        Runnable impurity) {
+        Runnable impurity,
+        Optional<SourceSpan> task) {
 
     /** Creates a context that has only the interpreter's own plugins. */
     public JinjaContext(
             Function<String, Binding> variables, TemplateLoader files, Function<String, Optional<String>> environment) {
-        this(variables, _ -> variables, files, environment, ExternalPlugins.NONE, TemplateRules.CURRENT, () -> {});
+        this(
+                variables,
+                _ -> variables,
+                files,
+                environment,
+                ExternalPlugins.NONE,
+                TemplateRules.CURRENT,
+                () -> {},
+                Optional.empty());
     }
 }
