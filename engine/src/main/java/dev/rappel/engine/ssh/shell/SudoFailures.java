@@ -30,6 +30,9 @@ record SudoFailures(String host, String login, String user, String commandPrefix
     /** The error that {@code env} prints when sudo is missing, in any language. */
     private static final Pattern NO_SUDO = Pattern.compile("^env: \\W*sudo\\W*: ", Pattern.MULTILINE);
 
+    /** The error of a shell that sudo's {@code noexec} keeps from starting its first program. */
+    private static final Pattern NOEXEC = Pattern.compile("/usr/bin/env: .*Permission denied");
+
     /** sudo prompts before it reveals that no rule allows the command, so a prompt does not prove that one does. */
     Failure noPassword() {
         return failure("sudo needs a password", "")
@@ -70,6 +73,12 @@ record SudoFailures(String host, String login, String user, String commandPrefix
         if (stderr.contains("tty to run sudo")) {
             return failure("sudo requires a terminal", stderr)
                     .help("add this to the host's sudoers: Defaults:" + login + " !requiretty");
+        }
+        if (NOEXEC.matcher(stderr).find()) {
+            return failure("sudo does not let its shell run programs", stderr)
+                    .help(
+                            "add `Defaults:%s !noexec` to the host's sudoers, and remove any NOEXEC tag from the user's rule; verify with: %s"
+                                    .formatted(login, testCommand()));
         }
         if (NOT_ALLOWED.matcher(stderr).find()) {
             return failure("sudo does not allow " + login + " to run as " + user, stderr)

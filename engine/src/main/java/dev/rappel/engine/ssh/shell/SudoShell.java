@@ -30,18 +30,18 @@ public final class SudoShell {
     /**
      * Returns the sudo command line. It runs sudo in the C locale, because sudo's messages are parsed, and passes the
      * original {@code LC_ALL} as an argument. Variables are expanded by /bin/sh only, because the login shell may be
-     * csh or fish.
+     * csh or fish. Success is reported only after an {@code exec}, which sudo's {@code noexec} forbids.
      */
     private static String sudoCommand(String user, String nonce, String shell) {
         return ("exec /bin/sh -c 'exec env LC_ALL=C \"$@\" \"${LC_ALL-}\"' sh"
                         + " sudo -H -S -p 'ask-%s' -u %s --"
-                        + " /bin/sh -c 'echo ok-%s >&2; export RAPPEL_LC_ALL=\"$1\"; %s' sh")
-                .formatted(nonce, user, nonce, shell);
+                        + " /bin/sh -c 'export RAPPEL_LC_ALL=\"$1\"; exec %s /bin/sh -c \"echo ok-%s >&2; exec %s\"' sh")
+                .formatted(nonce, user, ShellEnvironmentReset.ENV_PREFIX, nonce, shell);
     }
 
     /** A local shell has no mark: it has no sshd ancestor, so other runs would take it for an {@link OrphanedScript}. */
     private static String shellCommand(Connection connection) {
-        String shell = "exec " + ShellEnvironmentReset.ENV_PREFIX + " /bin/sh -s";
+        String shell = "/bin/sh -s";
         return connection.target().isLocal() ? shell : shell + " " + ShellProcessId.MARK;
     }
 
@@ -83,7 +83,10 @@ public final class SudoShell {
     private static RemoteCommand start(Connection connection, RunAs runAs)
             throws Failure, IOException, InterruptedException {
         if (!needed(connection, runAs)) {
-            return RemoteCommand.start(connection, "exec /bin/sh -c '" + shellCommand(connection) + "'");
+            return RemoteCommand.start(
+                    connection,
+                    "exec /bin/sh -c 'exec %s %s'"
+                            .formatted(ShellEnvironmentReset.ENV_PREFIX, shellCommand(connection)));
         }
         String user = runAs.user().orElseThrow();
         if (!USER.matcher(user).matches()) {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rappel.engine.text.Failure;
 import java.time.Duration;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** Failures by sudo's own words. */
@@ -57,6 +58,16 @@ final class SudoFailuresTest {
             Failure failure = failures.exited(said, false);
             assertThat(failure.what()).isEqualTo("h1: sudo does not allow ops to run as root");
             assertThat(failure.help()).startsWith("allow ops to run /bin/sh as root in the host's sudoers");
+        }
+    }
+
+    @Test
+    void noexec_is_named_with_a_test_that_uses_sudo() {
+        for (String stderr : List.of(
+                "sh: 1: exec: /usr/bin/env: Permission denied", "sh: line 1: /usr/bin/env: Permission denied")) {
+            assertThat(failures.exited(stderr, false).help())
+                    .contains("Defaults:ops !noexec")
+                    .endsWith("ssh ops@h1 sudo -n -u root /bin/sh -c id");
         }
     }
 }
