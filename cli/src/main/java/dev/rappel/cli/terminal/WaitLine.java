@@ -4,14 +4,17 @@ import dev.rappel.engine.platform.Threads;
 import dev.rappel.engine.report.OutputSanitizer;
 import java.io.PrintWriter;
 import java.time.Duration;
-import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
 
-/** A line that says on a terminal what a command is waiting for. A short wait shows none, and closing erases it. */
+/**
+ * Says what a command is waiting for, unless the wait is short. A terminal gets one line, which closing erases. Otherwise
+ * standard error gets a line at intervals.
+ */
 public final class WaitLine implements AutoCloseable {
     private static final Duration DELAY = Duration.ofMillis(500);
     private static final Duration TICK = Duration.ofMillis(250);
+    private static final Duration LOG_INTERVAL = Duration.ofSeconds(30);
     private static final String ERASE = "\r\033[K";
 
     /** How many prompts have the terminal. Every line is drawn under this lock. */
@@ -23,7 +26,8 @@ public final class WaitLine implements AutoCloseable {
     private static boolean drawn;
 
     private final PrintWriter out;
-    private final Optional<Thread> ticker;
+    private final Thread ticker;
+    private final boolean live;
     private boolean closed;
 
     /** Ends a {@link #pause}. */
@@ -32,15 +36,18 @@ public final class WaitLine implements AutoCloseable {
         void close();
     }
 
-    private WaitLine(CommandOutput output, Supplier<String> what, boolean shown) {
+    WaitLine(CommandOutput output, Supplier<String> what, boolean live, Duration logInterval) {
         this.out = output.out();
-        this.ticker = shown ? Optional.of(Threads.start("wait line", () -> run(output, what))) : Optional.empty();
+        this.live = live;
+        this.ticker = Threads.start("wait line", live ? () -> run(output, what) : () -> log(output, what, logInterval));
     }
 
-    /** Shows nothing unless the output is text on a terminal. */
     public static WaitLine show(CommandOutput output, Supplier<String> what) {
         return new WaitLine(
-                output, what, !output.json() && OutputCapabilities.isTerminal() && !OutputCapabilities.isDumb());
+                output,
+                what,
+                !output.json() && OutputCapabilities.isTerminal() && !OutputCapabilities.isDumb(),
+                LOG_INTERVAL);
     }
 
     /** Hides the line while something else, such as a prompt, uses the terminal. */
@@ -69,6 +76,22 @@ public final class WaitLine implements AutoCloseable {
         });
     }
 
+    private void log(CommandOutput output, Supplier<String> what, Duration interval) {
+        long start = System.nanoTime();
+        Threads.repeatUntilInterrupted(interval, () -> {
+            String line = "rappel: still %s (%s)"
+                    .formatted(
+                            OutputCapabilities.err(output.secrets()).line(what.get()),
+                            OutputSanitizer.time(Duration.ofNanos(System.nanoTime() - start)));
+            synchronized (PROMPTS) {
+                if (!closed && PROMPTS.get() == 0) {
+                    output.err().println(line);
+                    output.err().flush();
+                }
+            }
+        });
+    }
+
     private void draw(String line) {
         synchronized (PROMPTS) {
             if (!closed && PROMPTS.get() == 0) {
@@ -81,12 +104,12 @@ public final class WaitLine implements AutoCloseable {
 
     @Override
     public void close() {
-        ticker.ifPresent(thread -> {
-            thread.interrupt();
-            synchronized (PROMPTS) {
-                closed = true;
+        ticker.interrupt();
+        synchronized (PROMPTS) {
+            closed = true;
+            if (live) {
                 pause().close();
             }
-        });
+        }
     }
 }
