@@ -159,7 +159,7 @@ public interface HostAccess {
 
     /**
      * Whether this is a planning pass, in which nothing changes and recent observations may be
-     * reused. No other behaviour may depend on it.
+     * reused, or not retried. No other behaviour may depend on it.
      */
     default boolean isPlanning() {
         return false;

@@ -36,7 +36,7 @@ if command -v zypper >/dev/null; then
     case $? in 10[0-3] | 106) ;; *) refuse "$plan" '^(Problem|No provider|Package)' ;; esac
 elif command -v dnf >/dev/null; then
   plan=$(dnf --assumeno --setopt=installonly_limit=0 --setopt=clean_requirements_on_remove=0 --setopt=obsoletes=0 \
-    --allowerasing ${DNF_OPTIONS-} install $install 2>&1)
+    ${DNF_OPTIONS-} install --allowerasing $install 2>&1)
   # Declining the transaction is a failure too.
   case $?/$plan in 0/* | *'Operation aborted'*) ;; *) refuse "$plan" '^(No match| Problem|Error: .)' ;; esac
   printf '%s\n' "$plan" | while IFS= read -r line; do

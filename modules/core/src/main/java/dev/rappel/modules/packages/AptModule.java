@@ -65,8 +65,12 @@ public final class AptModule implements Remover<AptArguments, AptState>, Disrupt
         boolean refresh = !isDone(call, CACHE_UPDATED)
                 && (AptState.needsRefresh(args, database) || AptState.lacksLists(args, database, request))
                 && (request.needsLists() || args.options().deb().isPresent());
-        AptState state =
-                AptState.simulated(database, request, host.run(new AptScripts(call).simulate(request, refresh)));
+        // apt-get retries each download itself, and a plan is cheap to repeat.
+        int attempts = host.isPlanning() ? 1 : args.options().updateCacheRetries();
+        AptState state = AptState.simulated(
+                database,
+                request,
+                PackageSimulation.run(host, new AptScripts(call).simulate(request, refresh ? attempts : 0)));
         return state.blocker().isEmpty() && request.command().contains("install")
                 ? requireMinimums(host, state, args)
                 : state;

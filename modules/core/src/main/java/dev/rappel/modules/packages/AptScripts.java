@@ -27,9 +27,9 @@ record AptScripts(ModuleCall<AptArguments> call) {
                 "" + options().updateCacheRetryMaxDelay());
     }
 
-    /** Returns the simulation; with {@code refresh}, it uses a refreshed copy of the package lists. */
-    Script simulate(AptRequest request, boolean refresh) {
-        String attempts = refresh ? "" + options().updateCacheRetries() : "0";
+    /** Returns the simulation; unless {@code refreshAttempts} is 0, it uses a refreshed copy of the package lists. */
+    Script simulate(AptRequest request, int refreshAttempts) {
+        String attempts = "" + refreshAttempts;
         String maxDelay = "" + options().updateCacheRetryMaxDelay();
         boolean downgrade = options().force() || call.args().selection().allowDowngrade();
         Script script = options().deb().isPresent()

@@ -65,10 +65,15 @@ public final class PackageModule
                                     .withImpact(Script.Impact.NONE),
                             PackagePlan::readAge);
         }
-        return new ObservationMethod.Scripted<>(
-                script("look", SIMULATION_TIMEOUT, staleAfter, call, call.args().name())
-                        .withImpact(Script.Impact.NONE),
-                PackagePlan::read);
+        Script simulation = script(
+                        "look",
+                        SIMULATION_TIMEOUT,
+                        staleAfter,
+                        call,
+                        call.args().name())
+                .withImpact(Script.Impact.NONE);
+        // Not batched: each script of a batch would wait for a repository that is down.
+        return new ObservationMethod.Direct<>(host -> PackagePlan.read(PackageSimulation.run(host, simulation)));
     }
 
     private static Script script(

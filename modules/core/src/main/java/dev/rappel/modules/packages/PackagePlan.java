@@ -218,9 +218,11 @@ public record PackagePlan(
         return Failure.of(Failure.Kind.FAILED, "cannot plan the package changes")
                 .why(why)
                 .help(
-                        why.startsWith("Held packages")
-                                ? "unhold the packages first: `apt-mark unhold NAME`"
-                                : "correct `name`, or set `update_cache: true` to refresh the package lists first")
+                        PackageSimulation.lacksRepositories(reply)
+                                ? "check the host's repositories and its access to them; a proxy can be set with `environment`"
+                                : why.startsWith("Held packages")
+                                        ? "unhold the packages first: `apt-mark unhold NAME`"
+                                        : "correct `name`, or set `update_cache: true` to refresh the package lists first")
                 .evidence(
                         reply.err().lines().filter(line -> !line.contains(why)).toList());
     }

@@ -26,6 +26,7 @@ final class PackageTransaction {
     /** The shell functions that simulations share. */
     static final String FUNCTIONS = ScriptFactory.text(PackageTransaction.class, "package-units.sh")
             + PackageSettings.FUNCTIONS
+            + ScriptFactory.text(PackageTransaction.class, "repositories.sh")
             + ScriptFactory.text(PackageTransaction.class, "apt-simulation.sh");
 
     private static final String SCRIPT = FUNCTIONS + ScriptFactory.text(PackageTransaction.class, "packages.sh");

@@ -2,6 +2,7 @@
 # Copies apt's package lists, so that a plan can refresh them and leave no trace. Sets apt_copy to the options that
 # select the copy, and scratch to its directory, which is removed on exit.
 apt_copy_lists() {
+  need_repositories
   apt_scratch
   cp -a /var/lib/apt/lists "$scratch" 2>/dev/null
   rm -rf "$scratch/lists/lock" "$scratch/lists/partial"

@@ -17,7 +17,11 @@ refresh() {
   attempt=1 delay=1
   # shellcheck disable=SC2086 # options
   until output=$(apt-get -q $apt_copy -o APT::Update::Error-Mode=any update 2>&1); do
-    [ "$attempt" -lt "$1" ] || { printf '%s\n' "$output" >&2; exit 100; }
+    if [ "$attempt" -ge "$1" ]; then
+      printf '%s\n' "$output" >&2
+      [ -z "$apt_copy" ] || repositories_failed
+      exit 100
+    fi
     sleep $((delay < $2 ? delay : $2))
     attempt=$((attempt + 1)) delay=$((delay < $2 ? delay * 2 : delay))
   done

@@ -18,8 +18,8 @@ for constraint in "$@"; do
   version=$(dpkg-query -W -f '${Version}\n' "${constraint%%>=*}" 2>/dev/null | head -n 1)
   ! dpkg --compare-versions "$version" ge "${constraint#*>=}" || echo "satisfied $constraint"
 done
-[ ! -r /var/lib/apt/extended_states ] || awk '
-  $1 == "Package:" { name = $2 }
-  $1 == "Architecture:" { architecture = $2 }
-  $1 == "Auto-Installed:" && $2 == 1 { print "automatic", name, architecture }' /var/lib/apt/extended_states
+[ ! -r /var/lib/apt/extended_states ] || sed -n '
+  /^Package: */ { s//automatic /; h; }
+  /^Architecture: */ { s///; H; }
+  /^Auto-Installed: *1/ { g; s/\n/ /p; }' /var/lib/apt/extended_states
 dpkg-query -W -f 'package ${Package} ${Architecture} ${db:Status-Status} ${Version}\n'

@@ -92,7 +92,7 @@ apt() {
   esac
 }
 # Runs dnf or yum. A simulation succeeds if it gets as far as the prompt, whatever errors it has printed on the way,
-# as it does for a repository with skip_if_unavailable.
+# as it does for a repository with skip_if_unavailable. It returns 69 if a required repository is unavailable.
 run_dnf() {
   set -- "$@" ${DNF_OPTIONS-}
   [ "$1" = --assumeno ] || { "$tool" "$@"; return; }
@@ -101,6 +101,8 @@ run_dnf() {
   output=$("$tool" "$@" 2>&1)
   case $?/$output in
   0/* | *'Operation aborted'* | *'Exiting on user '[Cc]ommand*) printf '%s\n' "$output" ;;
+  *'Ignoring repositories'* | *'No match for argument'*) printf '%s\n' "$output" >&2; return 1 ;;
+  *'Failed to download metadata'* | *'Cannot find a valid baseurl'* | *'No more mirrors'*) printf '%s\n' "$output" >&2; return 69 ;;
   *) printf '%s\n' "$output" >&2; return 1 ;;
   esac
 }
@@ -175,7 +177,7 @@ look_apt() {
   if asks; then
     apt_copy_lists
     set -- -q $apt_copy
-    said=$(apt-get "$@" -o APT::Update::Error-Mode=any update 2>&1) || { printf '%s\n' "$said" >&2; exit 100; }
+    said=$(apt-get "$@" -o APT::Update::Error-Mode=any update 2>&1) || { printf '%s\n' "$said" >&2; repositories_failed; }
   fi
   # With the change's own words: what apt-get refuses then, such as packages on hold, it refuses now.
   plan=$(apt "$@" -s -y --allow-downgrades) || { rc=$?; printf '%s\n' "$plan" | grep -v '\.\.\.$' >&2; exit $rc; }
@@ -190,8 +192,10 @@ refresh() {
   esac > /dev/null
 }
 look_dnf() {
-  ! asks || refresh || exit
-  plan=$(dnf_ --assumeno) || exit
+  # dnf downloads expired metadata even without a refresh.
+  [ -z "$want$there$stale" ] || need_repositories
+  ! asks || refresh || repositories_failed
+  plan=$(dnf_ --assumeno) || { rc=$?; [ $rc != 69 ] || repositories_failed; exit $rc; }
   case ${NO_DOWNGRADE-}/$plan in
   true/*Downgrading:*) echo 'Error: a newer version is installed, and allow_downgrade is not set' >&2; exit 1 ;;
   esac
@@ -201,10 +205,10 @@ look_dnf() {
     -e 's/^   *replacing  *\([^ ]*\)\.[^. ]* [^ ]* *$/\1/p' -e 's/^   *replacing  *\([^ ]*\).*/\1/p' | sort -u)
   [ -n "$all" ] || return 0
   rpm -q --qf 'rpm %{NAME} %|EPOCH?{%{EPOCH}:}:{}|%{VERSION}-%{RELEASE}\n' $all
-  [ "$there" = ' *' ] || $tool -q ${DNF_OPTIONS-} repoquery --showduplicates --qf '%{name} | %{evr}\n' $all 2>/dev/null
+  [ "$there" = ' *' ] || $tool -q ${DNF_OPTIONS-} repoquery --qf '%{name} | %{evr}\n' $all 2>/dev/null
 }
 look_zypper() {
-  ! asks || refresh || exit
+  ! asks || { need_repositories; refresh; } || repositories_failed
   dry=--dry-run
   plan=$(zypper_ --xmlout)
   rc=$?
@@ -277,14 +281,15 @@ back() {
     # With a limit, restoring one kernel would remove another.
     set -- --setopt=installonly_limit=0 --setopt=clean_requirements_on_remove=0
     [ -z "$removed" ] || [ -z "$gone" ] || set -- "$@" --setopt=obsoletes=0
-    # A new package may need the new version of another.
-    [ -z "$gone" ] || [ "$tool" = yum ] || set -- "$@" --allowerasing
+    # A new package may need the new version of another. dnf 5 accepts the option only after the command.
+    erase=
+    [ -z "$gone" ] || [ "$tool" = yum ] || erase=--allowerasing
     if [ -n "$old" ]; then
-      [ -z "$gone" ] || removes_no_others "$@" install $(echo "$old" | tr = -) || return
-      run_dnf -y "$@" install $(echo "$old" | tr = -) || return
+      [ -z "$gone" ] || removes_no_others "$@" install $erase $(echo "$old" | tr = -) || return
+      run_dnf -y "$@" install $erase $(echo "$old" | tr = -) || return
     fi
     # dnf installs a lower version like any other; yum 3 only says that a newer one is there.
-    for n in $old; do has "$n" || run_dnf -y "$@" downgrade "${n%%=*}-${n#*=}" || return; done
+    for n in $old; do has "$n" || run_dnf -y "$@" downgrade $erase "${n%%=*}-${n#*=}" || return; done
     gone=$(for n in $gone; do ! begun "$n" || echo "$n"; done | sed 's/=[0-9]*:/=/' | tr = -)
     [ -z "$gone" ] || { rpm -e --test $gone && run_dnf -y "$@" remove $gone; }
     ;;

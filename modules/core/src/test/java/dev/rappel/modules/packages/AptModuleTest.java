@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.rappel.engine.module.Act;
 import dev.rappel.engine.module.Change;
 import dev.rappel.engine.module.Disruption;
+import dev.rappel.engine.module.ForwardingHost;
+import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.module.ModuleCall;
 import dev.rappel.engine.module.Step;
 import dev.rappel.engine.module.Undo;
@@ -176,5 +178,38 @@ class AptModuleTest {
         assertThat(Rounds.diff(host, apt, call("{name: ['db>=3.0']}"))).isInstanceOf(Change.Blocked.class);
         host.tool("apt-get", "echo 'db is already the newest version'");
         assertThat(Rounds.diff(host, apt, call("{name: ['db>=2.0']}"))).isInstanceOf(Change.Blocked.class);
+    }
+
+    private HostAccess planning() {
+        return new ForwardingHost(host) {
+            @Override
+            public boolean isPlanning() {
+                return true;
+            }
+        };
+    }
+
+    @Test
+    void aPlanWaitsForAnUnreachableMirrorOnce() throws Exception {
+        host.tool("apt-get", """
+            case $http_proxy/$* in /*update) echo update >> HERE/calls; echo 'E: Failed to fetch' >&2; exit 100 ;; esac
+            echo 'Inst tool (1.0 main [all])'
+            """);
+
+        for (String name : List.of("tool", "other")) {
+            assertThat(Rounds.diff(planning(), apt, call("{name: [%s], update_cache: true}".formatted(name))))
+                    .isInstanceOfSatisfying(Change.Blocked.class, blocked -> {
+                        assertThat(blocked.why()).isEqualTo("Failed to fetch");
+                        assertThat(blocked.help()).contains("repositories");
+                    });
+        }
+        assertThat(directory.resolve("calls")).hasContent("update");
+        for (String task :
+                List.of("{name: [tool]}", "{name: [tool], update_cache: true, environment: {http_proxy: p}}")) {
+            assertThat(Rounds.diff(planning(), apt, call(task))).isInstanceOf(Change.Some.class);
+        }
+
+        var _ = acts("{name: [tool], update_cache: true, update_cache_retries: 2, update_cache_retry_max_delay: 0}");
+        assertThat(directory.resolve("calls")).content().as("a run retries").hasLineCount(3);
     }
 }

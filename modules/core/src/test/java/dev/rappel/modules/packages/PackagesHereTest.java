@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.rappel.engine.module.Act;
 import dev.rappel.engine.module.Change;
 import dev.rappel.engine.module.Disruption;
+import dev.rappel.engine.module.ForwardingHost;
+import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.module.ModuleCall;
 import dev.rappel.engine.module.Script;
 import dev.rappel.engine.module.ScriptResult;
@@ -245,5 +247,52 @@ class PackagesHereTest {
                 .isInstanceOf(Change.None.class);
         assertThatThrownBy(() -> Rounds.diff(host, packages, call("{name: [installed, typo], state: latest}")))
                 .hasStackTraceContaining("Unable to find a match: typo");
+    }
+
+    private HostAccess planning() {
+        return new ForwardingHost(host) {
+            @Override
+            public boolean isPlanning() {
+                return true;
+            }
+        };
+    }
+
+    @Test
+    void a_plan_waits_for_the_metadata_of_dnf_once() throws Exception {
+        Files.delete(directory.resolve("dpkg/status"));
+        tool("rpm", "exit 1");
+        tool("dnf", "echo dnf >> HERE/asked; echo 'Error: Failed to download metadata for repo lab' >&2; exit 1");
+
+        for (String task : List.of("{name: [tool]}", "{name: [other], install_recommends: false}")) {
+            assertThatThrownBy(() -> Rounds.diff(planning(), packages, call(task)))
+                    .hasMessageContaining("for repo lab");
+        }
+        assertThat(Rounds.diff(planning(), packages, call("{name: [tool], state: absent}")))
+                .isInstanceOf(Change.None.class);
+        assertThat(asked()).hasSize(1);
+    }
+
+    @Test
+    void a_rollback_uses_only_options_that_dnf_5_accepts() throws Exception {
+        Files.delete(directory.resolve("dpkg/status"));
+        tool("rpm", "case $* in *--qf*) echo rpm app 1-1 ;; *app-1-1) [ -e HERE/asked ] ;; esac");
+        tool("dnf", """
+            case $* in
+            *--showduplicates* | *--allowerasing*' install '* | *--allowerasing*remove* | *' remove '*--allowerasing*) exit 2 ;;
+            *repoquery*) echo 'app | 1-1' ;;
+            --assumeno*) printf 'Upgrading:\\n app noarch 2-1 lab 1 k\\nInstalling dependencies:\\n lib noarch 1-1 lab 1 k\\n' ;;
+            *) echo "$*" >> HERE/asked ;;
+            esac
+            """);
+        ModuleCall<PackageArguments> call = call("{name: [app], state: latest}");
+        PackagePlan before = Rounds.observe(host, packages, call);
+
+        Rounds.undo(host, packages.undo(before, call, (Change.Some<PackagePlan>) packages.diff(before, call)));
+
+        assertThat(asked())
+                .satisfiesExactly(
+                        line -> assertThat(line).endsWith("install --allowerasing app-1-1"),
+                        line -> assertThat(line).endsWith("remove lib-1-1"));
     }
 }
