@@ -14,4 +14,6 @@ public enum PortReason implements Failure.Reason {
      * The host's sshd does not forward connections, and the host has no other way to relay them.
      */
     FORWARDING_FORBIDDEN,
+    /** The connection needs a relay, and sshd granted no session for it in time. That says nothing about the port. */
+    NO_SESSION,
 }

@@ -2,6 +2,7 @@ package dev.rappel.modules.etcd.host.peer;
 
 import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.module.Parallel;
+import dev.rappel.engine.module.PortReason;
 import dev.rappel.engine.platform.PemReader;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.modules.Countdown;
@@ -294,8 +295,9 @@ public final class PeerConnections {
                                         .filter(link -> link.from() == id)
                                         .toList());
                     } catch (Failure failure) {
-                        if (failure.kind() == Failure.Kind.UNREACHABLE
-                                && caller.name().equals(host.name())) {
+                        if (failure.is(PortReason.NO_SESSION)
+                                || (failure.kind() == Failure.Kind.UNREACHABLE
+                                        && caller.name().equals(host.name()))) {
                             throw failure;
                         }
                         return List.<Outcome>of();

@@ -24,6 +24,8 @@ import javax.net.ssl.SSLException;
 final class PeerProbe {
     static final Duration TIMEOUT = Duration.ofSeconds(5);
 
+    private static final int MAX_SESSION_ATTEMPTS = 3;
+
     /**
      * The result for a connection that is closed after the handshake. etcd checks the client's address and the CRL at
      * that point, and sends no TLS alert (client/pkg/transport/listener_tls.go).
@@ -50,15 +52,15 @@ final class PeerProbe {
      * Probes a URL from a host.
      *
      * @param settings asked once the port has answered, so that they can be read meanwhile
-     * @throws Failure of kind UNREACHABLE if the SSH connection is lost
+     * @throws Failure if the SSH connection is lost, or has no session for the probe
      */
     static Result run(HostAccess from, Endpoint.Url url, Parallel.Piece<TlsSettings> settings)
             throws Failure, InterruptedException {
         ByteChannel raw;
         try {
-            raw = from.connect(url.host(), url.port(), TIMEOUT);
+            raw = connect(from, url);
         } catch (Failure failure) {
-            Failures.throwIfUnreachable(failure);
+            throwIfNotProbed(failure);
             if (failure.is(PortReason.FORWARDING_FORBIDDEN)) {
                 return new Forbidden();
             }
@@ -75,6 +77,35 @@ final class PeerProbe {
             return new NoAnswer("no answer within " + DurationText.print(TIMEOUT));
         } finally {
             ChannelTimeout.closeQuietly(raw);
+        }
+    }
+
+    /** Connects to a URL, and retries while sshd has no session for the relay. */
+    static ByteChannel connect(HostAccess from, Endpoint.Url url) throws Failure, InterruptedException {
+        for (int attempt = 1; ; attempt++) {
+            try {
+                return from.connect(url.host(), url.port(), TIMEOUT);
+            } catch (Failure failure) {
+                if (!failure.is(PortReason.NO_SESSION)) {
+                    throw failure;
+                }
+                if (attempt == MAX_SESSION_ATTEMPTS) {
+                    throw Failure.of(failure.kind(), "cannot check the peer connections of " + from.name())
+                            .reason(PortReason.NO_SESSION)
+                            .why("its sshd forbids forwarding, and granted no session for a relay in %d attempts"
+                                    .formatted(attempt))
+                            .help(
+                                    "run again; if it recurs, raise MaxSessions or set `AllowTcpForwarding local` in that host's sshd_config");
+                }
+            }
+        }
+    }
+
+    /** Rethrows a failure of SSH, which is no evidence about the peer. */
+    static void throwIfNotProbed(Failure failure) throws Failure {
+        Failures.throwIfUnreachable(failure);
+        if (failure.is(PortReason.NO_SESSION)) {
+            throw failure;
         }
     }
 

@@ -4,7 +4,6 @@ import dev.rappel.engine.host.ChannelTimeout;
 import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.module.PortReason;
 import dev.rappel.engine.text.Failure;
-import dev.rappel.modules.Failures;
 import dev.rappel.modules.etcd.rpc.Endpoint;
 import dev.rappel.modules.tls.TlsSettings;
 import java.util.List;
@@ -39,10 +38,10 @@ public final class PeerReachability {
             throws Failure, InterruptedException {
         return problem(peerUrls, url -> {
             try {
-                ChannelTimeout.closeQuietly(from.connect(url.host(), url.port(), PeerProbe.TIMEOUT));
+                ChannelTimeout.closeQuietly(PeerProbe.connect(from, url));
                 return Optional.empty();
             } catch (Failure failure) {
-                Failures.throwIfUnreachable(failure);
+                PeerProbe.throwIfNotProbed(failure);
                 return Optional.of(failure.why())
                         .filter(_ -> failure.is(PortReason.TIMEOUT) || failure.is(PortReason.NO_ROUTE));
             }

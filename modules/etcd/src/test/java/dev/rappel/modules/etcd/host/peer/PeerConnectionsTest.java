@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import dev.rappel.engine.module.HostAccess;
+import dev.rappel.engine.module.PortReason;
 import dev.rappel.engine.platform.PemReader;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.modules.etcd.cluster.ClusterProblem;
@@ -46,6 +47,7 @@ final class PeerConnectionsTest {
     private final ServerSocket third = new ServerSocket(0, 9, InetAddress.getLoopbackAddress());
     private final Set<String> cannotCall = ConcurrentHashMap.newKeySet();
     private final Set<ServerSocket> refusing = ConcurrentHashMap.newKeySet();
+    private final AtomicInteger refusedSessions = new AtomicInteger();
     private final AtomicInteger probes = new AtomicInteger();
     private final HostAccess host = host("h1", List.of(host("h2", List.of()), host("h3", List.of())));
 
@@ -239,6 +241,9 @@ final class PeerConnectionsTest {
             @Override
             public ByteChannel connect(String address, int port, Duration deadline) throws Failure {
                 probes.incrementAndGet();
+                if (name.equals("h2") && refusedSessions.getAndDecrement() > 0) {
+                    throw Failure.of(Failure.Kind.FAILED, "cannot connect").reason(PortReason.NO_SESSION);
+                }
                 if (cannotCall.contains(name)) {
                     throw Failure.of(Failure.Kind.FAILED, "cannot connect").why("no route");
                 }
@@ -294,5 +299,18 @@ final class PeerConnectionsTest {
 
     private void verifyStart(ClusterState state) throws Exception {
         PeerConnections.afterStart(host, MemberAccess.DEFAULTS, state).verify(host, Duration.ZERO, () -> state);
+    }
+
+    @Test
+    void a_lack_of_ssh_sessions_is_retried_and_never_blamed_on_the_member() throws Exception {
+        refusedSessions.set(2);
+        assertThat(PeerConnections.all(host, MemberAccess.DEFAULTS, state(3)).allWork(host))
+                .isTrue();
+
+        refusedSessions.set(3);
+        assertThatExceptionOfType(Failure.class)
+                .isThrownBy(() -> PeerConnections.isolatedVoters(host, MemberAccess.DEFAULTS, state(3)))
+                .satisfies(failure ->
+                        assertThat(failure.help()).contains("MaxSessions").doesNotContain("firewall"));
     }
 }
