@@ -96,7 +96,9 @@ record HostDirectories(NewMemberSettings settings, KeywordLines facts) {
                     Act.Kind.CREATE,
                     "user " + USER,
                     "a system account with its group",
-                    ScriptFactory.step(ScriptFactory.text(HostDirectories.class, "account.sh"), settings.dataDir())));
+                    ScriptFactory.step(
+                            SafetyQuery.withFunctions(ScriptFactory.text(HostDirectories.class, "account.sh")),
+                            settings.dataDir())));
         }
         Stream.concat(owned(settings).keySet().stream(), shared(settings).keySet().stream())
                 .flatMap(path -> fromRoot(path).stream())
@@ -141,6 +143,11 @@ record HostDirectories(NewMemberSettings settings, KeywordLines facts) {
      */
     Optional<HostProblem> problem(List<Upload> uploads) {
         List<HostProblem> problems = new ArrayList<>();
+        if (!facts.all("missing").isEmpty()) {
+            problems.add(new HostProblem(
+                    "the user etcd cannot be created without " + String.join(" and ", facts.all("missing")),
+                    "install the shadow tools, or create the user and the group etcd"));
+        }
         if (!hasAccount() && isReadOnly("/etc")) {
             problems.add(new HostProblem("/etc is read-only, so the user etcd cannot be created", "make it writable"));
         }

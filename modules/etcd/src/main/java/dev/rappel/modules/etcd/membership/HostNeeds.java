@@ -23,6 +23,7 @@ final class HostNeeds {
     enum Kind {
         USER("the user %s does not exist", "create the user %s"),
         GROUP("the group %s does not exist", "create the group %s"),
+        ACCOUNT_TOOL("%s is not installed, so the member's account cannot be created", "install %s"),
         UNIT("the unit requires %s, which does not exist", "install %s"),
         PATH("the unit requires %s, which does not exist", "create %s as on the other members"),
         VACANT("%s is a file or a dangling link, not a directory", "remove %s"),

@@ -11,6 +11,7 @@ import dev.rappel.engine.module.Upload;
 import dev.rappel.engine.platform.PemReader;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.value.Value;
+import dev.rappel.modules.SafetyQuery;
 import dev.rappel.modules.ScriptFactory;
 import dev.rappel.modules.etcd.certificates.LocalCertificateDirectory;
 import dev.rappel.modules.etcd.config.ReferencedFiles;
@@ -343,6 +344,10 @@ final class NewMemberSetup {
     /** @param created the user and group that the join creates, if any */
     private void requireAccounts(List<String> created) {
         List<HostNeeds.Kind> kinds = List.of(HostNeeds.Kind.USER, HostNeeds.Kind.GROUP);
+        if (!created.isEmpty()) {
+            needs.add(HostNeeds.Kind.ACCOUNT_TOOL, "useradd");
+            needs.add(HostNeeds.Kind.ACCOUNT_TOOL, "groupadd");
+        }
         if (!sandbox.hasDynamicUser()) {
             owners.add(":" + member.serviceSettings().group());
         }
@@ -466,7 +471,9 @@ final class NewMemberSetup {
                 Act.Kind.CREATE,
                 "user " + user.getFirst(),
                 "runs etcd",
-                ScriptFactory.step(ScriptFactory.text(NewMemberSetup.class, "user.sh"), user.toArray(String[]::new)));
+                ScriptFactory.step(
+                        SafetyQuery.withFunctions(ScriptFactory.text(NewMemberSetup.class, "user.sh")),
+                        user.toArray(String[]::new)));
     }
 
     private Optional<Act> directories(MemberFileOwnership sourceOwnership, JoiningHostState hostState) {

@@ -149,6 +149,11 @@ public record MeasureModule(MemberDiscovery discovery)
                 host,
                 ScriptFactory.reading(
                         ScriptFactory.text(MeasureModule.class, "ping.sh"), peers.toArray(String[]::new)));
+        if (times.strip().equals("missing")) {
+            throw Failure.of(Failure.Kind.FAILED, "cannot measure the round trip to any peer")
+                    .why("neither ping nor bash is installed")
+                    .help("install one of them");
+        }
         return times.lines()
                 .mapToDouble(Double::parseDouble)
                 .max()

@@ -12,6 +12,7 @@ import dev.rappel.engine.module.Step;
 import dev.rappel.engine.module.Undo;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.value.Value;
+import dev.rappel.modules.SafetyQuery;
 import dev.rappel.modules.ScriptFactory;
 import dev.rappel.modules.etcd.cluster.ClusterQuery;
 import dev.rappel.modules.etcd.cluster.MemberAccessByHost;
@@ -80,7 +81,9 @@ public final class PeerTrafficPriorityModule
         List<String> parameters = new ArrayList<>(List.of(PeerTrafficPriorityUnit.NAME));
         parameters.addAll(names);
         ScriptResult reply = host.run(ScriptFactory.reading(
-                ScriptFactory.text(PeerTrafficPriorityModule.class, "traffic.sh"), parameters.toArray(String[]::new)));
+                ScriptFactory.text(SafetyQuery.class, "need.sh")
+                        + ScriptFactory.text(PeerTrafficPriorityModule.class, "traffic.sh"),
+                parameters.toArray(String[]::new)));
         return PeerTrafficPriorityState.parse(reply, peers, clients);
     }
 

@@ -3,6 +3,7 @@
 # $1: the directories whose entries matter, separated by spaces; $2…: the paths. Missing ones are omitted.
 # Output:
 #   groups NAME…                      those of the user etcd, if it and the group etcd exist
+#   missing PROGRAM                   otherwise, what the host lacks to create them
 #   path MODE OWNER GROUP PATH        MODE as ls prints it, with links followed
 #   real:PATH TARGET                  with links resolved
 #   mount:PATH BYTES OPTIONS TARGET   the free space, options and mount point of its file system
@@ -14,6 +15,7 @@ if getent passwd etcd >/dev/null && getent group etcd >/dev/null; then
   echo "groups $groups"
 else
   [ $? = 2 ] || exit 1
+  for program in useradd groupadd; do command -v $program >/dev/null || echo "missing $program"; done
 fi
 for directory in $1; do
   for entry in "$directory"/* "$directory"/.[!.]* "$directory"/..?*; do

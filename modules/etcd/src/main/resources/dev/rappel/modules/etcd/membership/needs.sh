@@ -13,6 +13,7 @@ is_met() {
     USER) getent passwd "$2" > /dev/null ;;
     GROUP) getent group "$2" > /dev/null ;;
     UNIT) state=$(systemctl show -p LoadState -- "$2") || exit; [ "$state" != LoadState=not-found ] ;;
+    ACCOUNT_TOOL) command -v "$2" > /dev/null ;;
     PATH) [ -e "$2" ] ;;
     VACANT) [ ! -e "$2" ] && [ ! -L "$2" ] ;;
     WRITABLE) nearest "$2" && [ -w "$at" ] ;;

@@ -10,7 +10,9 @@ version_of() {
   case $tag in *:*) tag=${tag#*:} tag=${tag#v} ;; esac
   case $tag in
   [0-9]*.[0-9]*.[0-9]*) echo "${tag%%[!0-9.]*}" ;;
-  *) awk -v image="$1" '$1 == image { version = $2 } END { if (version) print version }' "$image_versions" 2>/dev/null ;;
+  *) tac "$image_versions" 2>/dev/null | while read -r recorded version _; do
+    if [ "$recorded" = "$1" ]; then echo "$version" && break; fi
+  done ;;
   esac
 }
 

@@ -5,12 +5,13 @@
 # shellcheck disable=SC2016 # for that shell
 connect='TIMEFORMAT=%R
 for _ in 1 2 3 4 5; do t=$({ time : 3<>"/dev/tcp/$0/$1"; } 2>&1) && echo "$t"; done'
+command -v ping > /dev/null || command -v bash > /dev/null || { echo missing; exit; }
 while [ $# -gt 1 ]; do
   {
     # In iputils and busybox: least/mean/most
     least=$(ping -q -c 5 -i 0.2 -w 6 "$1" 2>/dev/null | sed -n 's|^r.* = \([0-9.]*\)/.*|\1|p')
     if [ -n "$least" ]; then echo "$least"; else
-      timeout 20 bash -c "$connect" "$1" "$2" 2>/dev/null | sort -n | awk '{ print $1 * 1000; exit }'
+      timeout 20 bash -c "$connect" "$1" "$2" 2>/dev/null | sort -n | sed -n '1s/$/e3/p'
     fi
   } &
   shift 2

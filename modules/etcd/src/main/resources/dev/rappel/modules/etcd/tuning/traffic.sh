@@ -2,10 +2,13 @@
 file=/etc/systemd/system/$1
 shift
 echo "tc=$(command -v tc)"
+# A missing tc blocks the task, unless an earlier one installs it, and ip with it.
+! command -v tc > /dev/null || need ip
 if [ -f "$file" ]; then
   echo "unit=$(base64 -w0 < "$file")"
   echo "state=$(systemctl is-active "${file##*/}") $(systemctl is-enabled "${file##*/}" 2>/dev/null)"
 fi
+need getent
 # Packets wait at the interfaces below a bond, not at the bond.
 for peer in "$@"; do
   address=$(getent ahosts "$peer") || { echo "unknown=$peer"; continue; }

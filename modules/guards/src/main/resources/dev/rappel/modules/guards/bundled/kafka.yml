@@ -12,6 +12,7 @@ variables:
 probe: |
   set -o pipefail
   fail() { echo "$*" >&2; exit 1; }
+  type -P awk >/dev/null || fail "awk is not installed"
 
   # The server's command line is: java OPTION... kafka.Kafka FILE [--override KEY=VALUE]...
   cd "/proc/$PID/cwd" || exit

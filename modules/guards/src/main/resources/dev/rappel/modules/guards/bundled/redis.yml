@@ -24,6 +24,7 @@ variables:
 functions: |
   set -o pipefail
   fail() { echo "$*" >&2; exit 1; }
+  type -P awk >/dev/null || fail "awk is not installed"
 
   # query USER PASSWORD HOST:PORT COMMAND...
   query() (
@@ -323,6 +324,7 @@ variables:
 probe: |
   set -o pipefail
   fail() { echo "$*" >&2; exit 1; }
+  type -P awk >/dev/null || fail "awk is not installed"
 
   # query HOST:PORT COMMAND...
   query() (

@@ -56,8 +56,10 @@ start_bridge() {
     note="the API server had no etcd endpoint during the restart, because systemd-socket-proxyd is not installed"
     return 0
   fi
-  for other in $(member_etcdctl member list | awk -F ', ' -v own="$(flag advertise-client-urls)" \
-    '$6 != "true" { sub(/,.*/, "", $5); if ($5 != "" && index(own ",", $5 ",") == 0) print $5 }'); do
+  own_urls=$(flag advertise-client-urls)
+  # The first client URL of each voter. The columns are: ID, status, name, peer URLs, client URLs, is learner.
+  for other in $(member_etcdctl member list | sed '/, true$/d; s/, /\t/g' | cut -s -f 5 | cut -d , -f 1); do
+    case $own_urls, in *"$other",*) continue ;; esac
     etcdctl_at "$other" get health > /dev/null || continue
     stop_bridge
     printf '%s\n' "$1" > /run/$bridge_unit.sh
