@@ -28,6 +28,7 @@ import java.util.function.Supplier;
  *     example by {@code --limit}, as name to inventory address
  * @param playbook the name of the playbook that was run, without directory and extension, also for a task that it
  *     imports; empty if there is none
+ * @param contentsElsewhere like {@code elsewhere}, for {@code contents}
  * @param <A> the module's argument record
  */
 public record ModuleCall<A extends Record>(
@@ -40,12 +41,39 @@ public record ModuleCall<A extends Record>(
         Function<String, Optional<A>> elsewhere,
         Optional<Value.MapValue> resumed,
         Supplier<SequencedMap<String, String>> excludedHosts,
-        String playbook) {
+        String playbook,
+        Function<String, Optional<Map<String, FileContent>>> contentsElsewhere) {
     public ModuleCall {
         judged = Map.copyOf(judged);
         values = Map.copyOf(values);
         contents = Map.copyOf(contents);
         secret = Set.copyOf(secret);
+    }
+
+    /** Creates a call whose files are the same on all hosts. */
+    public ModuleCall(
+            A args,
+            Map<String, List<Judged>> judged,
+            Map<String, Value> values,
+            Map<String, FileContent> contents,
+            Set<String> secret,
+            Optional<Value.MapValue> done,
+            Function<String, Optional<A>> elsewhere,
+            Optional<Value.MapValue> resumed,
+            Supplier<SequencedMap<String, String>> excludedHosts,
+            String playbook) {
+        this(
+                args,
+                judged,
+                values,
+                contents,
+                secret,
+                done,
+                elsewhere,
+                resumed,
+                excludedHosts,
+                playbook,
+                _ -> Optional.empty());
     }
 
     /** Creates a call that belongs to no playbook. */
@@ -98,6 +126,11 @@ public record ModuleCall<A extends Record>(
         return elsewhere.apply(host).orElse(args);
     }
 
+    /** Like {@link #on}, for the content of each file or template argument. */
+    public Map<String, FileContent> contentsOn(String host) {
+        return contentsElsewhere.apply(host).orElse(contents);
+    }
+
     /** Wraps a string derived from an argument, as a secret if the argument contains one. */
     public Value text(String argument, String text) {
         return value(argument, new Value.Text(text));
@@ -118,7 +151,17 @@ public record ModuleCall<A extends Record>(
     /** Returns a copy with other arguments on this host. */
     public ModuleCall<A> withArgs(A other) {
         return new ModuleCall<>(
-                other, judged, values, contents, secret, done, elsewhere, resumed, excludedHosts, playbook);
+                other,
+                judged,
+                values,
+                contents,
+                secret,
+                done,
+                elsewhere,
+                resumed,
+                excludedHosts,
+                playbook,
+                contentsElsewhere);
     }
 
     /** Returns a copy with the given result of this call's acts. */
@@ -133,13 +176,24 @@ public record ModuleCall<A extends Record>(
                 elsewhere,
                 resumed,
                 excludedHosts,
-                playbook);
+                playbook,
+                contentsElsewhere);
     }
 
     /** Returns a copy with the task's result from the run being resumed. */
     public ModuleCall<A> resuming(Value.MapValue result) {
         return new ModuleCall<>(
-                args, judged, values, contents, secret, done, elsewhere, Optional.of(result), excludedHosts, playbook);
+                args,
+                judged,
+                values,
+                contents,
+                secret,
+                done,
+                elsewhere,
+                Optional.of(result),
+                excludedHosts,
+                playbook,
+                contentsElsewhere);
     }
 
     /** Returns a string field of the {@link #resumed} result. */

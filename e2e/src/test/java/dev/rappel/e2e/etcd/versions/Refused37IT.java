@@ -16,6 +16,7 @@ import dev.rappel.lab.host.HostOptions;
 import dev.rappel.lab.host.LabHost;
 import dev.rappel.testkit.LabName;
 import dev.rappel.testkit.LabTest;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -77,6 +78,65 @@ final class Refused37IT {
                 .contains("change to 3.6 first");
         assertThat(output).contains("etcd1, etcd2, etcd3: its architecture is x86_64, but the release is for aarch64");
         assertThat(output).contains("use the release for amd64");
+    }
+
+    @Test
+    @Order(1)
+    void a_host_of_another_architecture_until_it_has_its_own_archive() throws Exception {
+        Path releases = Files.createDirectory(three.directory().resolve("mixed"));
+        Path amd64 = site.release(TestSite.NEW).archive();
+        Files.createSymbolicLink(releases.resolve(amd64.getFileName()), amd64);
+        String[] directory = {"-e", "etcd_target=3.6", "-e", "etcd_archives=" + releases};
+        Path playbook = Command.PLAYBOOKS.resolve("etcd-change-version.yml");
+        three.host("etcd3").exec("""
+    echo aarch64 > /run/arch; mount --bind /run/arch /proc/sys/kernel/arch
+    echo '/bin/uname "$@" | sed s/x86_64/aarch64/' > /usr/local/bin/uname; chmod 755 /usr/local/bin/uname
+    """);
+        try {
+            assertThat(refused(three)).contains("etcd3: its architecture is aarch64");
+            Path arm64 = Arm64Release.of("3.6.14", releases);
+            for (LocalCommand.Result plan :
+                    List.of(three.rappel("plan", playbook, directory), planWith(amd64, arm64))) {
+                assertThat(plan.status()).as(plan.out() + plan.err()).isZero();
+                assertThat(plan.out()).contains("linux-amd64.tar.gz", "linux-arm64.tar.gz");
+            }
+            assertThat(planWith(amd64, Arm64Release.of("3.6.17", releases)).out())
+                    .contains("different versions");
+        } finally {
+            three.host("etcd3").exec("umount /proc/sys/kernel/arch; rm /usr/local/bin/uname");
+        }
+    }
+
+    private static LocalCommand.Result planWith(Path archive, Path ofThirdHost) throws Exception {
+        Path variables = three.written(
+                "archives.yml",
+                "etcd: {vars: {etcd_archive: '%s'}, hosts: {etcd3: {etcd_archive: '%s'}}}"
+                        .formatted(archive, three.directory().relativize(ofThirdHost)));
+        return new Command(three.directory())
+                .run(List.of(
+                        "plan",
+                        Command.PLAYBOOKS.resolve(TestRoll.DOWN).toString(),
+                        "-i",
+                        three.inventory().toString(),
+                        "-i",
+                        variables.toString()));
+    }
+
+    @Test
+    @Order(1)
+    void sudo_with_noexec_until_the_user_is_exempt() throws Exception {
+        LabHost host = three.host("etcd3");
+        String exemption = "Defaults:ops !noexec";
+        String test = "sudo -n -u root /bin/sh -c id";
+        host.exec("echo 'Defaults noexec' > /etc/sudoers.d/noexec");
+        try {
+            assertThat(three.plan().err()).contains(exemption, test);
+            assertThat(host.ssh(test).run().ok()).isFalse();
+            host.exec("echo \"$1\" >> /etc/sudoers.d/noexec", exemption);
+            assertThat(host.ssh(test).run().ok()).isTrue();
+        } finally {
+            host.exec("rm /etc/sudoers.d/noexec");
+        }
     }
 
     @Test

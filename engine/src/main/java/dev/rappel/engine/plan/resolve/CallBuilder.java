@@ -308,7 +308,7 @@ public final class CallBuilder<A extends Record> {
             SourceSpan span,
             Supplier<SequencedMap<String, String>> excludedHosts,
             String playbook,
-            Function<String, Optional<A>> elsewhere) {
+            Function<String, Optional<CallBuilder<A>>> elsewhere) {
         DiagnosticCollector problems = new DiagnosticCollector();
         Optional<A> args = decode(span, problems);
         if (args.isEmpty()) {
@@ -326,10 +326,14 @@ public final class CallBuilder<A extends Record> {
                         contents,
                         secret,
                         Optional.empty(),
-                        elsewhere,
+                        host -> elsewhere.apply(host).flatMap(other -> other.arguments(span)),
                         Optional.empty(),
                         excludedHosts,
-                        playbook),
+                        playbook,
+                        host -> elsewhere
+                                .apply(host)
+                                .filter(other -> other.arguments(span).isPresent())
+                                .map(other -> Map.copyOf(other.contents))),
                 title,
                 on,
                 privileges,

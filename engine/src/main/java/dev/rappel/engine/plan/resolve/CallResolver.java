@@ -543,7 +543,7 @@ public final class CallResolver {
                         : play.names()
                                 .host(other)
                                 .map(h -> task.scope().bindings(h, learned, secrets))
-                                .flatMap(own -> arguments(spec, task, own).arguments(task.span())));
+                                .map(own -> arguments(spec, task, own)));
     }
 
     private <A extends Record> CallBuilder<A> arguments(ModuleSpec<A> spec, Task task, NameBindings names) {

@@ -22,6 +22,7 @@ import dev.rappel.modules.etcd.cluster.MemberAccess;
 import dev.rappel.modules.etcd.cluster.MemberConnector;
 import dev.rappel.modules.etcd.host.MemberModules;
 import dev.rappel.modules.etcd.host.binary.ArchiveOptions;
+import dev.rappel.modules.etcd.host.member.StagingOptions;
 import dev.rappel.modules.etcd.host.start.Waivers;
 import dev.rappel.modules.etcd.preflight.PreflightArguments;
 import dev.rappel.modules.etcd.preflight.PreflightModule;
@@ -165,7 +166,8 @@ final class AvailabilityIT {
                         Optional.empty(),
                         Optional.empty(),
                         Optional.empty()),
-                ArchiveOptions.DEFAULT));
+                ArchiveOptions.DEFAULT,
+                StagingOptions.DEFAULT));
         if (module.observe(call) instanceof ObservationMethod.Direct<PreflightModule.State>(var look)) {
             return module.diff(look.at(cluster.hosts().getFirst()), call);
         }

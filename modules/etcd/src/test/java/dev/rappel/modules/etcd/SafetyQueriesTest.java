@@ -119,6 +119,14 @@ final class SafetyQueriesTest {
                                 "/ab"),
                         "user no-such-user\ndata /ab",
                         true),
+                row(
+                        "staging directory",
+                        "mkdir -m 777 opt; tool findmnt 'echo rw,noexec'",
+                        host -> script("host/member/staging-directory.sh", "opt/new")
+                                .answer(host)
+                                .replaceAll("free \\d+", "free"),
+                        "directory opt\nproblem noexec\nproblem shared\nfree",
+                        true),
                 row("changed files", MEMBER, script("host/start/changed-since.sh", "1", "opt/etcd"), "opt/etcd", true),
                 row(
                         "unwritable",

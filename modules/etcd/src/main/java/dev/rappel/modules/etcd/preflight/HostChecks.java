@@ -2,6 +2,7 @@ package dev.rappel.modules.etcd.preflight;
 
 import dev.rappel.modules.etcd.cluster.ClusterProblem;
 import dev.rappel.modules.etcd.config.ConfigTranslator;
+import dev.rappel.modules.etcd.host.binary.ArchiveArchitectureReader;
 import dev.rappel.modules.etcd.host.member.Installation;
 import dev.rappel.modules.etcd.host.member.Member;
 import dev.rappel.modules.etcd.host.member.VersionChangeCheck;
@@ -9,6 +10,7 @@ import dev.rappel.modules.etcd.version.EtcdVersions;
 import dev.rappel.modules.etcd.version.MinorVersion;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 
 /** Checks one host before a version change. Has no side effects. */
@@ -65,7 +67,7 @@ final class HostChecks {
     private void host(HostReport seen, Member member) {
         MinorVersion now = context.runs(seen).map(MinorVersion::of).orElse(step.from());
         boolean translates = now.equals(step.to()) || (step.walkable() && now.isNextTo(step.to()));
-        VersionChangeCheck.of(member, now, translates ? step.to() : now, args.freeSpace())
+        VersionChangeCheck.of(member, now, translates ? step.to() : now, context.target(args.to()), args.freeSpace())
                 .forEach(f -> found.add(new ClusterProblem(seen.host(), f.what(), f.help())));
         if (!member.isDeployed()) {
             return;
@@ -80,16 +82,18 @@ final class HostChecks {
             found.add(new ClusterProblem(
                     seen.host(), member.unit() + " has Type=" + type + ", which is not supported", "set Type=notify"));
         }
-        context.machine()
+        Optional.ofNullable(context.releases().architectures().get(seen.host()))
                 .filter(machine -> !same(machine, member.host().arch()))
-                .ifPresent(machine -> found.add(new ClusterProblem(
-                        seen.host(),
-                        "its architecture is " + member.host().arch() + ", but the release is for " + machine,
-                        "use the release for "
-                                + member.host()
-                                        .arch()
-                                        .replace("x86_64", "amd64")
-                                        .replace("aarch64", "arm64"))));
+                .ifPresent(
+                        machine -> found.add(
+                                new ClusterProblem(
+                                        seen.host(),
+                                        "its architecture is " + member.host().arch() + ", but the release is for "
+                                                + machine,
+                                        "use the release for "
+                                                + ArchiveArchitectureReader.releaseName(
+                                                        member.host().arch())
+                                                + ": put it beside the other archive, or set this host's etcd_archive in the inventory")));
         if (EtcdVersions.needsUnsupportedArch(step.to(), member.host().arch()) && !setsUnsupportedArch(member)) {
             found.add(new ClusterProblem(
                     seen.host(),
@@ -130,8 +134,6 @@ final class HostChecks {
     }
 
     private static boolean same(String machine, String uname) {
-        return machine.equals(uname)
-                || (machine.equals("armv7l") && uname.startsWith("arm"))
-                || (machine.equals("i386") && uname.matches("i[3-6]86"));
+        return ArchiveArchitectureReader.releaseName(machine).equals(ArchiveArchitectureReader.releaseName(uname));
     }
 }

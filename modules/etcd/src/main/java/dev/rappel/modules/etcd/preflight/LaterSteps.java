@@ -131,17 +131,6 @@ final class LaterSteps {
                         .map(problem -> new ClusterProblem("the step to " + minor, problem.seen(), problem.help()))
                         .ifPresent(problems::add);
             }
-            if (!release.architecture().equals(first.architecture())) {
-                problems.add(new ClusterProblem(
-                        "the step to " + minor,
-                        "%s is for %s, but %s is for %s"
-                                .formatted(
-                                        release.fileName(),
-                                        release.architecture(),
-                                        first.fileName(),
-                                        first.architecture()),
-                        "provide all releases for the architecture of the hosts"));
-            }
         }
 
         return problems;

@@ -7,6 +7,7 @@ import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.module.ModuleCall;
 import dev.rappel.engine.module.ModuleSpec;
 import dev.rappel.engine.module.ObservationMethod;
+import dev.rappel.engine.module.Parallel;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.value.Value;
 import dev.rappel.engine.value.VersionNumber;
@@ -18,6 +19,8 @@ import dev.rappel.modules.etcd.cluster.ClusterQuery;
 import dev.rappel.modules.etcd.cluster.MemberAccessByHost;
 import dev.rappel.modules.etcd.cluster.MemberReport;
 import dev.rappel.modules.etcd.config.UnsupportedVersion;
+import dev.rappel.modules.etcd.host.binary.ArchiveArchitectureReader;
+import dev.rappel.modules.etcd.host.binary.ArchiveRequest;
 import dev.rappel.modules.etcd.host.binary.ArchiveVersionReader;
 import dev.rappel.modules.etcd.host.binary.ReleaseArchives;
 import dev.rappel.modules.etcd.host.member.MemberDiscovery;
@@ -122,7 +125,7 @@ public record NextVersionModule(MemberDiscovery discovery, ReleaseArchives archi
                     .filter(MemberStatus.Downgrade::enabled)
                     .flatMap(enabled -> MinorVersion.parse(enabled.target()).stream())
                     .findFirst();
-            ReleaseDirectory releases = ReleaseDirectory.of(host, call.args(), archives);
+            ReleaseDirectory releases = ReleaseDirectory.of(host, call.args(), archives, architectures(host, call));
             Optional<MinorVersion> abandoned = abandonedDowngrade(running, downgrade, call.args());
             MinorVersion target = MinorVersion.of(call.args().target());
             MinorVersion from = abandoned.orElseGet(() -> farthest(running, target));
@@ -145,6 +148,27 @@ public record NextVersionModule(MemberDiscovery discovery, ReleaseArchives archi
         });
     }
 
+    private List<String> architectures(HostAccess host, ModuleCall<NextVersionArguments> call)
+            throws Failure, InterruptedException {
+        return Parallel.all(
+                        host.partitionHosts(),
+                        each -> architecture(each, call.on(each.name()).access().unit()))
+                .stream()
+                .flatMap(Optional::stream)
+                .distinct()
+                .sorted()
+                .toList();
+    }
+
+    private Optional<String> architecture(HostAccess host, String unit) throws InterruptedException {
+        try {
+            return Optional.of(ArchiveArchitectureReader.releaseName(
+                    discovery.on(host, unit).host().arch()));
+        } catch (Failure unavailable) {
+            return Optional.empty(); // The step's preflight reports why.
+        }
+    }
+
     /** Downloads and verifies the archives of all remaining steps, so that none of them fails after the first. */
     private void verifyArchives(HostAccess host, State state, NextVersionArguments args)
             throws Failure, InterruptedException {
@@ -152,7 +176,9 @@ public record NextVersionModule(MemberDiscovery discovery, ReleaseArchives archi
             Optional<ReleaseDirectory.Archive> archive = state.releases().of(minor, args.target());
             if (archive.isPresent()) {
                 boolean rollback = state.rollback() && minor.equals(state.to(args.target()));
-                var _ = archives.get(host, archive.get().request(args.archiveOptions(), rollback));
+                for (ReleaseDirectory.Archive each : state.releases().forAllHosts(archive.get())) {
+                    var _ = archives.get(host, ArchiveRequest.at(each.location(), args.archiveOptions(), rollback));
+                }
             }
         }
     }
@@ -227,7 +253,12 @@ public record NextVersionModule(MemberDiscovery discovery, ReleaseArchives archi
                             + String.join(" and ", missing)
                             + " in "
                             + state.releases().name(),
-                    "download the upstream etcd-v….tar.gz into that directory");
+                    "download the upstream etcd-v….tar.gz into that directory"
+                            + (state.releases().architectures().isEmpty()
+                                    ? ""
+                                    : ", for "
+                                            + String.join(
+                                                    " and ", state.releases().architectures())));
         }
         List<ClusterProblem> problems = new ArrayList<>(state.laterProblems());
         problems.addAll(LaterSteps.ofReleases(

@@ -11,6 +11,7 @@ import dev.rappel.engine.value.VersionNumber;
 import dev.rappel.modules.etcd.auth.KeptAuthentication;
 import dev.rappel.modules.etcd.cluster.MemberAccess;
 import dev.rappel.modules.etcd.host.binary.ArchiveOptions;
+import dev.rappel.modules.etcd.host.member.StagingOptions;
 import dev.rappel.modules.etcd.host.start.Waivers;
 import java.time.Duration;
 import java.util.Optional;
@@ -24,7 +25,8 @@ public record PreflightArguments(
         @Doc("The minor version that the members are expected to run; any if omitted.") @ExampleValue("\"3.7\"")
         Optional<VersionNumber> from,
 
-        @Doc("The `.tar.gz` release archive to install; its binaries must match the hosts' architecture.")
+        @Doc(
+                "The `.tar.gz` release archive to install. Each host's is chosen as by `etcd.binary`, and must match its architecture.")
         @ExampleValue("etcd-v3.6.14-linux-amd64.tar.gz")
         @InterpretedAs(ArgumentTextKind.FILE_OR_URL)
         Optional<String> archive,
@@ -77,7 +79,8 @@ public record PreflightArguments(
         @FlattenedRecord KeptAuthentication authentication,
         @FlattenedRecord Waivers waivers,
         @FlattenedRecord MemberAccess access,
-        @FlattenedRecord ArchiveOptions archiveOptions) {
+        @FlattenedRecord ArchiveOptions archiveOptions,
+        @FlattenedRecord StagingOptions staging) {
     public PreflightArguments {
         if (to.parts().size() < 2) {
             throw new IllegalArgumentException("`to` must be a version such as 3.6.14 or 3.6");

@@ -99,7 +99,7 @@ final class PreflightChecks {
         }
         pending();
         members();
-        context.release().ifPresent(found::add);
+        found.addAll(context.releases().problems());
         found.addAll(HostChecks.of(context, args, step));
         apiServers();
         clocks();

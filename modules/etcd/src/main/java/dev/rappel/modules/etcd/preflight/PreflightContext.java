@@ -1,7 +1,7 @@
 package dev.rappel.modules.etcd.preflight;
 
-import dev.rappel.engine.module.FileContent;
 import dev.rappel.engine.module.HostAccess;
+import dev.rappel.engine.module.ModuleCall;
 import dev.rappel.engine.module.Parallel;
 import dev.rappel.engine.module.ScriptResult;
 import dev.rappel.engine.text.Failure;
@@ -13,10 +13,8 @@ import dev.rappel.modules.etcd.cluster.ClusterState;
 import dev.rappel.modules.etcd.cluster.MemberAccessByHost;
 import dev.rappel.modules.etcd.cluster.MemberConnector;
 import dev.rappel.modules.etcd.cluster.PendingDowngradeProbe;
-import dev.rappel.modules.etcd.host.binary.ArchiveArchitectureReader;
 import dev.rappel.modules.etcd.host.binary.ArchiveVersionReader;
 import dev.rappel.modules.etcd.host.binary.LocalReleaseCache;
-import dev.rappel.modules.etcd.host.member.ImageName;
 import dev.rappel.modules.etcd.host.member.Member;
 import dev.rappel.modules.etcd.host.member.MemberDiscovery;
 import dev.rappel.modules.etcd.host.member.PackagedBinary;
@@ -40,18 +38,14 @@ import java.util.Optional;
  * @param cluster the members' responses
  * @param authStatus whether authentication is on
  * @param pending whether a downgrade is enabled that no member reports
- * @param machine the architecture of the release; empty if no release was given
- * @param offered the version of the release; empty if no release was given
- * @param release why the release cannot be used
+ * @param releases what the hosts are to install
  */
 record PreflightContext(
         List<HostReport> hosts,
         ClusterState cluster,
         AuthStatus authStatus,
         DowngradeStatus pending,
-        Optional<String> machine,
-        Optional<VersionNumber> offered,
-        Optional<ClusterProblem> release) {
+        HostReleases releases) {
 
     private static final double NANOS = 1e9;
 
@@ -63,9 +57,7 @@ record PreflightContext(
     static PreflightContext at(
             HostAccess host,
             MemberAccessByHost connections,
-            Optional<FileContent.Local> archive,
-            Optional<String> image,
-            MinorVersion to,
+            ModuleCall<PreflightArguments> call,
             MemberDiscovery discovery,
             LocalReleaseCache releases)
             throws Failure, InterruptedException {
@@ -73,7 +65,14 @@ record PreflightContext(
         List<HostReport> hosts;
         ClusterState cluster;
         try (Parallel.Pending<ClusterState> members = Parallel.start(() -> ClusterQuery.at(host, connections))) {
-            hosts = Parallel.all(all, h -> inspect(h, connections, to, discovery));
+            hosts = Parallel.all(
+                    all,
+                    h -> inspect(
+                            h,
+                            connections,
+                            call.on(h.name()),
+                            MinorVersion.of(call.args().to()),
+                            discovery));
             cluster = members.get();
         }
         AuthStatus account = authStatus(all, hosts, cluster, connections);
@@ -82,29 +81,15 @@ record PreflightContext(
                 account == AuthStatus.ON && connections.of(host).user().isEmpty()
                         ? DowngradeStatus.UNKNOWN
                         : PendingDowngradeProbe.pending(host, connections, cluster);
-        if (archive.isEmpty()) {
-            return new PreflightContext(
-                    hosts,
-                    cluster,
-                    account,
-                    pending,
-                    Optional.empty(),
-                    image.flatMap(ImageName::version),
-                    Optional.empty());
-        }
-        try {
-            Optional<String> machine = Optional.of(ArchiveArchitectureReader.of(archive.get(), releases));
-            Optional<VersionNumber> offered = ArchiveVersionReader.of(archive.get());
-            return new PreflightContext(hosts, cluster, account, pending, machine, offered, Optional.empty());
-        } catch (Failure e) {
-            ClusterProblem problem = new ClusterProblem("the release", e.getMessage(), e.help());
-            return new PreflightContext(
-                    hosts, cluster, account, pending, Optional.empty(), Optional.empty(), Optional.of(problem));
-        }
+        return new PreflightContext(hosts, cluster, account, pending, HostReleases.of(host, hosts, call, releases));
     }
 
     private static HostReport inspect(
-            HostAccess host, MemberAccessByHost connections, MinorVersion to, MemberDiscovery discovery)
+            HostAccess host,
+            MemberAccessByHost connections,
+            PreflightArguments args,
+            MinorVersion to,
+            MemberDiscovery discovery)
             throws InterruptedException {
         String unit = connections.of(host).unit();
         try {
@@ -112,7 +97,11 @@ record PreflightContext(
             long start = System.nanoTime();
             ScriptResult reply = host.run(discovery.askNow(unit));
             double took = (System.nanoTime() - start) / NANOS;
-            Member member = discovery.answer(unit, reply);
+            Member discovered = discovery.answer(unit, reply);
+            // A rollback usually stages nothing, and only root can tell whether the directory is usable.
+            Member member = args.back() || !discovered.host().isRoot()
+                    ? discovered
+                    : args.staging().inspect(host, discovered);
             try (var packaged = Parallel.start(() -> PackagedBinary.on(host, member))) {
                 StartFindings findings = member.isDeployed() && member.host().isRoot()
                         ? StartChecks.run(host, MemberStart.ofPreflight(member, to), connections)
@@ -185,7 +174,8 @@ record PreflightContext(
 
     /** The target version, completed with the release's patch if only a minor version was given. */
     VersionNumber target(VersionNumber wanted) {
-        return offered.filter(_ -> ArchiveVersionReader.isMinor(wanted))
+        return releases.version()
+                .filter(_ -> ArchiveVersionReader.isMinor(wanted))
                 .filter(v -> MinorVersion.of(v).equals(MinorVersion.of(wanted)))
                 .orElse(wanted);
     }

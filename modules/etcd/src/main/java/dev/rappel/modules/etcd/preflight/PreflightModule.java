@@ -19,14 +19,12 @@ import dev.rappel.modules.etcd.cluster.MemberAccessByHost;
 import dev.rappel.modules.etcd.cluster.MembersOutsidePlay;
 import dev.rappel.modules.etcd.host.binary.ArchiveRequest;
 import dev.rappel.modules.etcd.host.binary.LocalReleaseCache;
-import dev.rappel.modules.etcd.host.binary.ReleaseArchive;
 import dev.rappel.modules.etcd.host.member.Member;
 import dev.rappel.modules.etcd.host.member.MemberDiscovery;
 import dev.rappel.modules.etcd.host.member.MemberTimeouts;
 import dev.rappel.modules.etcd.host.member.V2KeysCheck;
 import dev.rappel.modules.etcd.host.peer.PeerConnections;
 import dev.rappel.modules.etcd.rpc.AuthStatus;
-import dev.rappel.modules.etcd.version.MinorVersion;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -52,14 +50,8 @@ public record PreflightModule(MemberDiscovery discovery, LocalReleaseCache relea
         /** The voters that accept no new peer connections, beside which the guard restarts no other. */
         private final List<ClusterProblem> isolated;
 
-        private final Optional<ReleaseArchive> archive;
+        State(PreflightContext situation, OptionalLong v2Bytes, List<ClusterProblem> isolated) {
 
-        State(
-                PreflightContext situation,
-                OptionalLong v2Bytes,
-                List<ClusterProblem> isolated,
-                Optional<ReleaseArchive> archive) {
-            this.archive = archive;
             this.isolated = isolated;
             this.v2Bytes = v2Bytes;
             this.situation = situation;
@@ -70,13 +62,12 @@ public record PreflightModule(MemberDiscovery discovery, LocalReleaseCache relea
             return other instanceof State state
                     && state.situation.equals(situation)
                     && state.v2Bytes.equals(v2Bytes)
-                    && state.isolated.equals(isolated)
-                    && state.archive.equals(archive);
+                    && state.isolated.equals(isolated);
         }
 
         @Override
         public int hashCode() {
-            return Objects.hash(situation, v2Bytes, isolated, archive);
+            return Objects.hash(situation, v2Bytes, isolated);
         }
     }
 
@@ -127,7 +118,8 @@ public record PreflightModule(MemberDiscovery discovery, LocalReleaseCache relea
     @Override
     public ObservationMethod<State> observe(ModuleCall<PreflightArguments> call) {
         return new ObservationMethod.Direct<>(host -> {
-            Optional<ReleaseArchive> archive = releases.archives().get(host, archiveRequest(call));
+            // First, so that the observation does not age during a download.
+            var _ = releases.archives().get(host, archiveRequest(call));
             // The run of a saved plan has locked its hosts before it checked the plan, and starts with that
             // observation.
             return host.share(
@@ -136,12 +128,11 @@ public record PreflightModule(MemberDiscovery discovery, LocalReleaseCache relea
                             host.name(),
                             host.partitionHosts().stream().map(HostAccess::name).toList()),
                     MemberDiscovery.LIFETIME,
-                    () -> inspect(host, call, archive));
+                    () -> inspect(host, call));
         });
     }
 
-    private State inspect(HostAccess host, ModuleCall<PreflightArguments> call, Optional<ReleaseArchive> archive)
-            throws Failure, InterruptedException {
+    private State inspect(HostAccess host, ModuleCall<PreflightArguments> call) throws Failure, InterruptedException {
         PreflightArguments args = call.args();
         MemberAccessByHost connections = MemberAccessByHost.of(call, PreflightArguments::access);
         // In a run the guard makes these probes, right before each restart. A rollback must work on a degraded cluster.
@@ -149,19 +140,11 @@ public record PreflightModule(MemberDiscovery discovery, LocalReleaseCache relea
         try (Parallel.Pending<List<ClusterProblem>> isolated = Parallel.start(() -> probesPeers
                 ? PeerConnections.isolatedVoters(host, connections, ClusterQuery.at(host, connections))
                 : List.of())) {
-            PreflightContext context = PreflightContext.at(
-                    host,
-                    connections,
-                    archive.map(ReleaseArchive::content),
-                    args.image(),
-                    MinorVersion.of(args.to()),
-                    discovery,
-                    releases);
+            PreflightContext context = PreflightContext.at(host, connections, call, discovery, releases);
             return new State(
                     context,
                     v2Bytes(host, context, VersionStep.of(context, args)),
-                    PreflightChecks.left(context, args) > 0 ? isolated.get() : List.of(),
-                    archive);
+                    PreflightChecks.left(context, args) > 0 ? isolated.get() : List.of());
         }
     }
 
@@ -206,7 +189,7 @@ public record PreflightModule(MemberDiscovery discovery, LocalReleaseCache relea
         }
         List<Act> warnings = new ArrayList<>();
         if (PreflightChecks.left(state.situation, call.args()) > 0) {
-            state.archive.map(ReleaseArchive::notice).ifPresent(warnings::add);
+            state.situation.releases().archives().forEach(archive -> warnings.add(archive.notice()));
         }
         state.situation
                 .hosts()

@@ -1,15 +1,11 @@
 package dev.rappel.modules.etcd.preflight;
 
-import dev.rappel.engine.host.LocalFileDigest;
 import dev.rappel.engine.module.ArgumentTextKind;
-import dev.rappel.engine.module.FileContent;
 import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.text.LocalPaths;
 import dev.rappel.engine.value.VersionNumber;
 import dev.rappel.modules.download.DownloadUrl;
-import dev.rappel.modules.etcd.host.binary.ArchiveOptions;
-import dev.rappel.modules.etcd.host.binary.ArchiveRequest;
 import dev.rappel.modules.etcd.host.binary.ReleaseArchives;
 import dev.rappel.modules.etcd.version.MinorVersion;
 import java.io.IOException;
@@ -26,40 +22,20 @@ import java.util.stream.Stream;
  * A directory of etcd release archives under their upstream file names, on the control machine or on a server.
  *
  * @param name its path, or its URL without credentials
+ * @param architectures those of the hosts, as file names have them
  */
-record ReleaseDirectory(String name, List<Archive> archives) {
+record ReleaseDirectory(String name, List<Archive> archives, List<String> architectures) {
     private static final Pattern NAME = Pattern.compile("etcd-v(\\d+\\.\\d+\\.\\d+)-linux-([a-z0-9]+)\\.tar\\.gz");
 
-    /** The controller's architecture, which the hosts usually share. A mismatch is detected later. */
-    private static final String LOCAL_ARCHITECTURE =
-            System.getProperty("os.arch", "").equals("aarch64") ? "arm64" : "amd64";
-
     /** @param location its path or URL */
-    record Archive(String fileName, String location, VersionNumber version, String architecture) {
-        boolean isForThisMachine() {
-            return architecture.equals(LOCAL_ARCHITECTURE);
-        }
+    record Archive(String fileName, String location, VersionNumber version, String architecture) {}
 
-        /** Returns the request that a task with this archive would make. */
-        ArchiveRequest request(ArchiveOptions options, boolean rollback) throws Failure {
-            if (ArgumentTextKind.isUrl(location)) {
-                return new ArchiveRequest(location, Optional.empty(), options, rollback);
-            }
-            Path file = Path.of(location);
-            try {
-                FileContent.Local content = new FileContent.Local(file, LocalFileDigest.of(file), Files.size(file));
-                return new ArchiveRequest(location, Optional.of(content), options, rollback);
-            } catch (IOException e) {
-                throw Failure.of(Failure.Kind.INVALID, "cannot read " + file).because(e);
-            }
-        }
-    }
-
-    static ReleaseDirectory of(HostAccess host, NextVersionArguments args, ReleaseArchives source)
+    static ReleaseDirectory of(
+            HostAccess host, NextVersionArguments args, ReleaseArchives source, List<String> architectures)
             throws Failure, InterruptedException {
         String written = args.archives().strip();
         if (!ArgumentTextKind.isUrl(written)) {
-            return of(LocalPaths.of(args.archives()));
+            return of(LocalPaths.of(args.archives()), architectures);
         }
         // The credentials and the query stay as written, so that they are masked like the directory's.
         String path = written.split("[?#]", 2)[0];
@@ -69,15 +45,17 @@ record ReleaseDirectory(String name, List<Archive> archives) {
                 source.list(host, args.archives(), args.archiveOptions()).stream()
                         .sorted()
                         .flatMap(name -> archive(name, prefix + name + written.substring(path.length())).stream())
-                        .toList());
+                        .toList(),
+                architectures);
     }
 
-    private static ReleaseDirectory of(Path path) throws Failure {
+    private static ReleaseDirectory of(Path path, List<String> architectures) throws Failure {
         try (Stream<Path> files = Files.list(path)) {
             return new ReleaseDirectory(
                     path.toString(),
                     files.flatMap(file -> archive(file.getFileName().toString(), file.toString()).stream())
-                            .toList());
+                            .toList(),
+                    architectures);
         } catch (IOException e) {
             throw Failure.of(Failure.Kind.INVALID, "cannot read directory " + path)
                     .help("pass the directory with the release archives: -e etcd_archives=DIR")
@@ -94,7 +72,7 @@ record ReleaseDirectory(String name, List<Archive> archives) {
     }
 
     /**
-     * Returns the newest release of a minor version.
+     * Returns an archive of the newest release of a minor version that exists for all of the architectures.
      *
      * @param target if it is a full version of this minor, only that release matches
      */
@@ -103,6 +81,17 @@ record ReleaseDirectory(String name, List<Archive> archives) {
         return archives.stream()
                 .filter(archive -> MinorVersion.of(archive.version()).equals(minor))
                 .filter(archive -> !exact || archive.version().equals(target))
-                .max(Comparator.comparing(Archive::isForThisMachine).thenComparing(Archive::version));
+                .filter(archive -> architectures.isEmpty()
+                        || (archive.architecture().equals(architectures.getFirst())
+                                && forAllHosts(archive).size() == architectures.size()))
+                .max(Comparator.comparing(Archive::version));
+    }
+
+    /** Returns the archives of the same release that the hosts need. */
+    List<Archive> forAllHosts(Archive release) {
+        return archives.stream()
+                .filter(archive ->
+                        archive.version().equals(release.version()) && architectures.contains(archive.architecture()))
+                .toList();
     }
 }

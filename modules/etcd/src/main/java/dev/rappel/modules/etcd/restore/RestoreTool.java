@@ -2,7 +2,6 @@ package dev.rappel.modules.etcd.restore;
 
 import dev.rappel.modules.etcd.host.member.Binary;
 import dev.rappel.modules.etcd.host.member.Member;
-import dev.rappel.modules.etcd.host.member.VersionChangeCheck;
 import dev.rappel.modules.etcd.version.EtcdVersions;
 import dev.rappel.modules.etcd.version.MinorVersion;
 import java.util.Map;
@@ -36,8 +35,7 @@ final class RestoreTool {
                         .filter(version -> MinorVersion.of(version).equals(minor))
                         .map(version -> p.path() + "." + version));
         Stream<String> staged = member.installation().staged().entrySet().stream()
-                .filter(release -> VersionChangeCheck.noexecDirectory(member).isEmpty()
-                        && release.getValue().containsKey(name))
+                .filter(release -> release.getValue().containsKey(name))
                 .map(Map.Entry::getKey)
                 .filter(version ->
                         MinorVersion.parse(version).filter(minor::equals).isPresent())

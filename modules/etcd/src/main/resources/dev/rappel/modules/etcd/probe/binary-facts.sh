@@ -126,7 +126,8 @@ report_installed() {
 report_staged() {
   local file directory
   for file in "$staging"/*/etcd "$staging"/*/etcdctl "$staging"/*/etcdutl; do
-    [ -f "$file" ] || continue
+    # On a noexec mount, no file is executable.
+    if [ ! -f "$file" ] || [ ! -x "$file" ]; then continue; fi
     inspect_binary "${file##*/}" "$file"
     directory=${file%/*}
     fact staged "${directory##*/} ${file##*/} $sha256"

@@ -1,6 +1,7 @@
 package dev.rappel.modules.etcd.host;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.rappel.engine.host.LocalFileDigest;
 import dev.rappel.engine.module.Act;
@@ -23,6 +24,7 @@ import dev.rappel.modules.etcd.host.binary.BinaryState;
 import dev.rappel.modules.etcd.host.binary.LocalReleaseCache;
 import dev.rappel.modules.etcd.host.member.BinaryVersionCache;
 import dev.rappel.modules.etcd.host.member.MemberScripts;
+import dev.rappel.modules.etcd.host.member.StagingOptions;
 import dev.rappel.testkit.LocalHost;
 import dev.rappel.testkit.Rounds;
 import java.nio.file.Files;
@@ -112,6 +114,42 @@ public final class InstallationLayoutTest {
     private Path root;
 
     private Path bin = Path.of("");
+    private StagingOptions staging = StagingOptions.DEFAULT;
+
+    @Test
+    void a_release_in_another_staging_directory_is_installed_and_removed() throws Exception {
+        install(Layout.FILES, OLD, NEW, "etcd etcdctl etcdutl");
+        // As on a noexec mount.
+        var _ = shell("mkdir -p state/etcd/$0; touch state/etcd/$0/etcd".replace("$0", NEW));
+        staging = new StagingOptions(Optional.of(root + "/other place/"));
+        Path release = root.resolve("other place/rappel-etcd-" + NEW);
+
+        var round = Rounds.run(host, module, change(NEW));
+
+        assertThat(versions()).containsExactly(NEW, NEW, NEW);
+        assertThat(CleanUpModule.leftovers(
+                        host, Rounds.observe(host, module, change(NEW)).member()))
+                .extracting(CleanUpModule.Leftover::path)
+                .containsSubsequence(release.toString(), root + "/state/etcd/" + NEW);
+        Rounds.undo(host, round.undo());
+        assertThat(release).doesNotExist();
+        assertThat(root.resolve("state/etcd")).isEmptyDirectory();
+    }
+
+    @Test
+    void an_unusable_staging_directory_is_refused() throws Exception {
+        install(Layout.FILES, OLD, NEW, "etcd");
+        var _ = shell("mkdir -m 1777 shared; touch file");
+        ModuleCall<BinaryArguments> call = change(NEW);
+
+        Map.of("shared", "writable by other users", "file", "not a writable directory")
+                .forEach((name, why) -> {
+                    staging = new StagingOptions(Optional.of(root + "/" + name + "/new"));
+                    assertThatThrownBy(() -> Rounds.observe(host, module, call.withArgs(arguments(NEW, false))))
+                            .hasMessageContaining(why);
+                });
+        assertThatThrownBy(() -> new StagingOptions(Optional.of("relative"))).hasMessageContaining("absolute");
+    }
 
     @ParameterizedTest
     @EnumSource
@@ -274,11 +312,11 @@ public final class InstallationLayoutTest {
                 Optional.empty());
     }
 
-    private static ModuleCall<BinaryArguments> back(String minor) {
+    private ModuleCall<BinaryArguments> back(String minor) {
         return ModuleCall.of(arguments(minor, true));
     }
 
-    private static BinaryArguments arguments(String version, boolean back) {
+    private BinaryArguments arguments(String version, boolean back) {
         return new BinaryArguments(
                 VersionNumber.parse(version).orElseThrow(),
                 Optional.empty(),
@@ -287,6 +325,7 @@ public final class InstallationLayoutTest {
                 Optional.empty(),
                 Optional.empty(),
                 "etcd",
-                ArchiveOptions.DEFAULT);
+                ArchiveOptions.DEFAULT,
+                staging);
     }
 }

@@ -48,6 +48,7 @@ import dev.rappel.modules.etcd.host.binary.LocalReleaseCache;
 import dev.rappel.modules.etcd.host.member.BinaryVersionCache;
 import dev.rappel.modules.etcd.host.member.Member;
 import dev.rappel.modules.etcd.host.member.MemberScripts;
+import dev.rappel.modules.etcd.host.member.StagingOptions;
 import dev.rappel.modules.etcd.host.member.VersionChangeCheck;
 import dev.rappel.modules.etcd.host.options.ConfigTranslationArguments;
 import dev.rappel.modules.etcd.host.options.ConfigTranslationModule;
@@ -154,7 +155,12 @@ final class MemberModulesIT {
         MemberConfig read = before.config(new MinorVersion(3, 7));
         assertThat(read.parseError()).isEmpty();
         assertThat(before.dataDirectory(read)).isPresent();
-        assertThat(VersionChangeCheck.of(before, new MinorVersion(3, 7), new MinorVersion(3, 6), 2.5))
+        assertThat(VersionChangeCheck.of(
+                        before,
+                        new MinorVersion(3, 7),
+                        new MinorVersion(3, 6),
+                        VersionNumber.parse("3.6.14").orElseThrow(),
+                        2.5))
                 .isEmpty();
 
         MemberRestartModule starts = new MemberRestartModule(BinaryVersionCache.none());
@@ -415,7 +421,8 @@ final class MemberModulesIT {
                         Optional.empty(),
                         Optional.empty(),
                         "etcd",
-                        ArchiveOptions.DEFAULT),
+                        ArchiveOptions.DEFAULT,
+                        StagingOptions.DEFAULT),
                 Map.of(),
                 Map.of(),
                 Map.of("archive", new FileContent.Local(next.archive(), next.sha256(), Files.size(next.archive()))),

@@ -10,6 +10,8 @@ import dev.rappel.modules.etcd.host.member.Member;
 import dev.rappel.modules.etcd.host.member.VersionChangeCheck;
 import dev.rappel.modules.etcd.version.MinorVersion;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -40,10 +42,17 @@ final class LaterStepsTest {
     }
 
     @Test
-    void releases_for_different_architectures_are_refused() {
-        assertThat(ClusterProblem.seen(
-                        LaterSteps.ofReleases(List.of(release("3.6.14", "amd64"), release("3.7.4", "arm64")), true)))
-                .contains("is for arm64");
+    void each_step_gets_the_newest_release_that_exists_for_all_hosts() {
+        List<ReleaseDirectory.Archive> archives =
+                List.of(release("3.6.14", "amd64"), release("3.6.14", "arm64"), release("3.6.17", "amd64"));
+        Function<List<String>, Optional<ReleaseDirectory.Archive>> chosen =
+                architectures -> new ReleaseDirectory("releases", archives, architectures)
+                        .of(new MinorVersion(3, 6), VersionNumber.parse("3.7").orElseThrow());
+
+        assertThat(chosen.apply(List.of("amd64"))).contains(release("3.6.17", "amd64"));
+        assertThat(chosen.apply(List.of("arm64"))).contains(release("3.6.14", "arm64"));
+        assertThat(chosen.apply(List.of("amd64", "arm64"))).contains(release("3.6.14", "amd64"));
+        assertThat(chosen.apply(List.of("amd64", "s390x"))).isEmpty();
     }
 
     @Test

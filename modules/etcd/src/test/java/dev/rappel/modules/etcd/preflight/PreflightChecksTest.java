@@ -15,6 +15,7 @@ import dev.rappel.modules.etcd.host.binary.ArchiveOptions;
 import dev.rappel.modules.etcd.host.member.HostProblem;
 import dev.rappel.modules.etcd.host.member.Member;
 import dev.rappel.modules.etcd.host.member.PackagedBinary;
+import dev.rappel.modules.etcd.host.member.StagingOptions;
 import dev.rappel.modules.etcd.host.start.StartCheck;
 import dev.rappel.modules.etcd.host.start.StartFindings;
 import dev.rappel.modules.etcd.host.start.Waivers;
@@ -265,9 +266,7 @@ final class PreflightChecksTest {
                 new ClusterState(members, Map.of()),
                 account,
                 pending,
-                Optional.empty(),
-                Optional.empty(),
-                Optional.empty());
+                new HostReleases(List.of(), Map.of(), Optional.empty(), List.of()));
         assertThat(problems(situation, arguments("3.7.4", Optional.empty(), false)))
                 .isEmpty();
     }
@@ -298,9 +297,7 @@ final class PreflightChecksTest {
                         new ClusterState(unresponsive, Map.of()),
                         account,
                         pending,
-                        Optional.empty(),
-                        Optional.empty(),
-                        Optional.empty()),
+                        new HostReleases(List.of(), Map.of(), Optional.empty(), List.of())),
                 arguments("3.6.14", Optional.empty(), false));
         assertThat(found)
                 .singleElement()
@@ -405,7 +402,8 @@ final class PreflightChecksTest {
                 KeptAuthentication.NO,
                 Waivers.NONE,
                 MemberAccess.DEFAULTS,
-                ArchiveOptions.DEFAULT);
+                ArchiveOptions.DEFAULT,
+                StagingOptions.DEFAULT);
     }
 
     private PreflightContext situation() {
@@ -426,9 +424,11 @@ final class PreflightChecksTest {
                 new ClusterState(members, Map.of()),
                 account,
                 pending,
-                Optional.of(machine),
-                offered.flatMap(VersionNumber::parse),
-                Optional.empty());
+                new HostReleases(
+                        List.of(),
+                        Map.of("h1", machine, "h2", machine, "h3", machine),
+                        offered.flatMap(VersionNumber::parse),
+                        List.of()));
     }
 
     private String lowest() {

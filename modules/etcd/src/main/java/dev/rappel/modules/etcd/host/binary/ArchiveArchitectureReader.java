@@ -36,6 +36,16 @@ public final class ArchiveArchitectureReader {
         }
     }
 
+    /** Converts the output of {@code uname -m} to the architecture in the file name of a release. */
+    public static String releaseName(String machine) {
+        return switch (machine) {
+            case "x86_64" -> "amd64";
+            case "aarch64" -> "arm64";
+            case "i386", "i486", "i586", "i686" -> "386";
+            default -> machine.startsWith("armv") ? "arm" : machine;
+        };
+    }
+
     /** Parses an ELF header; throws for any other format. */
     static String machine(byte[] header) throws IOException {
         if (header.length < HEADER_BYTES || header[0] != 0x7f || header[1] != 'E') {

@@ -9,6 +9,7 @@ import dev.rappel.engine.value.ExampleValue;
 import dev.rappel.engine.value.FlattenedRecord;
 import dev.rappel.engine.value.VersionNumber;
 import dev.rappel.modules.etcd.cluster.MemberAccess;
+import dev.rappel.modules.etcd.host.member.StagingOptions;
 import java.util.Optional;
 
 /** Arguments of {@code etcd.binary}. */
@@ -18,7 +19,7 @@ public record BinaryArguments(
         VersionNumber version,
 
         @Doc(
-                "The official release `.tar.gz`. With `back`, it is used only if the previous etcd binary is missing from the host or may crash at startup (3.7.0 to 3.7.3 on a member that has run 3.5).")
+                "The official release `.tar.gz`. A host of another architecture gets its own from the same directory, unless a digest is given. With `back`, it is used only if the previous etcd binary is missing from the host or may crash at startup (3.7.0 to 3.7.3 on a member that has run 3.5).")
         @ExampleValue("etcd-v3.6.14-linux-amd64.tar.gz")
         @InterpretedAs(ArgumentTextKind.FILE_OR_URL)
         Optional<String> archive,
@@ -51,4 +52,5 @@ public record BinaryArguments(
         @ExampleValue("etcd")
         String unit,
 
-        @FlattenedRecord ArchiveOptions archiveOptions) {}
+        @FlattenedRecord ArchiveOptions archiveOptions,
+        @FlattenedRecord StagingOptions staging) {}

@@ -100,9 +100,19 @@ public final class BinaryModule implements Module<BinaryArguments, BinaryState> 
             if (before.isPresent()) {
                 return before.get();
             }
-            BinaryState state = binaries(member).wanted(member, call, archive);
+            ArchiveRequest own =
+                    archiveRequest(call).forArchitecture(member.host().arch());
+            BinaryState state =
+                    binaries(member).wanted(member, call, releases.archives().get(host, own));
             binaries(member).requireAvailable(host, state, call);
-            return state;
+            return state.isStaged() || state.isInstalled()
+                    ? state
+                    : new BinaryState(
+                            call.args().staging().inspect(host, member),
+                            state.version(),
+                            state.wanted(),
+                            state.kept(),
+                            state.archive());
         });
     }
 

@@ -69,7 +69,11 @@ record BinaryReplacement(LocalReleaseCache releases) implements VersionReplaceme
         String directory = directory(state);
         ReleaseArchive archive = state.archive().orElseThrow();
         List<Step> steps = new ArrayList<>();
-        steps.add(MemberScripts.run("folder.sh", TIMEOUT, directory));
+        Optional<String> target = call.args().staging().releaseDirectory(state.version());
+        steps.add(
+                target.isPresent()
+                        ? MemberScripts.run("link-staged.sh", TIMEOUT, directory, target.get())
+                        : MemberScripts.run("folder.sh", TIMEOUT, directory));
         for (String name : LocalRelease.NAMES) {
             String sha256 = state.wanted().get(name);
             if (sha256 != null) {
@@ -80,8 +84,9 @@ record BinaryReplacement(LocalReleaseCache releases) implements VersionReplaceme
         return Act.quiet(
                 Act.Kind.CREATE,
                 directory,
-                String.join(", ", state.wanted().keySet().stream().sorted().toList())
-                        + " staged and verified, 0755, root:root; archive " + archive.verification(),
+                String.join(", ", state.wanted().keySet().stream().sorted().toList()) + " staged"
+                        + target.map(" in "::concat).orElse("") + " and verified, 0755, root:root; archive "
+                        + archive.verification(),
                 steps.toArray(Step[]::new));
     }
 

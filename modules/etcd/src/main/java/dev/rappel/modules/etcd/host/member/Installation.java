@@ -72,6 +72,12 @@ public sealed interface Installation {
             return new Binaries(artifacts, with(staged, version, identities), directories, otherUsers);
         }
 
+        /** Returns the directory of etcd's binary, as the unit names it. */
+        Optional<String> installDirectory() {
+            return Optional.ofNullable(artifacts.get("etcd"))
+                    .map(etcd -> etcd.path().replaceFirst("/[^/]*$", ""));
+        }
+
         public Binaries withBinary(String name, Binary binary) {
             return new Binaries(with(artifacts, name, binary), staged, directories, otherUsers);
         }

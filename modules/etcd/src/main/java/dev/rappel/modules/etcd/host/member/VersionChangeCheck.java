@@ -1,5 +1,6 @@
 package dev.rappel.modules.etcd.host.member;
 
+import dev.rappel.engine.value.VersionNumber;
 import dev.rappel.modules.etcd.config.ConfigTranslation;
 import dev.rappel.modules.etcd.config.ConfigTranslator;
 import dev.rappel.modules.etcd.config.MemberConfig;
@@ -29,10 +30,12 @@ public final class VersionChangeCheck {
      *
      * @param from the minor version that the configuration is written for
      * @param to the target minor version; equals {@code from} for a patch update
+     * @param release the version to install, with its patch if that is known
      * @param freeSpaceFactor the free space required in the data directory, as a multiple of the
      *     database size
      */
-    public static List<HostProblem> of(Member member, MinorVersion from, MinorVersion to, double freeSpaceFactor) {
+    public static List<HostProblem> of(
+            Member member, MinorVersion from, MinorVersion to, VersionNumber release, double freeSpaceFactor) {
         List<HostProblem> found = new ArrayList<>();
         Optional<HostProblem> unusable = member.supervisor().versionRefusal(member);
         if (unusable.isPresent()) {
@@ -70,7 +73,7 @@ public final class VersionChangeCheck {
                     ConfigFileInstaller.promised(member, translation).stopped(), to));
         }
         checkDataSpace(member, config, freeSpaceFactor, found);
-        checkBinarySpace(member, from, to, found);
+        checkBinarySpace(member, release, found);
         return found;
     }
 
@@ -151,8 +154,8 @@ public final class VersionChangeCheck {
                         "cannot run binaries from "
                                 + directory
                                 + ", where new releases are staged: its file system is mounted with noexec",
-                        "remount it with exec, or mount a file system with exec at "
-                                + MemberScripts.STAGING_DIRECTORY));
+                        "stage them on a file system without noexec, for example with -e " + StagingOptions.VARIABLE
+                                + "=/opt/rappel"));
     }
 
     /**
@@ -188,21 +191,14 @@ public final class VersionChangeCheck {
                                 .formatted(freeSpaceFactor))));
     }
 
-    /** Whether the binaries of this minor version are already staged or installed. */
-    private static boolean isReady(Member member, MinorVersion minor) {
-        return member.installedMinor().filter(minor::equals).isPresent()
-                || member.installation().staged().entrySet().stream()
-                        .filter(staged -> staged.getValue().containsKey("etcd"))
-                        .anyMatch(staged -> MinorVersion.parse(staged.getKey()).equals(Optional.of(minor)));
-    }
-
-    private static void checkBinarySpace(Member member, MinorVersion from, MinorVersion to, List<HostProblem> found) {
-        // In a patch update the target release is unknown here, so assume an upload.
-        boolean uploads = from.equals(to) || !isReady(member, to);
-        Optional<String> installDirectory = Optional.ofNullable(
-                        member.binaries().get("etcd"))
-                .filter(etcd -> !etcd.isOf(to))
-                .map(etcd -> etcd.path().replaceFirst("/[^/]*$", ""));
+    private static void checkBinarySpace(Member member, VersionNumber release, List<HostProblem> found) {
+        if (member.installed().equals(Optional.of(release))) {
+            return;
+        }
+        boolean uploads = member.installation().staged().entrySet().stream()
+                .noneMatch(staged -> staged.getValue().containsKey("etcd")
+                        && VersionNumber.parse(staged.getKey()).equals(Optional.of(release)));
+        Optional<String> installDirectory = member.hostInstallation().flatMap(Installation.Binaries::installDirectory);
         long needed = uploads ? BINARY_BYTES : INSTALL_BYTES;
         directories(member).map(Directories::freeBytes).orElse(Map.of()).forEach((directory, bytes) -> {
             if (bytes < needed && (uploads || installDirectory.equals(Optional.of(directory)))) {

@@ -1,5 +1,6 @@
 # What changes of the member left behind, each with its size in KiB: $1 the unit, $2 list-backups or keep-backups,
 # then binaries and the links that lead to them, --, configuration and certificate files, --, data and WAL directories
+# include: ./staging.sh
 size() {
   for f do
     if [ -e "$f" ] || [ -L "$f" ]; then du -sk -- "$f"; fi
@@ -91,6 +92,11 @@ for d do
   size "$d"/member.before-* "$d"/member.removed-* "$d"/removed-[0-9]*-[0-9]* "$d/restoring"
 done
 own=/var/lib/rappel/etcd
+# A release in etcd_staging_dir goes before the link by which it is found.
+for link in "$own"/[0-9]*; do
+  locate_release "$link"
+  [ "${release:?}" = "$link" ] || size "$release"
+done
 size "/etc/systemd/system/$u.d"/.*.rappel-* "$own"/[0-9]* "$own/config/$u".[0-9]* "$own/config/.$u".*.rappel-new "$own/image.tar" "$own/images" "$own/container.$u" "$own"/manifests/* /var/lib/rappel/early
 uploads "/etc/systemd/system/$u.d"
 size "$own/placed" "/var/lib/rappel/requires/$u" "/var/lib/rappel/with/$u"

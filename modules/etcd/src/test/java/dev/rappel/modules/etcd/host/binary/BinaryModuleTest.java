@@ -8,6 +8,7 @@ import dev.rappel.engine.value.VersionNumber;
 import dev.rappel.modules.etcd.host.TestMember;
 import dev.rappel.modules.etcd.host.member.BinaryVersionCache;
 import dev.rappel.modules.etcd.host.member.Member;
+import dev.rappel.modules.etcd.host.member.StagingOptions;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -33,7 +34,8 @@ final class BinaryModuleTest {
                 Optional.empty(),
                 Optional.empty(),
                 "etcd",
-                ArchiveOptions.DEFAULT);
+                ArchiveOptions.DEFAULT,
+                StagingOptions.DEFAULT);
         BinaryModule module = new BinaryModule(BinaryVersionCache.none(), new LocalReleaseCache());
         BinaryState state = new BinaryState(member, after, Map.of("etcd", ""), kept);
         return module.diff(state, ModuleCall.of(args));
@@ -76,7 +78,8 @@ final class BinaryModuleTest {
                 Optional.empty(),
                 Optional.empty(),
                 "etcd",
-                ArchiveOptions.DEFAULT);
+                ArchiveOptions.DEFAULT,
+                StagingOptions.DEFAULT);
         BinaryModule module = new BinaryModule(BinaryVersionCache.none(), new LocalReleaseCache());
 
         assertThat(module.diff(new BinaryState(member, "3.7.4", Map.of("etcd", "00"), false), ModuleCall.of(args)))
