@@ -7,6 +7,7 @@ import dev.rappel.lab.cluster.ConfigStyle;
 import dev.rappel.lab.cluster.LabCluster;
 import dev.rappel.lab.host.DockerCli;
 import dev.rappel.lab.host.HostDisks;
+import dev.rappel.lab.host.HostTrait;
 import dev.rappel.lab.host.LabHost;
 import dev.rappel.lab.host.LabHosts;
 import dev.rappel.lab.process.CacheDirectory;
@@ -40,6 +41,7 @@ final class LabStartup {
     }
 
     RunningLab run() throws Failure, InterruptedException {
+        checkTraits();
         boolean succeeded = false;
         try {
             RunningLab lab = spec.cluster().isPresent()
@@ -57,6 +59,21 @@ final class LabStartup {
         } finally {
             if (!succeeded) {
                 cleanUp();
+            }
+        }
+    }
+
+    private void checkTraits() throws Failure {
+        boolean installsPackages = !spec.services().isEmpty()
+                || spec.cluster()
+                        .filter(cluster -> cluster.style().isContainerized())
+                        .isPresent();
+        for (HostTrait trait : List.of(HostTrait.NOEXEC_VAR, HostTrait.MINIMAL)) {
+            if (installsPackages && spec.options().traits().contains(trait)) {
+                throw Failure.of(
+                                Failure.Kind.USAGE,
+                                "a host with the trait " + trait.word() + " cannot install packages")
+                        .help("omit that trait for containers, kubeadm and Patroni");
             }
         }
     }
@@ -96,6 +113,9 @@ final class LabStartup {
         Release release = releases.get(version, ReleaseArch.current(), progress);
         Map<String, String> variables = new LinkedHashMap<>();
         variables.put("etcd_archive", release.archive().toString());
+        if (spec.options().traits().contains(HostTrait.NOEXEC_VAR)) {
+            variables.put("etcd_staging_dir", "/opt/rappel");
+        }
         Optional<ReleaseImage> image = style.image(release);
         if (image.isPresent()) {
             variables.put("etcd_target", version.toString());

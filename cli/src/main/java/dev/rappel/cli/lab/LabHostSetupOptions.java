@@ -5,6 +5,7 @@ import dev.rappel.cli.help.OptionGroup.Heading;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.lab.host.DiskFileSystem;
 import dev.rappel.lab.host.HostOptions;
+import dev.rappel.lab.host.HostTrait;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -55,6 +56,15 @@ final class LabHostSetupOptions {
     private boolean hardened;
 
     @Option(
+            names = "--traits",
+            paramLabel = "TRAIT",
+            split = ",",
+            description =
+                    "Restrict the hosts: all, or any of no-forwarding, sshd-cis, fips, max-sessions, sudo-cis, umask,"
+                            + " hidepid, kill-processes, no-home, noexec-var and minimal.")
+    private List<String> traits = new ArrayList<>();
+
+    @Option(
             names = "--small-disk",
             paramLabel = "PATH=SIZE",
             description = "Mount a small file system for disk-full faults, such as /var/lib/etcd=200MB. It is held in"
@@ -79,6 +89,9 @@ final class LabHostSetupOptions {
         options = noexecTmp ? options.withNoexecTmp() : options;
         options = hardened ? options.withHardened() : options;
         options = disks == null ? options : options.withDisks(DiskFileSystem.of(disks));
+        for (String trait : traits) {
+            options = options.withTraits(HostTrait.parse(trait));
+        }
         for (String disk : smallDisks) {
             int equalsIndex = disk.lastIndexOf('=');
             if (equalsIndex <= 0) {

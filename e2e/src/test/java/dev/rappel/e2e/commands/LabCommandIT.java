@@ -26,17 +26,21 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** The lab as a user has it: commands, their output and their exit status. */
+/** The lab as a user has it: commands, their output and their exit status. Its hosts are hardened and minimal. */
 @LabTest
 @Tag("lab")
 final class LabCommandIT {
     private static final String LAB = LabName.of("command");
+    /** All but max-sessions, whose additional logins take time. */
+    private static final String TRAITS =
+            "no-forwarding,sshd-cis,fips,sudo-cis,umask,hidepid,kill-processes,no-home,noexec-var,minimal";
+
     private static String shown = "";
 
     @BeforeAll
     static void up() throws Exception {
         run("lab", "down", "--name", LAB);
-        LocalCommand.Result up = run("lab", "up", "--name", LAB, "--tls", "--to", "3.6.14");
+        LocalCommand.Result up = run("lab", "up", "--name", LAB, "--tls", "--to", "3.6.14", "--traits", TRAITS);
         System.out.println(up.err() + up.out());
         assertThat(up.status()).as(up.err()).isZero();
         shown = up.out();
@@ -143,7 +147,8 @@ final class LabCommandIT {
 
     @Test
     void root_sees_which_program_a_users_process_runs_as_on_any_host() throws Exception {
-        LocalCommand.Result exe = run("lab", "ssh", "--name", LAB, "etcd2", "sudo readlink /proc/$(pidof etcd)/exe");
+        LocalCommand.Result exe =
+                run("lab", "ssh", "--name", LAB, "etcd2", "sudo readlink /proc/$(systemctl show -P MainPID etcd)/exe");
 
         assertThat(exe.out()).isEqualTo("/usr/local/bin/etcd\n");
     }

@@ -12,6 +12,7 @@ import dev.rappel.lab.cluster.TlsMode;
 import dev.rappel.lab.host.DockerCli;
 import dev.rappel.lab.host.HostOptions;
 import dev.rappel.lab.host.HostSpec;
+import dev.rappel.lab.host.HostTrait;
 import dev.rappel.lab.host.LabHost;
 import dev.rappel.lab.host.LabHosts;
 import dev.rappel.lab.process.CacheDirectory;
@@ -20,10 +21,12 @@ import dev.rappel.lab.release.EtcdVersion;
 import dev.rappel.lab.release.Release;
 import dev.rappel.lab.release.ReleaseArch;
 import dev.rappel.lab.release.ReleaseStore;
+import dev.rappel.shards.Seed;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.stream.IntStream;
 
@@ -52,6 +55,14 @@ public final class TestSite {
                 .mapToObj(i -> new HostSpec("etcd" + i, options))
                 .toList();
         return new TestSite(name, docker, LabHosts.up(docker, CACHE, name, specs, ProgressListener.NO_OP));
+    }
+
+    /** Returns options with traits that the seed chooses, for a test that needs only etcd's playbooks and SSH. */
+    public static HostOptions variedHosts() {
+        // A noexec /var needs a variable that only the lab's own inventory sets.
+        List<HostTrait> traits = Seed.sample(4, List.copyOf(EnumSet.complementOf(EnumSet.of(HostTrait.NOEXEC_VAR))));
+        System.out.println("host traits: " + traits);
+        return HostOptions.standard().withTraits(traits);
     }
 
     /** Starts a lab as {@code rappel lab up} does, and returns its cluster with the lab's own inventory. */

@@ -1,5 +1,6 @@
 package dev.rappel.lab.host;
 
+import dev.rappel.engine.module.ShellResource;
 import dev.rappel.engine.text.syntax.ShellWords;
 import java.util.Optional;
 
@@ -69,6 +70,9 @@ final class FirstBootScript {
                 ln -sf /lib/systemd/system/nftables.service /etc/systemd/system/sysinit.target.wants/nftables.service
                 """);
         }
+        s.append("set -- ").append(HostTrait.HIDDEN_PROGRAMS);
+        options.traits().stream().sorted().forEach(trait -> s.append(' ').append(trait.word()));
+        s.append('\n').append(ShellResource.text(FirstBootScript.class, "traits.sh"));
         return s.toString();
     }
 

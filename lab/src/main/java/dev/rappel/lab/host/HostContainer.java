@@ -41,6 +41,10 @@ final class HostContainer {
         CAPABILITIES.forEach(capability -> args.addAll(List.of("--cap-add", capability)));
         SECURITY_OPTIONS.forEach(option -> args.addAll(List.of("--security-opt", option)));
         args.addAll(List.of("--cgroupns", "private", "--env", "container=docker"));
+        if (options.traits().contains(HostTrait.MINIMAL)) {
+            args.addAll(List.of(
+                    "--env", "PATH=/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:" + HostTrait.HIDDEN_PROGRAMS));
+        }
         tmpfs(options).forEach((path, flags) -> args.addAll(List.of("--tmpfs", path + ":" + flags)));
         // A reboot from inside stops the container, so restart it like a real host.
         args.addAll(List.of("--restart", "unless-stopped"));

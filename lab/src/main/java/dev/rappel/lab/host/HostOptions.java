@@ -1,6 +1,7 @@
 package dev.rappel.lab.host;
 
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
@@ -25,7 +26,8 @@ public record HostOptions(
         String shell,
         Set<Quirk> quirks,
         List<SmallDisk> smallDisks,
-        Optional<DiskFileSystem> disks) {
+        Optional<DiskFileSystem> disks,
+        Set<HostTrait> traits) {
     /** A deviation from the standard host. */
     public enum Quirk {
         /** Root may also log in with the lab's key. */
@@ -57,20 +59,22 @@ public record HostOptions(
 
     public HostOptions {
         quirks = Set.copyOf(quirks);
+        traits = Set.copyOf(traits);
         smallDisks = List.copyOf(smallDisks);
     }
 
     /** Returns the default options: user {@code ops} with key-based login, passwordless sudo, port 22 and bash. */
     public static HostOptions standard() {
-        return new HostOptions("ops", Optional.empty(), 22, "/bin/bash", Set.of(), List.of(), Optional.empty());
+        return new HostOptions(
+                "ops", Optional.empty(), 22, "/bin/bash", Set.of(), List.of(), Optional.empty(), Set.of());
     }
 
     public HostOptions withUser(String name) {
-        return new HostOptions(name, sudoPassword, sshPort, shell, quirks, smallDisks, disks);
+        return new HostOptions(name, sudoPassword, sshPort, shell, quirks, smallDisks, disks, traits);
     }
 
     public HostOptions withSudoPassword(String password) {
-        return new HostOptions(user, Optional.of(password), sshPort, shell, quirks, smallDisks, disks);
+        return new HostOptions(user, Optional.of(password), sshPort, shell, quirks, smallDisks, disks, traits);
     }
 
     public HostOptions withRootLogin() {
@@ -78,11 +82,11 @@ public record HostOptions(
     }
 
     public HostOptions withSshPort(int port) {
-        return new HostOptions(user, sudoPassword, port, shell, quirks, smallDisks, disks);
+        return new HostOptions(user, sudoPassword, port, shell, quirks, smallDisks, disks, traits);
     }
 
     public HostOptions withShell(String path) {
-        return new HostOptions(user, sudoPassword, sshPort, path, quirks, smallDisks, disks);
+        return new HostOptions(user, sudoPassword, sshPort, path, quirks, smallDisks, disks, traits);
     }
 
     public HostOptions withChattyBashrc() {
@@ -113,17 +117,24 @@ public record HostOptions(
     public HostOptions withSmallDisk(String path, long bytes) {
         List<SmallDisk> extended = new ArrayList<>(smallDisks);
         extended.add(new SmallDisk(path, bytes));
-        return new HostOptions(user, sudoPassword, sshPort, shell, quirks, extended, disks);
+        return new HostOptions(user, sudoPassword, sshPort, shell, quirks, extended, disks, traits);
     }
 
     public HostOptions withDisks(DiskFileSystem fileSystem) {
-        return new HostOptions(user, sudoPassword, sshPort, shell, quirks, smallDisks, Optional.of(fileSystem));
+        return new HostOptions(user, sudoPassword, sshPort, shell, quirks, smallDisks, Optional.of(fileSystem), traits);
+    }
+
+    public HostOptions withTraits(Collection<HostTrait> added) {
+        Set<HostTrait> extended = EnumSet.noneOf(HostTrait.class);
+        extended.addAll(traits);
+        extended.addAll(added);
+        return new HostOptions(user, sudoPassword, sshPort, shell, quirks, smallDisks, disks, extended);
     }
 
     private HostOptions with(Quirk quirk) {
         Set<Quirk> extended = EnumSet.of(quirk);
         extended.addAll(quirks);
-        return new HostOptions(user, sudoPassword, sshPort, shell, extended, smallDisks, disks);
+        return new HostOptions(user, sudoPassword, sshPort, shell, extended, smallDisks, disks, traits);
     }
 
     boolean has(Quirk quirk) {

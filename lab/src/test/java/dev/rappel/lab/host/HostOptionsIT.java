@@ -46,7 +46,8 @@ final class HostOptionsIT {
                                         .withNoexecTmp()),
                         new HostSpec("fish", plain.withShell("/usr/bin/fish").withChattyBashrc()),
                         new HostSpec("sh", plain.withShell("/bin/sh")),
-                        new HostSpec("hard", plain.withHardened())),
+                        new HostSpec("hard", plain.withHardened()),
+                        new HostSpec("traits", plain.withTraits(HostTrait.parse("all")))),
                 new Shown());
     }
 
@@ -140,6 +141,20 @@ final class HostOptionsIT {
         assertThat(host.ssh("TMOUT=; sh -c 'echo $TMOUT'").run().err()).contains("readonly");
         assertThat(out("hard", "sh -c 'echo $TMOUT'; bash -lc 'echo $TMOUT'")).isEqualTo("5\n5\n");
         assertThat(host.reset().because()).isEmpty();
+    }
+
+    @Test
+    void traits_restrict_logins_and_survive_a_reset() throws Exception {
+        assertThat(hosts.host("traits").reset().because()).isEmpty();
+
+        assertThat(out("traits", "umask; test -e /proc/1 || echo hidden; test -e ~ || echo homeless"))
+                .isEqualTo("0077\nhidden\nhomeless\n");
+        assertThat(out("traits", "sudo bash -c 'type -P awk cmp ss ip tar getent sed' || :"))
+                .isEqualTo("/bin/sed\n");
+        assertThat(out("traits", "findmnt -no OPTIONS /var")).contains("noexec");
+        assertThat(out("traits", "sudo sshd -T"))
+                .contains("disableforwarding yes", "maxsessions 2\n", "maxauthtries 4", "macs hmac-sha2-512\n");
+        assertThat(out("traits", "loginctl show-session")).contains("KillUserProcesses=yes");
     }
 
     private static String out(String host, String line) throws Exception {

@@ -6,7 +6,6 @@ import dev.rappel.e2e.etcd.TestRoll;
 import dev.rappel.e2e.etcd.TestSite;
 import dev.rappel.engine.platform.LocalCommand;
 import dev.rappel.lab.cluster.ClusterSpec;
-import dev.rappel.lab.host.HostOptions;
 import dev.rappel.testkit.LabName;
 import dev.rappel.testkit.LabTest;
 import java.nio.file.Path;
@@ -23,7 +22,7 @@ import org.junit.jupiter.api.Test;
 final class ResumeIT {
     @Test
     void finished_restarts_and_run_once_commands_are_not_repeated() throws Exception {
-        TestSite site = TestSite.up(LabName.of("resume"), 3, HostOptions.standard());
+        TestSite site = TestSite.up(LabName.of("resume"), 3, TestSite.variedHosts());
         try {
             TestRoll roll = site.cluster(ClusterSpec.of(3, TestSite.NEW));
             resumeMaintenance(roll);

@@ -12,7 +12,6 @@ import dev.rappel.lab.cluster.ClusterSpec;
 import dev.rappel.lab.cluster.KeyFormat;
 import dev.rappel.lab.cluster.LabMember;
 import dev.rappel.lab.cluster.TlsMode;
-import dev.rappel.lab.host.HostOptions;
 import dev.rappel.lab.load.LoadClient;
 import dev.rappel.lab.load.LoadReport;
 import dev.rappel.testkit.LabName;
@@ -28,7 +27,7 @@ import org.junit.jupiter.api.Test;
 final class DowngradeLearner37IT {
     @Test
     void a_learner_is_downgraded_with_the_voters_and_stays_a_learner() throws Exception {
-        TestSite site = TestSite.up(LabName.of("learner37"), 4, HostOptions.standard());
+        TestSite site = TestSite.up(LabName.of("learner37"), 4, TestSite.variedHosts());
         try {
             // The learner is the play's first host, through which the cluster is queried.
             TestRoll roll = site.cluster(ClusterSpec.of(3, OLD)
