@@ -55,7 +55,7 @@ final class PackageBoundariesTest {
                     + " MemberRebootArguments MemberRestartArguments MemberRestartModule MemberScripts MemberStart MemberTimeouts"
                     + " Occasion OptionConflicts OutageRestart PackagedBinary PeerConnections PeerHandshake PeerMemberList"
                     + " PeerReachability PeerUrlCheck PeerUrlUpdate ReleaseArchive ReleaseArchives"
-                    + " RestartGuard RestartNeed RollbackVersion StartCheck StartChecks"
+                    + " RestartGuard RestartNeed RollbackVersion StagingOptions StartCheck StartChecks"
                     + " StartFindings StartForecast Supervisor SystemdUnit TlsFiles UnreadableWalEntries V2KeysCheck"
                     + " VersionChangeCheck Waivers WalComparison");
 
