@@ -42,7 +42,8 @@
     <tags>smoke | shell &amp; !full</tags>
     <test.timeout>15m</test.timeout>
     <!-- Test JVMs are short-lived, so the optimizing compiler would only take CPU time from the tests. -->
-    <test.jvm>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:+EnableDynamicAgentLoading --enable-native-access=ALL-UNNAMED</test.jvm>
+    <test.jvm>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:+EnableDynamicAgentLoading --enable-native-access=ALL-UNNAMED ${test.agent}</test.jvm>
+    <test.agent/>
     <!-- The home of a unit test's JVM, which is also what its local runs lock. A test with state sets its own. -->
     <test.home>${project.build.directory}/home-$${surefire.forkNumber}</test.home>
     <!-- Hides the machine's Ansible. A test that needs one installs it, and clears RAPPEL_ANSIBLE_PATH. -->
@@ -686,6 +687,36 @@
         <test.timeout>3h</test.timeout>
         <lab.forks>1</lab.forks>
       </properties>
+    </profile>
+    <!-- What a module's tests cover of that module, in target/site/jacoco. Commands that they start are not measured. -->
+    <profile>
+      <id>coverage</id>
+      <properties>
+        <test.agent>@{jacoco.agent}</test.agent>
+      </properties>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.jacoco</groupId>
+            <artifactId>jacoco-maven-plugin</artifactId>
+            <version>0.8.14</version>
+            <executions>
+              <execution>
+                <goals>
+                  <goal>prepare-agent</goal>
+                  <goal>report</goal>
+                </goals>
+                <configuration>
+                  <propertyName>jacoco.agent</propertyName>
+                  <includes>
+                    <include>dev/rappel/**</include>
+                  </includes>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
     </profile>
     <!-- The formatter runs inside Maven's own JVM and needs 25 there; ./mvnw ensures that. -->
     <profile>
