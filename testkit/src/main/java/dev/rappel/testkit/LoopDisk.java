@@ -30,7 +30,9 @@ public final class LoopDisk {
         LoopDisk disk = new LoopDisk(directory);
         LocalCommand.Result mounted =
                 disk.shell("mkdir \"$1\"; " + FORMAT + "; " + MOUNT).run();
-        assumeTrue(mounted.ok(), "skipped: cannot mount a loop device: " + mounted.err());
+        assumeTrue(
+                mounted.ok(),
+                "cannot mount a loop device: " + mounted.err().strip().replace('\n', ' '));
         return disk;
     }
 
