@@ -120,7 +120,8 @@ final class CreateIT {
     }
 
     @Test
-    void the_other_playbooks_need_no_connection_variables() throws Exception {
+    void a_created_cluster_is_downgraded_tuned_renewed_repaired_restored_and_moved_without_variables()
+            throws Exception {
         TestRoll roll = withCertificates(3);
         ClusterUrls urls = new ClusterUrls(roll);
         run(roll, 0, CREATE, "-e", "etcd_archive=" + site.release(TestSite.OLD).archive());
@@ -128,7 +129,14 @@ final class CreateIT {
         run(roll, 0, Command.PLAYBOOKS.resolve(TestRoll.DOWN));
         roll.assertAllOn(TestSite.NEW.toString());
         run(roll, 0, shipped("etcd-tune"), "-e", "{etcd_options: {snapshot-count: 5000}}");
+        renewWhileOneMemberIsDown(roll, urls);
+        run(roll, 0, shipped("etcd-backup"), "-e", "etcd_backups=hourly");
+        replaceWipedMember(roll, urls);
+        restoreWipedCluster(roll, urls);
+        moveMemberToNewHost(roll, urls);
+    }
 
+    private static void renewWhileOneMemberIsDown(TestRoll roll, ClusterUrls urls) throws Exception {
         String renewAll = "{etcd_certificate_warning: 800d, etcd_certificate_validity: 900d}";
         assertThat(run(roll, 0, ISSUE, "-e", renewAll)).contains("expires");
         exec(roll, "etcd3", "systemctl stop etcd");
@@ -138,14 +146,17 @@ final class CreateIT {
         assertThat(exec(roll, "etcd2", "cat /etc/etcd/pki/peer.pem"))
                 .isEqualTo(Files.readString(urls.certificates().resolve("etcd2/peer.pem"))
                         .strip());
+    }
 
-        run(roll, 0, shipped("etcd-backup"), "-e", "etcd_backups=hourly");
+    private static void replaceWipedMember(TestRoll roll, ClusterUrls urls) throws Exception {
         exec(roll, "etcd3", RecoveryIT.DESTROY);
         assertThat(run(roll, BLOCKED, CREATE)).contains("etcd-replace-member.yml");
         run(roll, 0, shipped("etcd-replace-member"), "-e", "etcd_remove=etcd3");
         run(roll, 0, shipped("etcd-replace-member"));
         urls.assertPeersAt("https", 0);
+    }
 
+    private static void restoreWipedCluster(TestRoll roll, ClusterUrls urls) throws Exception {
         for (String host : roll.hosts()) {
             exec(roll, host, "systemctl kill -s KILL etcd; systemctl stop etcd; rm -rf /var/lib/etcd/member");
         }
@@ -163,7 +174,9 @@ final class CreateIT {
             run(roll, 0, shipped("etcd-restore"), "-e", "etcd_snapshot=" + snapshot);
         }
         assertThat(urls.etcdctl("etcd3", "get k --print-value-only")).isEqualTo("kept");
+    }
 
+    private static void moveMemberToNewHost(TestRoll roll, ClusterUrls urls) throws Exception {
         TestRoll moved = roll.withInventoryOf("etcd1", "etcd2", "etcd3", "etcd4");
         run(moved, 0, ISSUE);
         assertThat(run(moved, BLOCKED, CREATE)).contains("etcd-replace-member.yml");
