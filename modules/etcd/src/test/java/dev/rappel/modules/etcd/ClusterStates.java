@@ -34,21 +34,15 @@ public final class ClusterStates {
     }
 
     public static MemberStatus status(long id, long leader) {
-        return new MemberStatus(
-                id,
-                CLUSTER,
-                "3.7.1",
-                leader,
-                2,
-                100,
-                100,
-                50,
-                1 << 20,
-                1 << 19,
-                false,
-                List.of(),
-                Optional.of("3.7.0"),
-                Optional.of(new MemberStatus.Downgrade(false, "")));
+        return StatusBuilder.member(id)
+                .cluster(CLUSTER)
+                .version("3.7.1")
+                .leader(leader)
+                .dbSize(1 << 20)
+                .dbInUse(1 << 19)
+                .storage(Optional.of("3.7.0"))
+                .downgrade(Optional.of(new MemberStatus.Downgrade(false, "")))
+                .build();
     }
 
     public static MemberReport.Answered withList(MemberReport.Answered a, List<ListedMember> listed) {

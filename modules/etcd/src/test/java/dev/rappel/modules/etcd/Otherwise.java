@@ -29,39 +29,15 @@ public final class Otherwise {
 
     /** Leading a cluster of its own. */
     public static MemberStatus alone(MemberStatus s) {
-        return new MemberStatus(
-                s.id(),
-                s.cluster() + 1,
-                s.version(),
-                s.id(),
-                s.raftTerm(),
-                s.raftIndex(),
-                s.raftApplied(),
-                s.revision(),
-                s.dbSize(),
-                s.dbInUse(),
-                false,
-                s.errors(),
-                s.storage(),
-                s.downgrade());
+        return StatusBuilder.from(s)
+                .cluster(s.cluster() + 1)
+                .leader(s.id())
+                .learner(false)
+                .build();
     }
 
     /** Following another leader, 0 for none, or as a learner. */
     public static MemberStatus status(MemberStatus s, long leader, boolean learner) {
-        return new MemberStatus(
-                s.id(),
-                s.cluster(),
-                s.version(),
-                leader,
-                s.raftTerm(),
-                s.raftIndex(),
-                s.raftApplied(),
-                s.revision(),
-                s.dbSize(),
-                s.dbInUse(),
-                learner,
-                s.errors(),
-                s.storage(),
-                s.downgrade());
+        return StatusBuilder.from(s).leader(leader).learner(learner).build();
     }
 }

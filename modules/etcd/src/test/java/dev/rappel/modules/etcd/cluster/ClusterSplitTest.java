@@ -3,6 +3,7 @@ package dev.rappel.modules.etcd.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rappel.modules.etcd.ClusterStates;
+import dev.rappel.modules.etcd.StatusBuilder;
 import dev.rappel.modules.etcd.rpc.ListedMember;
 import dev.rappel.modules.etcd.rpc.MemberAlarm;
 import dev.rappel.modules.etcd.rpc.MemberStatus;
@@ -192,21 +193,11 @@ final class ClusterSplitTest {
                     .findFirst()
                     .orElseThrow()
                     .id();
-            MemberStatus status = new MemberStatus(
-                    id,
-                    cluster,
-                    "3.6.14",
-                    id,
-                    2,
-                    1,
-                    1,
-                    revision,
-                    1,
-                    1,
-                    false,
-                    List.of(),
-                    Optional.empty(),
-                    Optional.empty());
+            MemberStatus status = StatusBuilder.member(id)
+                    .cluster(cluster)
+                    .leader(id)
+                    .revision(revision)
+                    .build();
             reports.add(new MemberReport.Answered("h" + n, status, "3.6.0", members, List.of(), Optional.empty()));
         }
     }

@@ -2,8 +2,8 @@ package dev.rappel.modules.etcd.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.rappel.modules.etcd.StatusBuilder;
 import dev.rappel.modules.etcd.rpc.ListedMember;
-import dev.rappel.modules.etcd.rpc.MemberStatus;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -42,21 +42,11 @@ final class DefaultMembersTest {
     private static MemberReport single(String host, long id, String peerUrl, long revision) {
         return new MemberReport.Answered(
                 host,
-                new MemberStatus(
-                        id,
-                        id,
-                        "3.6.14",
-                        id,
-                        2,
-                        4,
-                        4,
-                        revision,
-                        1,
-                        1,
-                        false,
-                        List.of(),
-                        Optional.empty(),
-                        Optional.empty()),
+                StatusBuilder.member(id)
+                        .cluster(id)
+                        .leader(id)
+                        .revision(revision)
+                        .build(),
                 "3.6.0",
                 List.of(new ListedMember(id, host, List.of(peerUrl), List.of(), false)),
                 List.of(),

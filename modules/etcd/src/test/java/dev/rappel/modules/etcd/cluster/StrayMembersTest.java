@@ -2,6 +2,7 @@ package dev.rappel.modules.etcd.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.rappel.modules.etcd.StatusBuilder;
 import dev.rappel.modules.etcd.rpc.ListedMember;
 import dev.rappel.modules.etcd.rpc.MemberStatus;
 import java.util.List;
@@ -48,21 +49,11 @@ final class StrayMembersTest {
     }
 
     private static MemberReport answer(long id, long cluster, List<ListedMember> members) {
-        MemberStatus status = new MemberStatus(
-                id,
-                cluster,
-                "3.6.14",
-                members.getLast().id(),
-                2,
-                10,
-                10,
-                5,
-                1000,
-                1000,
-                false,
-                List.of(),
-                Optional.empty(),
-                Optional.empty());
+        MemberStatus status = StatusBuilder.member(id)
+                .cluster(cluster)
+                .leader(members.getLast().id())
+                .revision(5)
+                .build();
         return new MemberReport.Answered("h" + id, status, "3.6.0", members, List.of(), Optional.empty());
     }
 }

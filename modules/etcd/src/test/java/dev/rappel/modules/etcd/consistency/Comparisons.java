@@ -2,6 +2,7 @@ package dev.rappel.modules.etcd.consistency;
 
 import dev.rappel.modules.etcd.ClusterStates;
 import dev.rappel.modules.etcd.Otherwise;
+import dev.rappel.modules.etcd.StatusBuilder;
 import dev.rappel.modules.etcd.cluster.ClusterState;
 import dev.rappel.modules.etcd.cluster.MemberReport;
 import dev.rappel.modules.etcd.rpc.DataHash;
@@ -12,7 +13,6 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.SequencedMap;
 
 /** Builds comparisons of clusters whose member N runs on host hN. */
@@ -63,20 +63,11 @@ public final class Comparisons {
     }
 
     static MemberStatus status(long revision, long applied, long committed) {
-        return new MemberStatus(
-                1,
-                ClusterStates.CLUSTER,
-                "3.7.1",
-                1,
-                2,
-                committed,
-                applied,
-                revision,
-                0,
-                0,
-                false,
-                List.of(),
-                Optional.empty(),
-                Optional.empty());
+        return StatusBuilder.member(1)
+                .version("3.7.1")
+                .raftIndex(committed)
+                .raftApplied(applied)
+                .revision(revision)
+                .build();
     }
 }

@@ -1,6 +1,7 @@
 package dev.rappel.modules.etcd.diagnosis;
 
 import dev.rappel.engine.text.Failure;
+import dev.rappel.modules.etcd.StatusBuilder;
 import dev.rappel.modules.etcd.cluster.ClusterState;
 import dev.rappel.modules.etcd.cluster.MemberReason;
 import dev.rappel.modules.etcd.cluster.MemberReport;
@@ -9,7 +10,6 @@ import dev.rappel.modules.etcd.host.member.HostProblem;
 import dev.rappel.modules.etcd.host.start.StartCheck;
 import dev.rappel.modules.etcd.host.start.StartFindings;
 import dev.rappel.modules.etcd.rpc.ListedMember;
-import dev.rappel.modules.etcd.rpc.MemberStatus;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -109,21 +109,11 @@ final class TestEvidence {
             case UP ->
                 new MemberReport.Answered(
                         "h" + id,
-                        new MemberStatus(
-                                id,
-                                0xabc,
-                                "3.6.14",
-                                hasQuorum() ? hosts.indexOf(Host.UP) + 1 : 0,
-                                2,
-                                9,
-                                9,
-                                REVISION,
-                                1,
-                                1,
-                                false,
-                                List.of(),
-                                Optional.empty(),
-                                Optional.empty()),
+                        StatusBuilder.member(id)
+                                .cluster(0xabc)
+                                .leader(hasQuorum() ? hosts.indexOf(Host.UP) + 1 : 0)
+                                .revision(REVISION)
+                                .build(),
                         "3.6.0",
                         hasQuorum() ? members : List.of(),
                         List.of(),

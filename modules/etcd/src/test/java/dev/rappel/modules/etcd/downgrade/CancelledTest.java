@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rappel.engine.module.Change;
 import dev.rappel.engine.module.ModuleCall;
+import dev.rappel.modules.etcd.StatusBuilder;
 import dev.rappel.modules.etcd.cluster.ClusterState;
 import dev.rappel.modules.etcd.cluster.MemberAccess;
 import dev.rappel.modules.etcd.cluster.MemberReason;
@@ -63,8 +64,11 @@ final class CancelledTest {
     }
 
     private static MemberReport quiet(int number) {
-        MemberStatus status = new MemberStatus(
-                number, 99, "3.5.33", 3, 2, 100, 100, 50, 1, 1, false, List.of(), Optional.empty(), Optional.empty());
+        MemberStatus status = StatusBuilder.member(number)
+                .cluster(99)
+                .version("3.5.33")
+                .leader(3)
+                .build();
         return new MemberReport.Answered("h" + number, status, "3.5.0", MEMBERS, List.of(), Optional.empty());
     }
 
@@ -87,21 +91,13 @@ final class CancelledTest {
     }
 
     static MemberReport enabled(int number, String version) {
-        MemberStatus status = new MemberStatus(
-                number,
-                99,
-                version,
-                3,
-                2,
-                100,
-                100,
-                50,
-                1,
-                1,
-                false,
-                List.of(),
-                Optional.of("3.6.0"),
-                Optional.of(new MemberStatus.Downgrade(true, "3.6.0")));
+        MemberStatus status = StatusBuilder.member(number)
+                .cluster(99)
+                .version(version)
+                .leader(3)
+                .storage(Optional.of("3.6.0"))
+                .downgrade(Optional.of(new MemberStatus.Downgrade(true, "3.6.0")))
+                .build();
         return new MemberReport.Answered("h" + number, status, "3.6.0", MEMBERS, List.of(), Optional.empty());
     }
 }

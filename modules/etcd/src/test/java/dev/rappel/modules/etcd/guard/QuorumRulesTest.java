@@ -5,12 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.rappel.engine.module.GuardVerdict;
 import dev.rappel.engine.module.ServiceMember;
 import dev.rappel.modules.etcd.Otherwise;
+import dev.rappel.modules.etcd.StatusBuilder;
 import dev.rappel.modules.etcd.cluster.ClusterState;
 import dev.rappel.modules.etcd.cluster.MemberReport;
 import dev.rappel.modules.etcd.cluster.QuorumRules;
 import dev.rappel.modules.etcd.rpc.ListedMember;
 import dev.rappel.modules.etcd.rpc.MemberAlarm;
-import dev.rappel.modules.etcd.rpc.MemberStatus;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -37,21 +37,11 @@ final class QuorumRulesTest {
                 IntStream.rangeClosed(1, healthy)
                         .<MemberReport>mapToObj(id -> new MemberReport.Answered(
                                 "h" + id,
-                                new MemberStatus(
-                                        id,
-                                        9,
-                                        "3.6.14",
-                                        Math.min(2, voters),
-                                        1,
-                                        1,
-                                        1,
-                                        1,
-                                        1,
-                                        1,
-                                        false,
-                                        List.of(),
-                                        Optional.empty(),
-                                        Optional.empty()),
+                                StatusBuilder.member(id)
+                                        .cluster(9)
+                                        .leader(Math.min(2, voters))
+                                        .revision(1)
+                                        .build(),
                                 "3.6.0",
                                 listed,
                                 List.of(),

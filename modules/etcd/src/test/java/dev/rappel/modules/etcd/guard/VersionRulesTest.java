@@ -7,6 +7,7 @@ import dev.rappel.engine.module.GuardVerdict;
 import dev.rappel.engine.secret.KnownSecrets;
 import dev.rappel.engine.value.Value;
 import dev.rappel.engine.value.VersionNumber;
+import dev.rappel.modules.etcd.StatusBuilder;
 import dev.rappel.modules.etcd.cluster.ClusterState;
 import dev.rappel.modules.etcd.cluster.MemberReport;
 import dev.rappel.modules.etcd.rpc.ListedMember;
@@ -133,21 +134,12 @@ final class VersionRulesTest {
         List<MemberReport> reports = new ArrayList<>();
         for (String version : versions) {
             int id = reports.size() + 1;
-            MemberStatus status = new MemberStatus(
-                    id,
-                    7,
-                    version,
-                    1,
-                    2,
-                    9,
-                    9,
-                    1,
-                    1,
-                    1,
-                    false,
-                    List.of(),
-                    Optional.empty(),
-                    Optional.of(new MemberStatus.Downgrade(downgrading, "")));
+            MemberStatus status = StatusBuilder.member(id)
+                    .cluster(7)
+                    .version(version)
+                    .revision(1)
+                    .downgrade(Optional.of(new MemberStatus.Downgrade(downgrading, "")))
+                    .build();
             reports.add(
                     new MemberReport.Answered("m" + id, status, clusterVersion, listed, List.of(), Optional.empty()));
         }

@@ -7,6 +7,7 @@ import dev.rappel.engine.module.Act;
 import dev.rappel.engine.module.Change;
 import dev.rappel.engine.module.ModuleCall;
 import dev.rappel.engine.text.Failure;
+import dev.rappel.modules.etcd.StatusBuilder;
 import dev.rappel.modules.etcd.cluster.ClusterState;
 import dev.rappel.modules.etcd.cluster.MemberAccess;
 import dev.rappel.modules.etcd.cluster.MemberReason;
@@ -167,7 +168,6 @@ final class LostMemberSearchTest {
     }
 
     static MemberStatus status(long id, String version) {
-        return new MemberStatus(
-                id, 99, version, 1, 2, 10, 10, 5, 1000, 1000, false, List.of(), Optional.empty(), Optional.empty());
+        return StatusBuilder.member(id).cluster(99).version(version).revision(5).build();
     }
 }

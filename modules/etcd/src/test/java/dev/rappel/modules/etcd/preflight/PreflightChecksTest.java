@@ -3,6 +3,7 @@ package dev.rappel.modules.etcd.preflight;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rappel.engine.value.VersionNumber;
+import dev.rappel.modules.etcd.StatusBuilder;
 import dev.rappel.modules.etcd.auth.KeptAuthentication;
 import dev.rappel.modules.etcd.cluster.ClusterProblem;
 import dev.rappel.modules.etcd.cluster.ClusterState;
@@ -436,21 +437,18 @@ final class PreflightChecksTest {
     }
 
     private MemberStatus status(int id) {
-        return new MemberStatus(
-                id,
-                9,
-                versions.get(id - 1),
-                1,
-                4,
-                10,
-                10,
-                7,
-                1 << 20,
-                1 << 20,
-                learner && id == 3,
-                List.of(),
-                Optional.empty(),
-                downgrade);
+        return StatusBuilder.member(id)
+                .cluster(9)
+                .version(versions.get(id - 1))
+                .raftTerm(4)
+                .raftIndex(10)
+                .raftApplied(10)
+                .revision(7)
+                .dbSize(1 << 20)
+                .dbInUse(1 << 20)
+                .learner(learner && id == 3)
+                .downgrade(downgrade)
+                .build();
     }
 
     private Member member() {

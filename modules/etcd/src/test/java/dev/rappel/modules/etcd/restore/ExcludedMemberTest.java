@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.module.PortReason;
 import dev.rappel.engine.text.Failure;
+import dev.rappel.modules.etcd.StatusBuilder;
 import dev.rappel.modules.etcd.cluster.InitialCluster;
 import dev.rappel.modules.etcd.cluster.MemberAccess;
 import dev.rappel.modules.etcd.restore.ExcludedMemberProbe.Finding;
@@ -109,8 +110,8 @@ final class ExcludedMemberTest {
     }
 
     static ExcludedMemberProbe serving(ExcludedMember member, long cluster, String lists) {
-        MemberStatus status = new MemberStatus(
-                1, cluster, "3.6.14", 1, 2, 9, 9, 9, 0, 0, false, List.of(), Optional.empty(), Optional.empty());
+        MemberStatus status =
+                StatusBuilder.member(1).cluster(cluster).revision(9).build();
         return new ExcludedMemberProbe(member, Finding.SERVES, Optional.of(status), List.of(listed(lists)), "");
     }
 

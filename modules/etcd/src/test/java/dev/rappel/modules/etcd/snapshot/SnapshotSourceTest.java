@@ -7,13 +7,13 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import dev.rappel.engine.text.Failure;
 import dev.rappel.modules.etcd.ClusterStates;
+import dev.rappel.modules.etcd.StatusBuilder;
 import dev.rappel.modules.etcd.cluster.ClusterState;
 import dev.rappel.modules.etcd.cluster.MemberReason;
 import dev.rappel.modules.etcd.cluster.MemberReport;
 import dev.rappel.modules.etcd.rpc.MemberStatus;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 final class SnapshotSourceTest {
@@ -64,8 +64,12 @@ final class SnapshotSourceTest {
 
     @Test
     void one_snapshot_cannot_stand_for_two_clusters() {
-        MemberStatus foreign = new MemberStatus(
-                2, 7, "3.7.1", 2, 2, 9, 9, 9, 0, 0, false, List.of(), Optional.empty(), Optional.empty());
+        MemberStatus foreign = StatusBuilder.member(2)
+                .cluster(7)
+                .version("3.7.1")
+                .leader(2)
+                .revision(9)
+                .build();
         List<MemberReport.Answered> members = cluster(2, 1).answered();
         assertThat(refusal(members.getFirst(), members.getLast().with(foreign)).help())
                 .contains("--each");

@@ -2,8 +2,8 @@ package dev.rappel.modules.etcd.space;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.rappel.modules.etcd.StatusBuilder;
 import dev.rappel.modules.etcd.rpc.MemberStatus;
-import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
@@ -11,21 +11,13 @@ final class DatabaseUsageTest {
     private static final long MB = 1_000_000;
 
     private static Optional<DatabaseUsage> usage(long size, long inUse, String quota, long compacted) {
-        MemberStatus status = new MemberStatus(
-                0xab,
-                1,
-                "3.5.36",
-                1,
-                1,
-                1,
-                1,
-                37,
-                size * MB,
-                inUse * MB,
-                false,
-                List.of(),
-                Optional.empty(),
-                Optional.empty());
+        MemberStatus status = StatusBuilder.member(0xab)
+                .cluster(1)
+                .version("3.5.36")
+                .revision(37)
+                .dbSize(size * MB)
+                .dbInUse(inUse * MB)
+                .build();
         return DatabaseUsage.of(
                 "etcd1",
                 status,

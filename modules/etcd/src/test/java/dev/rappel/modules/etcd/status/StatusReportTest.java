@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.rappel.engine.module.DeclaredOutput;
 import dev.rappel.engine.module.ModuleCall;
 import dev.rappel.engine.value.Value;
+import dev.rappel.modules.etcd.StatusBuilder;
 import dev.rappel.modules.etcd.cluster.CertificateExpiryCheck;
 import dev.rappel.modules.etcd.cluster.ClusterProblem;
 import dev.rappel.modules.etcd.cluster.ClusterState;
@@ -60,21 +61,18 @@ final class StatusReportTest {
     }
 
     private void answers(String host, int id, String version, long applied) {
-        MemberStatus status = new MemberStatus(
-                id,
-                clusterId,
-                version,
-                leader,
-                2,
-                applied,
-                applied,
-                7,
-                dbSize,
-                80_000_000,
-                id == 4,
-                List.of(),
-                Optional.empty(),
-                downgrade);
+        MemberStatus status = StatusBuilder.member(id)
+                .cluster(clusterId)
+                .version(version)
+                .leader(leader)
+                .raftIndex(applied)
+                .raftApplied(applied)
+                .revision(7)
+                .dbSize(dbSize)
+                .dbInUse(80_000_000)
+                .learner(id == 4)
+                .downgrade(downgrade)
+                .build();
         reports.add(new MemberReport.Answered(host, status, "3.6.0", listed, alarms, readFailure));
     }
 

@@ -8,13 +8,13 @@ import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.module.PortReason;
 import dev.rappel.engine.platform.PemReader;
 import dev.rappel.engine.text.Failure;
+import dev.rappel.modules.etcd.StatusBuilder;
 import dev.rappel.modules.etcd.cluster.ClusterProblem;
 import dev.rappel.modules.etcd.cluster.ClusterState;
 import dev.rappel.modules.etcd.cluster.MemberAccess;
 import dev.rappel.modules.etcd.cluster.MemberReport;
 import dev.rappel.modules.etcd.host.TestCertificate;
 import dev.rappel.modules.etcd.rpc.ListedMember;
-import dev.rappel.modules.etcd.rpc.MemberStatus;
 import dev.rappel.testkit.VirtualTimeHost;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -181,21 +181,10 @@ final class PeerConnectionsTest {
                         .limit(answering)
                         .<MemberReport>map(member -> new MemberReport.Answered(
                                 member.name(),
-                                new MemberStatus(
-                                        member.id(),
-                                        9,
-                                        "3.6.14",
-                                        1,
-                                        1,
-                                        1,
-                                        1,
-                                        1,
-                                        1,
-                                        1,
-                                        false,
-                                        List.of(),
-                                        Optional.empty(),
-                                        Optional.empty()),
+                                StatusBuilder.member(member.id())
+                                        .cluster(9)
+                                        .revision(1)
+                                        .build(),
                                 "3.6.0",
                                 members,
                                 List.of(),

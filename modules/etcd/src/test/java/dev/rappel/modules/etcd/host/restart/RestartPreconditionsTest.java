@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rappel.engine.module.GuardVerdict;
 import dev.rappel.modules.etcd.Otherwise;
+import dev.rappel.modules.etcd.StatusBuilder;
 import dev.rappel.modules.etcd.cluster.ClusterProblem;
 import dev.rappel.modules.etcd.cluster.ClusterState;
 import dev.rappel.modules.etcd.cluster.MemberReason;
@@ -78,21 +79,12 @@ final class RestartPreconditionsTest {
         MemberStatus own = third.status();
         both.add(new MemberReport.Answered(
                 third.host(),
-                new MemberStatus(
-                        99,
-                        CLUSTER + 1,
-                        own.version(),
-                        99,
-                        own.raftTerm(),
-                        own.raftIndex(),
-                        own.raftApplied(),
-                        own.revision(),
-                        own.dbSize(),
-                        own.dbInUse(),
-                        false,
-                        List.of(),
-                        own.storage(),
-                        own.downgrade()),
+                StatusBuilder.from(own)
+                        .id(99)
+                        .cluster(CLUSTER + 1)
+                        .leader(99)
+                        .learner(false)
+                        .build(),
                 third.clusterVersion(),
                 List.of(),
                 List.of(),

@@ -8,6 +8,7 @@ import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.value.Value;
 import dev.rappel.modules.ScriptFactory;
 import dev.rappel.modules.etcd.EtcdModules;
+import dev.rappel.modules.etcd.StatusBuilder;
 import dev.rappel.modules.etcd.cluster.ClusterQuery;
 import dev.rappel.modules.etcd.cluster.MemberReport;
 import dev.rappel.modules.etcd.database.TestDatabase;
@@ -262,21 +263,11 @@ final class FakeMemberHost extends VirtualTimeHost {
                 .mapToObj(id -> new ListedMember(
                         id, "m" + id, List.of("http://m" + id + ":2380"), List.of("http://m" + id + ":2379"), false))
                 .toList();
-        MemberStatus status = new MemberStatus(
-                1,
-                9,
-                running,
-                hasQuorum ? 1 : 0,
-                2,
-                100,
-                100,
-                50,
-                1,
-                1,
-                false,
-                List.of(),
-                Optional.empty(),
-                Optional.empty());
+        MemberStatus status = StatusBuilder.member(1)
+                .cluster(9)
+                .version(running)
+                .leader(hasQuorum ? 1 : 0)
+                .build();
         return (T) new MemberReport.Answered(name(), status, running, listed, alarms, Optional.empty());
     }
 
