@@ -4,14 +4,11 @@ import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpHandler;
 import com.sun.net.httpserver.HttpsConfigurator;
 import com.sun.net.httpserver.HttpsServer;
-import dev.rappel.engine.platform.PemReader;
 import dev.rappel.engine.text.Failure;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.security.GeneralSecurityException;
-import java.security.KeyStore;
-import java.security.cert.Certificate;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -19,7 +16,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
-import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
 
 /** An HTTPS server on 127.0.0.1 that records its requests. Unknown paths get a 404. */
@@ -34,17 +30,7 @@ public final class LoopbackHttpsServer implements AutoCloseable {
 
     /** Starts the server with a certificate and its key, both in PEM. */
     public LoopbackHttpsServer(String certificate, String key) throws IOException, GeneralSecurityException, Failure {
-        KeyStore store = KeyStore.getInstance("JKS");
-        store.load(null, new char[0]);
-        store.setKeyEntry(
-                "server",
-                new PemReader("key", key).privateKey(),
-                new char[0],
-                new PemReader("certificate", certificate).certificates().toArray(Certificate[]::new));
-        KeyManagerFactory keys = KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
-        keys.init(store, new char[0]);
-        SSLContext tls = SSLContext.getInstance("TLS");
-        tls.init(keys.getKeyManagers(), null, null);
+        SSLContext tls = new TestCa.Identity(certificate, key).serverContext();
         server = HttpsServer.create(new InetSocketAddress(InetAddress.ofLiteral("127.0.0.1"), 0), 0);
         server.setHttpsConfigurator(new HttpsConfigurator(tls));
         server.setExecutor(threads);

@@ -1,28 +1,17 @@
 package dev.rappel.lab.load;
 
+import dev.rappel.testkit.TestCa;
 import java.io.IOException;
 import java.io.Writer;
-import java.math.BigInteger;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.GeneralSecurityException;
 import java.security.KeyPair;
 import java.security.KeyPairGenerator;
 import java.security.PrivateKey;
 import java.security.interfaces.ECPrivateKey;
 import java.time.Duration;
-import java.time.Instant;
-import java.util.Date;
-import javax.security.auth.x500.X500Principal;
 import org.bouncycastle.asn1.sec.SECObjectIdentifiers;
-import org.bouncycastle.asn1.x509.BasicConstraints;
-import org.bouncycastle.asn1.x509.Extension;
-import org.bouncycastle.asn1.x509.GeneralName;
-import org.bouncycastle.asn1.x509.GeneralNames;
-import org.bouncycastle.cert.jcajce.JcaX509v3CertificateBuilder;
 import org.bouncycastle.openssl.jcajce.JcaPEMWriter;
-import org.bouncycastle.operator.OperatorCreationException;
-import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
 import org.bouncycastle.util.io.pem.PemObject;
 
 /** A certificate authority and what it signed, as PEM files, with keys in the older forms. */
@@ -36,11 +25,10 @@ record TestCertificates(
     /**
      * @param algorithm RSA gives keys as PKCS#1, EC as SEC1
      */
-    static TestCertificates make(Path directory, String algorithm)
-            throws GeneralSecurityException, IOException, OperatorCreationException {
+    static TestCertificates make(Path directory, String algorithm) throws Exception {
         KeyPairGenerator keys = KeyPairGenerator.getInstance(algorithm);
         keys.initialize(algorithm.equals("RSA") ? 2048 : 256);
-        KeyPair authority = keys.generateKeyPair();
+        TestCa ca = new TestCa("ca", keys.generateKeyPair());
         var made = new TestCertificates(
                 directory.resolve("ca.crt"),
                 directory.resolve("server.crt"),
@@ -48,39 +36,21 @@ record TestCertificates(
                 directory.resolve("client.crt"),
                 directory.resolve("client.key"),
                 directory.resolve("client-pkcs8.key"));
-        certificate(made.ca, "ca", authority, "ca", authority);
+        Files.writeString(made.ca, ca.certificate());
         KeyPair server = keys.generateKeyPair();
-        certificate(made.serverCertificate, "server", server, "ca", authority);
+        Files.writeString(
+                made.serverCertificate,
+                ca.issue("127.0.0.1", server, Duration.ofDays(1)).certificate());
         oldKey(made.serverKey, server.getPrivate());
         KeyPair client = keys.generateKeyPair();
-        certificate(made.clientCertificate, "client", client, "ca", authority);
+        Files.writeString(
+                made.clientCertificate,
+                ca.issue("127.0.0.1", client, Duration.ofDays(1)).certificate());
         oldKey(made.clientKey, client.getPrivate());
         try (var pem = new JcaPEMWriter(writer(made.clientKeyPkcs8))) {
             pem.writeObject(new PemObject("PRIVATE KEY", client.getPrivate().getEncoded()));
         }
         return made;
-    }
-
-    private static void certificate(Path file, String name, KeyPair keys, String signerName, KeyPair signer)
-            throws IOException, OperatorCreationException {
-        Instant now = Instant.now();
-        var builder = new JcaX509v3CertificateBuilder(
-                new X500Principal("CN=" + signerName),
-                BigInteger.valueOf(System.nanoTime()),
-                Date.from(now.minus(Duration.ofHours(1))),
-                Date.from(now.plus(Duration.ofDays(1))),
-                new X500Principal("CN=" + name),
-                keys.getPublic());
-        builder.addExtension(Extension.basicConstraints, true, new BasicConstraints(keys.equals(signer)));
-        builder.addExtension(
-                Extension.subjectAlternativeName,
-                false,
-                new GeneralNames(new GeneralName(GeneralName.iPAddress, "127.0.0.1")));
-        String scheme = signer.getPrivate().getAlgorithm().equals("RSA") ? "SHA256withRSA" : "SHA256withECDSA";
-        var signed = builder.build(new JcaContentSignerBuilder(scheme).build(signer.getPrivate()));
-        try (var pem = new JcaPEMWriter(writer(file))) {
-            pem.writeObject(signed);
-        }
     }
 
     /** As cfssl and older openssl commands write it, the curve's parameters in front included. */

@@ -4,19 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rappel.modules.tls.TlsSettings;
 import dev.rappel.testkit.LocalHost;
-import java.math.BigInteger;
+import dev.rappel.testkit.TestCa;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.KeyPair;
-import java.security.KeyPairGenerator;
-import java.time.Instant;
-import java.util.Date;
+import java.time.Duration;
 import java.util.Map;
-import javax.security.auth.x500.X500Principal;
-import org.bouncycastle.cert.jcajce.JcaX509v3CertificateBuilder;
-import org.bouncycastle.openssl.jcajce.JcaPEMWriter;
-import org.bouncycastle.openssl.jcajce.JcaPKCS8Generator;
-import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -32,14 +24,8 @@ final class ProbeTlsTest {
     }
 
     private void writeCertificate() throws Exception {
-        KeyPair keys = KeyPairGenerator.getInstance("EC").generateKeyPair();
-        X500Principal name = new X500Principal("CN=client");
-        Date date = Date.from(Instant.EPOCH);
-        try (JcaPEMWriter pem = new JcaPEMWriter(Files.newBufferedWriter(file))) {
-            pem.writeObject(new JcaX509v3CertificateBuilder(name, BigInteger.ONE, date, date, name, keys.getPublic())
-                    .build(new JcaContentSignerBuilder("SHA256withECDSA").build(keys.getPrivate())));
-            pem.writeObject(new JcaPKCS8Generator(keys.getPrivate(), null));
-        }
+        TestCa.Identity client = TestCa.selfSigned("client", Duration.ofDays(1));
+        Files.writeString(file, client.certificate() + client.key());
     }
 
     @Test

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rappel.engine.platform.PemReader;
 import dev.rappel.modules.tls.CertificateChainCheck;
+import dev.rappel.testkit.TestCa;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.util.List;
@@ -11,8 +12,8 @@ import org.bouncycastle.asn1.x509.KeyPurposeId;
 import org.junit.jupiter.api.Test;
 
 final class CertificateChainCheckTest {
-    private final TestAuthority root = new TestAuthority("root");
-    private final TestAuthority middle = new TestAuthority("middle");
+    private final TestCa root = new TestCa("root");
+    private final TestCa middle = new TestCa("middle");
     private final String issued = middle.certificate(root);
     private final String leaf = middle.issue("h1", Duration.ofDays(9), KeyPurposeId.id_kp_serverAuth)
             .certificate();
@@ -29,7 +30,7 @@ final class CertificateChainCheckTest {
 
     @Test
     void ignores_unrelated_entries_in_the_file() throws Exception {
-        String other = new TestAuthority("other").certificate();
+        String other = new TestCa("other").certificate();
         assertThat(CertificateChainCheck.of(read(leaf + other + issued), read(other + root.certificate())))
                 .isTrue();
         assertThat(CertificateChainCheck.of(read(leaf + other + issued), read(other)))

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rappel.engine.text.Failure;
 import dev.rappel.modules.etcd.host.TestMember;
+import dev.rappel.testkit.TestCa;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -20,13 +21,13 @@ final class KubernetesAccessCheckTest {
     Path directory;
 
     private final LinkedHashMap<String, HostFile> files = new LinkedHashMap<>();
-    private TestAuthority old;
-    private TestAuthority next;
+    private TestCa old;
+    private TestCa next;
 
     @BeforeEach
     void create() throws Exception {
-        old = new TestAuthority("old");
-        next = new TestAuthority("next");
+        old = new TestCa("old");
+        next = new TestCa("next");
         onHost("cert-file", "/pki/server.crt", issue(old, "node"));
         onHost("trusted-ca-file", "/pki/ca.crt", old.certificate() + next.certificate());
         files.put(KubernetesClients.API_SERVER_CA, files.get("trusted-ca-file"));
@@ -34,7 +35,7 @@ final class KubernetesAccessCheckTest {
         Files.writeString(directory.resolve("ca.crt"), next.certificate());
     }
 
-    private static String issue(TestAuthority ca, String name) throws Exception {
+    private static String issue(TestCa ca, String name) throws Exception {
         return ca.issue(name, Duration.ofDays(9), KeyPurposeId.id_kp_serverAuth, KeyPurposeId.id_kp_clientAuth)
                 .certificate();
     }
@@ -63,7 +64,7 @@ final class KubernetesAccessCheckTest {
 
     @Test
     void a_client_certificate_from_an_unknown_ca_is_refused() throws Exception {
-        Files.writeString(directory.resolve("apiserver-etcd-client.crt"), issue(new TestAuthority("other"), "api"));
+        Files.writeString(directory.resolve("apiserver-etcd-client.crt"), issue(new TestCa("other"), "api"));
         assertThat(problems(RenewalStep.CERTIFICATES)).contains("a CA that etcd will not trust");
     }
 

@@ -7,9 +7,10 @@ import static org.bouncycastle.asn1.x509.KeyPurposeId.id_kp_serverAuth;
 import dev.rappel.engine.module.FileContent;
 import dev.rappel.engine.module.Sha256;
 import dev.rappel.engine.value.Value;
-import dev.rappel.modules.etcd.certificates.TestAuthority.Identity;
 import dev.rappel.modules.etcd.host.TestMember;
 import dev.rappel.modules.etcd.host.member.Member;
+import dev.rappel.testkit.TestCa;
+import dev.rappel.testkit.TestCa.Identity;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -32,8 +33,8 @@ final class RenewalPlanTest {
     @TempDir
     Path directory;
 
-    private TestAuthority old;
-    private TestAuthority next;
+    private TestCa old;
+    private TestCa next;
     private String trusted;
     private Identity a;
     private Identity b;
@@ -42,14 +43,14 @@ final class RenewalPlanTest {
 
     @BeforeEach
     void make() throws Exception {
-        old = new TestAuthority("old");
-        next = new TestAuthority("next");
+        old = new TestCa("old");
+        next = new TestCa("next");
         trusted = old.certificate();
         a = good(old, "a");
         b = good(old, "b");
     }
 
-    private static Identity good(TestAuthority authority, String host) throws Exception {
+    private static Identity good(TestCa authority, String host) throws Exception {
         return authority.issue(host, LONG, id_kp_serverAuth, id_kp_clientAuth);
     }
 
@@ -217,7 +218,7 @@ final class RenewalPlanTest {
 
     @Test
     void an_expired_ca_that_is_left_in_a_bundle_causes_no_outage() throws Exception {
-        trusted += new TestAuthority("older").expiredCertificate();
+        trusted += new TestCa("older").expiredCertificate();
         Files.writeString(directory.resolve("ca.pem"), next.certificate());
         give("a", good(next, "a"));
         give("b", good(next, "b"));

@@ -3,6 +3,7 @@ package dev.rappel.modules.etcd.certificates;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rappel.engine.platform.PemReader;
+import dev.rappel.testkit.TestCa;
 import java.nio.file.Path;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
@@ -24,12 +25,14 @@ final class SigningCaTest {
 
     @Test
     void the_name_constraints_of_every_ca_apply() throws Exception {
-        TestAuthority root = new TestAuthority("root");
-        TestAuthority team = new TestAuthority("team");
-        SigningCa ca = team.signer(team.certificate(root)
-                + root.constrainedCertificate(
-                        new GeneralName(GeneralName.dNSName, "corp.example"),
-                        new GeneralName(GeneralName.iPAddress, "10.0.0.0/8")));
+        TestCa root = new TestCa("root");
+        TestCa team = new TestCa("team");
+        SigningCa ca = signer(
+                team,
+                team.certificate(root)
+                        + root.constrainedCertificate(
+                                new GeneralName(GeneralName.dNSName, "corp.example"),
+                                new GeneralName(GeneralName.iPAddress, "10.0.0.0/8")));
         assertThat(Stream.of("a.CORP.example", "acorp.example", "localhost", "10.1.2.3", "127.0.0.1", "::1")
                         .filter(ca::maySign))
                 .containsExactly("a.CORP.example", "10.1.2.3");
@@ -45,8 +48,8 @@ final class SigningCaTest {
 
     @Test
     void a_ca_for_servers_only_is_refused() throws Exception {
-        TestAuthority root = new TestAuthority("root");
-        SigningCa ca = root.signer(root.certificate(Duration.ofDays(9), KeyPurposeId.id_kp_serverAuth));
+        TestCa root = new TestCa("root");
+        SigningCa ca = signer(root, root.certificate(Duration.ofDays(9), KeyPurposeId.id_kp_serverAuth));
         assertThat(ca.refusal(List.of())).isPresent();
         assertThat(issue(ca, "a").problem(ca.chain(), List.of("a"), true).orElseThrow())
                 .contains("extended key usage");
@@ -54,9 +57,9 @@ final class SigningCaTest {
 
     @Test
     void warns_of_an_operators_ca_but_not_of_a_generated_one() throws Exception {
-        TestAuthority root = new TestAuthority("root");
-        TestAuthority team = new TestAuthority("team");
-        SigningCa ca = team.signer(team.certificate(root) + root.certificate());
+        TestCa root = new TestCa("root");
+        TestCa team = new TestCa("team");
+        SigningCa ca = signer(team, team.certificate(root) + root.certificate());
         Path file = Path.of("ca.pem");
         assertThat(CaWarnings.ofSigner(ca, file, ca.chain()).toString())
                 .contains("under the root CN=root", "no keyUsage")
@@ -64,7 +67,7 @@ final class SigningCaTest {
         assertThat(CaWarnings.ofSigner(ca, file, List.of(ca.certificate())).toString())
                 .contains("has no root")
                 .doesNotContain("under the root");
-        SigningCa generated = root.signer(SigningCa.generate(Instant.now()).certificate());
+        SigningCa generated = signer(root, SigningCa.generate(Instant.now()).certificate());
         assertThat(CaWarnings.ofSigner(generated, file, generated.chain())).isEmpty();
     }
 
@@ -75,5 +78,9 @@ final class SigningCaTest {
         assertThat(KeyType.ECDSA.suitedTo(Optional.of(rsa + "," + rsa.replace("RSA", "ECDSA"))))
                 .isEqualTo(KeyType.ECDSA);
         assertThat(KeyType.RSA.suitedTo(Optional.empty())).isEqualTo(KeyType.RSA);
+    }
+
+    private static SigningCa signer(TestCa ca, String chain) throws Exception {
+        return new SigningCa(new PemReader("ca.pem", chain).certificates(), ca.key());
     }
 }

@@ -8,31 +8,17 @@ import dev.rappel.modules.etcd.UnitHere;
 import dev.rappel.modules.etcd.cluster.CertificateExpiryCheck;
 import dev.rappel.modules.etcd.cluster.MemberAccess;
 import dev.rappel.testkit.Rounds;
+import dev.rappel.testkit.TestCa;
 import java.io.IOException;
-import java.math.BigInteger;
 import java.net.InetAddress;
 import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.KeyPair;
-import java.security.KeyPairGenerator;
-import java.security.KeyStore;
-import java.security.cert.X509Certificate;
 import java.time.Duration;
-import java.time.Instant;
-import java.util.Base64;
-import java.util.Date;
 import java.util.Map;
 import java.util.Optional;
-import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLServerSocket;
-import javax.security.auth.x500.X500Principal;
-import org.bouncycastle.asn1.x509.BasicConstraints;
-import org.bouncycastle.asn1.x509.Extension;
-import org.bouncycastle.cert.jcajce.JcaX509CertificateConverter;
-import org.bouncycastle.cert.jcajce.JcaX509v3CertificateBuilder;
-import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -41,46 +27,20 @@ import org.junit.jupiter.api.io.TempDir;
 /** A member whose certificate ran out serves nobody, and whoever asks is told why. */
 @Tag("shell")
 final class ExpiredCertificateTest {
-    private static final X500Principal AUTHORITY = new X500Principal("CN=authority");
-    private static final X500Principal MEMBER = new X500Principal("CN=127.0.0.1");
 
     @TempDir
     private Path temporary;
 
     private Path directory;
-    private KeyPair own;
-    private X509Certificate expired;
+    private TestCa.Identity expired;
 
     @BeforeEach
     void certificates() throws Exception {
         directory = temporary.toRealPath();
-        KeyPairGenerator keys = KeyPairGenerator.getInstance("EC");
-        KeyPair authority = keys.generateKeyPair();
-        own = keys.generateKeyPair();
-        expired = certificate(MEMBER, own, authority, Duration.ofDays(-1));
-        written("member.pem", expired);
-        written("ca.pem", certificate(AUTHORITY, authority, authority, Duration.ofDays(1)));
-    }
-
-    private static X509Certificate certificate(X500Principal name, KeyPair of, KeyPair by, Duration left)
-            throws Exception {
-        Instant end = Instant.now().plus(left);
-        var builder = new JcaX509v3CertificateBuilder(
-                AUTHORITY,
-                BigInteger.ONE,
-                Date.from(end.minus(Duration.ofDays(9))),
-                Date.from(end),
-                name,
-                of.getPublic());
-        builder.addExtension(Extension.basicConstraints, true, new BasicConstraints(name.equals(AUTHORITY)));
-        var signer = new JcaContentSignerBuilder("SHA256withECDSA").build(by.getPrivate());
-        return new JcaX509CertificateConverter().getCertificate(builder.build(signer));
-    }
-
-    private void written(String name, X509Certificate certificate) throws Exception {
-        String text = Base64.getMimeEncoder().encodeToString(certificate.getEncoded());
-        Files.writeString(
-                directory.resolve(name), "-----BEGIN CERTIFICATE-----\n" + text + "\n-----END CERTIFICATE-----\n");
+        TestCa ca = new TestCa("authority");
+        expired = ca.issue("127.0.0.1", Duration.ofDays(-1));
+        Files.writeString(directory.resolve("member.pem"), expired.certificate());
+        Files.writeString(directory.resolve("ca.pem"), ca.certificate(ca, Duration.ofDays(1)));
     }
 
     private String health(int port, Optional<Path> cacert) throws Exception {
@@ -126,13 +86,7 @@ final class ExpiredCertificateTest {
 
     @Test
     void with_a_given_ca_the_handshake_reports_the_expiry() throws Exception {
-        KeyStore store = KeyStore.getInstance("JKS");
-        store.load(null, null);
-        store.setKeyEntry("member", own.getPrivate(), new char[0], new X509Certificate[] {expired});
-        KeyManagerFactory identity = KeyManagerFactory.getInstance("PKIX");
-        identity.init(store, new char[0]);
-        SSLContext tls = SSLContext.getInstance("TLS");
-        tls.init(identity.getKeyManagers(), null, null);
+        SSLContext tls = expired.serverContext();
         try (SSLServerSocket member = (SSLServerSocket)
                 tls.getServerSocketFactory().createServerSocket(0, 5, InetAddress.getLoopbackAddress())) {
             Thread.ofVirtual().start(() -> greet(member));
@@ -155,7 +109,7 @@ final class ExpiredCertificateTest {
     @Test
     void an_expired_certificate_of_auto_tls_is_recognized() throws Exception {
         Path fixtures = Files.createDirectories(directory.resolve("fixtures/client"));
-        written("fixtures/client/cert.pem", expired);
+        Files.writeString(fixtures.resolve("cert.pem"), expired.certificate());
         Map<String, String> environment = Map.of(
                 "ETCD_AUTO_TLS", "true", "ETCD_DATA_DIR", directory.toString(), "ETCD_PEER_CERT_FILE", "member.pem");
         try (UnitHere host = new UnitHere(directory, environment)) {

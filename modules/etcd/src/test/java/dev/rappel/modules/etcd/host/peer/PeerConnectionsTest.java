@@ -13,8 +13,8 @@ import dev.rappel.modules.etcd.cluster.ClusterProblem;
 import dev.rappel.modules.etcd.cluster.ClusterState;
 import dev.rappel.modules.etcd.cluster.MemberAccess;
 import dev.rappel.modules.etcd.cluster.MemberReport;
-import dev.rappel.modules.etcd.host.TestCertificate;
 import dev.rappel.modules.etcd.rpc.ListedMember;
+import dev.rappel.testkit.TestCa;
 import dev.rappel.testkit.VirtualTimeHost;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -103,7 +103,7 @@ final class PeerConnectionsTest {
 
     @Test
     void a_connection_that_is_closed_after_the_tls_handshake_is_a_refusal() throws Exception {
-        TestCertificate certificate = TestCertificate.endingIn(Duration.ofDays(1));
+        TestCa.Identity certificate = TestCa.selfSigned("member", Duration.ofDays(1));
         PemReader both = new PemReader("both.pem", certificate.key() + certificate.certificate() + certificate.key());
         KeyStore store = KeyStore.getInstance("JKS");
         store.load(null, null);

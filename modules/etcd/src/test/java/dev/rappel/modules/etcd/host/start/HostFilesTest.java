@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import dev.rappel.engine.module.Script;
 import dev.rappel.engine.value.VersionNumber;
 import dev.rappel.modules.etcd.UnitHere;
-import dev.rappel.modules.etcd.host.TestCertificate;
 import dev.rappel.modules.etcd.host.TestMember;
 import dev.rappel.modules.etcd.host.member.Binary;
 import dev.rappel.modules.etcd.host.member.BinaryVersionCache;
@@ -14,6 +13,7 @@ import dev.rappel.modules.etcd.host.member.HostProblem;
 import dev.rappel.modules.etcd.host.member.Member;
 import dev.rappel.modules.etcd.host.member.MemberDiscovery;
 import dev.rappel.testkit.LocalHost;
+import dev.rappel.testkit.TestCa;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Files;
@@ -49,7 +49,7 @@ final class HostFilesTest {
     @Test
     void a_key_of_another_certificate_and_an_authority_that_ran_out_are_told(@TempDir Path temporary) throws Exception {
         Path directory = temporary.toRealPath();
-        TestCertificate good = TestCertificate.endingIn(Duration.ofDays(1));
+        TestCa.Identity good = TestCa.selfSigned("member", Duration.ofDays(1));
         Files.writeString(directory.resolve("peer.pem"), good.certificate());
         Files.writeString(directory.resolve("peer.key"), old().key());
         Files.writeString(directory.resolve("ca.pem"), old().certificate());
@@ -71,7 +71,7 @@ final class HostFilesTest {
     void a_member_that_calls_others_with_a_certificate_of_its_own_needs_that_too(@TempDir Path temporary)
             throws Exception {
         Path directory = temporary.toRealPath();
-        TestCertificate good = TestCertificate.endingIn(Duration.ofDays(1));
+        TestCa.Identity good = TestCa.selfSigned("member", Duration.ofDays(1));
         Files.writeString(directory.resolve("peer.pem"), good.certificate());
         Files.writeString(directory.resolve("peer.key"), good.key());
         Files.writeString(directory.resolve("call.pem"), old().certificate());
@@ -186,8 +186,8 @@ final class HostFilesTest {
         }
     }
 
-    private static TestCertificate old() throws Exception {
-        return TestCertificate.endingIn(Duration.ofDays(-1));
+    private static TestCa.Identity old() throws Exception {
+        return TestCa.selfSigned("member", Duration.ofDays(-1));
     }
 
     private static List<String> findings(Path directory, String flags) throws Exception {

@@ -10,11 +10,11 @@ import dev.rappel.engine.module.PendingChange;
 import dev.rappel.engine.module.ServiceMember;
 import dev.rappel.engine.module.StartReview;
 import dev.rappel.modules.etcd.cluster.MemberAccess;
-import dev.rappel.modules.etcd.host.TestCertificate;
 import dev.rappel.modules.etcd.host.member.Member;
 import dev.rappel.modules.etcd.host.restart.OutageRestart;
 import dev.rappel.modules.etcd.rpc.MemberAlarm;
 import dev.rappel.modules.etcd.version.MinorVersion;
+import dev.rappel.testkit.TestCa;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -226,7 +226,7 @@ final class StartMatrixTest {
                 useTls(host, Duration.ofDays(1));
                 host.files.put(
                         "/d/key",
-                        TestCertificate.endingIn(Duration.ofDays(1)).key().getBytes(StandardCharsets.UTF_8));
+                        TestCa.selfSigned("member", Duration.ofDays(1)).key().getBytes(StandardCharsets.UTF_8));
                 yield "does not match the certificate";
             }
             case CRL -> {
@@ -246,7 +246,7 @@ final class StartMatrixTest {
     }
 
     private static void useTls(FakeMemberHost host, Duration validity) throws Exception {
-        TestCertificate pair = TestCertificate.endingIn(validity);
+        TestCa.Identity pair = TestCa.selfSigned("member", validity);
         host.files.put("/d/cert", pair.certificate().getBytes(StandardCharsets.UTF_8));
         host.files.put("/d/key", pair.key().getBytes(StandardCharsets.UTF_8));
         host.option("listen-peer-urls", "https://10.0.0.1:2380")

@@ -1,14 +1,23 @@
-package dev.rappel.modules.etcd.certificates;
+package dev.rappel.testkit;
 
 import dev.rappel.engine.platform.PemReader;
+import dev.rappel.engine.text.Failure;
+import java.io.IOException;
 import java.math.BigInteger;
+import java.security.GeneralSecurityException;
 import java.security.KeyPair;
 import java.security.KeyPairGenerator;
+import java.security.KeyStore;
+import java.security.PrivateKey;
+import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Base64;
 import java.util.Date;
+import java.util.List;
 import java.util.stream.Stream;
+import javax.net.ssl.KeyManagerFactory;
+import javax.net.ssl.SSLContext;
 import javax.security.auth.x500.X500Principal;
 import org.bouncycastle.asn1.x509.BasicConstraints;
 import org.bouncycastle.asn1.x509.ExtendedKeyUsage;
@@ -20,42 +29,74 @@ import org.bouncycastle.asn1.x509.KeyPurposeId;
 import org.bouncycastle.asn1.x509.NameConstraints;
 import org.bouncycastle.cert.jcajce.JcaX509v1CertificateBuilder;
 import org.bouncycastle.cert.jcajce.JcaX509v3CertificateBuilder;
+import org.bouncycastle.operator.ContentSigner;
 import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
+import org.bouncycastle.util.IPAddress;
 
-/** An authority that signs for tests. */
-final class TestAuthority {
+/** An in-memory CA. A negative remaining validity gives an expired certificate. */
+public final class TestCa {
     /** A certificate and its key, as PEM. */
-    record Identity(String certificate, String key) {}
+    public record Identity(String certificate, String key) {
+        public List<X509Certificate> chain() throws Failure {
+            return new PemReader("certificate", certificate).certificates();
+        }
+
+        /** Returns a context that presents this certificate. */
+        public SSLContext serverContext() throws IOException, GeneralSecurityException, Failure {
+            KeyStore store = KeyStore.getInstance("JKS");
+            store.load(null, null);
+            store.setKeyEntry(
+                    "server",
+                    new PemReader("key", key).privateKey(),
+                    new char[0],
+                    chain().toArray(X509Certificate[]::new));
+            KeyManagerFactory keys = KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
+            keys.init(store, new char[0]);
+            SSLContext tls = SSLContext.getInstance("TLS");
+            tls.init(keys.getKeyManagers(), null, null);
+            return tls;
+        }
+    }
 
     private final X500Principal name;
     private final KeyPair own;
 
-    TestAuthority(String name) throws Exception {
+    public TestCa(String name) throws Exception {
+        this(name, newKey());
+    }
+
+    public TestCa(String name, KeyPair keys) {
         this.name = new X500Principal("CN=" + name);
-        this.own = newKey();
+        this.own = keys;
+    }
+
+    /** Returns a self-signed certificate without extensions. */
+    public static Identity selfSigned(String name, Duration left) throws Exception {
+        TestCa self = new TestCa(name);
+        return self.identity(self.builder(self.name, self.own, left), self.own);
     }
 
     private static KeyPair newKey() throws Exception {
         return KeyPairGenerator.getInstance("EC").generateKeyPair();
     }
 
-    String certificate() throws Exception {
+    public String certificate() throws Exception {
         return certificate(this);
     }
 
-    /** The same, confirmed by another one. */
-    String certificate(TestAuthority by) throws Exception {
+    /** This CA's certificate, signed by another CA. */
+    public String certificate(TestCa by) throws Exception {
         return certificate(by, Duration.ofDays(1000));
     }
 
-    String certificate(TestAuthority by, Duration left) throws Exception {
+    public String certificate(TestCa by, Duration left) throws Exception {
         JcaX509v3CertificateBuilder builder = by.builder(name, own, left);
         builder.addExtension(Extension.basicConstraints, true, new BasicConstraints(true));
         return by.signed(builder);
     }
 
     /** A self-signed one that is restricted to an extended key usage. */
-    String certificate(Duration left, KeyPurposeId usage) throws Exception {
+    public String certificate(Duration left, KeyPurposeId usage) throws Exception {
         JcaX509v3CertificateBuilder builder = builder(name, own, left);
         builder.addExtension(Extension.basicConstraints, true, new BasicConstraints(true));
         builder.addExtension(Extension.extendedKeyUsage, false, new ExtendedKeyUsage(usage));
@@ -63,7 +104,7 @@ final class TestAuthority {
     }
 
     /** A self-signed one that may sign only these names. */
-    String constrainedCertificate(GeneralName... permitted) throws Exception {
+    public String constrainedCertificate(GeneralName... permitted) throws Exception {
         JcaX509v3CertificateBuilder builder = builder(name, own, Duration.ofDays(1000));
         builder.addExtension(Extension.basicConstraints, true, new BasicConstraints(true));
         builder.addExtension(
@@ -74,18 +115,17 @@ final class TestAuthority {
         return signed(builder);
     }
 
-    SigningCa signer(String chain) throws Exception {
-        return new SigningCa(new PemReader("ca.pem", chain).certificates(), own.getPrivate());
+    public PrivateKey key() {
+        return own.getPrivate();
     }
 
-    String expiredCertificate() throws Exception {
+    public String expiredCertificate() throws Exception {
         return certificate(Duration.ofDays(-1), KeyPurposeId.anyExtendedKeyUsage);
     }
 
     /** One without extensions, as {@code openssl x509 -req -signkey} makes it; ends tomorrow. */
-    String plainCertificate() throws Exception {
+    public String plainCertificate() throws Exception {
         Instant now = Instant.now();
-        var signer = new JcaContentSignerBuilder("SHA256withECDSA").build(own.getPrivate());
         return pem(
                 "CERTIFICATE",
                 new JcaX509v1CertificateBuilder(
@@ -95,16 +135,26 @@ final class TestAuthority {
                                 Date.from(now.plus(Duration.ofDays(1))),
                                 name,
                                 own.getPublic())
-                        .build(signer)
+                        .build(signer())
                         .getEncoded());
     }
 
-    Identity issue(String host, Duration left, KeyPurposeId... purposes) throws Exception {
-        KeyPair key = newKey();
+    public Identity issue(String host, Duration left, KeyPurposeId... purposes) throws Exception {
+        return issue(host, newKey(), left, purposes);
+    }
+
+    /** @param host a name or an IP address */
+    public Identity issue(String host, KeyPair key, Duration left, KeyPurposeId... purposes) throws Exception {
+        int type = IPAddress.isValid(host) ? GeneralName.iPAddress : GeneralName.dNSName;
         JcaX509v3CertificateBuilder builder = builder(new X500Principal("CN=" + host), key, left);
-        builder.addExtension(
-                Extension.subjectAlternativeName, false, new GeneralNames(new GeneralName(GeneralName.dNSName, host)));
-        builder.addExtension(Extension.extendedKeyUsage, false, new ExtendedKeyUsage(purposes));
+        builder.addExtension(Extension.subjectAlternativeName, false, new GeneralNames(new GeneralName(type, host)));
+        if (purposes.length > 0) {
+            builder.addExtension(Extension.extendedKeyUsage, false, new ExtendedKeyUsage(purposes));
+        }
+        return identity(builder, key);
+    }
+
+    private Identity identity(JcaX509v3CertificateBuilder builder, KeyPair key) throws Exception {
         return new Identity(signed(builder), pem("PRIVATE KEY", key.getPrivate().getEncoded()));
     }
 
@@ -120,8 +170,12 @@ final class TestAuthority {
     }
 
     private String signed(JcaX509v3CertificateBuilder builder) throws Exception {
-        var signer = new JcaContentSignerBuilder("SHA256withECDSA").build(own.getPrivate());
-        return pem("CERTIFICATE", builder.build(signer).getEncoded());
+        return pem("CERTIFICATE", builder.build(signer()).getEncoded());
+    }
+
+    private ContentSigner signer() throws Exception {
+        return new JcaContentSignerBuilder(key().getAlgorithm().equals("RSA") ? "SHA256withRSA" : "SHA256withECDSA")
+                .build(key());
     }
 
     private static String pem(String kind, byte[] der) {
