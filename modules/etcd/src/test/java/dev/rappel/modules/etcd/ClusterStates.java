@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 
 /** Builds the states of clusters whose member N runs on host hN. */
 public final class ClusterStates {
@@ -29,6 +30,21 @@ public final class ClusterStates {
                 LongStream.rangeClosed(1, members)
                         .<MemberReport>mapToObj(i -> new MemberReport.Answered(
                                 "h" + i, status(i, leader), "3.7.0", listed, List.of(), Optional.empty()))
+                        .toList(),
+                Map.of());
+    }
+
+    /** Returns a cluster in which every member answers with its status. */
+    public static ClusterState reporting(String clusterVersion, StatusBuilder... members) {
+        List<MemberStatus> statuses =
+                Stream.of(members).map(StatusBuilder::build).toList();
+        List<ListedMember> listed = statuses.stream()
+                .map(status -> new ListedMember(status.id(), "h" + status.id(), List.of(), List.of(), status.learner()))
+                .toList();
+        return new ClusterState(
+                statuses.stream()
+                        .<MemberReport>map(status -> new MemberReport.Answered(
+                                "h" + status.id(), status, clusterVersion, listed, List.of(), Optional.empty()))
                         .toList(),
                 Map.of());
     }
