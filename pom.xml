@@ -58,12 +58,12 @@
 
     <archunit.version>1.5.0</archunit.version>
     <assertj.version>3.27.7</assertj.version>
-    <bouncycastle.version>1.80</bouncycastle.version>
+    <bouncycastle.version>1.87</bouncycastle.version>
     <cel.version>0.14.0</cel.version>
     <commons-compress.version>1.28.0</commons-compress.version>
     <conscrypt.version>2.10.0</conscrypt.version>
     <errorprone.version>2.50.0</errorprone.version>
-    <grpc.version>1.82.0</grpc.version>
+    <grpc.version>1.86.0</grpc.version>
     <java-diff-utils.version>4.18</java-diff-utils.version>
     <jazzer.version>0.28.0</jazzer.version>
     <jetcd.version>0.8.7</jetcd.version>
@@ -76,9 +76,9 @@
     <nullaway.version>0.14.3</nullaway.version>
     <packager.version>0.21.0</packager.version>
     <picocli.version>4.7.7</picocli.version>
-    <postgresql.version>42.7.7</postgresql.version>
+    <postgresql.version>42.7.15</postgresql.version>
     <snakeyaml.version>2.7</snakeyaml.version>
-    <sshj.version>0.40.0</sshj.version>
+    <sshj.version>0.41.2</sshj.version>
     <testcontainers.version>2.0.5</testcontainers.version>
   </properties>
 
@@ -88,7 +88,7 @@
       <dependency>
         <groupId>io.netty</groupId>
         <artifactId>netty-bom</artifactId>
-        <version>4.2.15.Final</version>
+        <version>4.2.22.Final</version>
         <type>pom</type>
         <scope>import</scope>
       </dependency>
@@ -127,31 +127,17 @@
         <type>pom</type>
         <scope>import</scope>
       </dependency>
-      <!-- One version for all gRPC artifacts. -->
       <dependency>
         <groupId>io.grpc</groupId>
-        <artifactId>grpc-stub</artifactId>
+        <artifactId>grpc-bom</artifactId>
         <version>${grpc.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>io.grpc</groupId>
-        <artifactId>grpc-netty</artifactId>
-        <version>${grpc.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>io.grpc</groupId>
-        <artifactId>grpc-protobuf</artifactId>
-        <version>${grpc.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>io.grpc</groupId>
-        <artifactId>grpc-api</artifactId>
-        <version>${grpc.version}</version>
+        <type>pom</type>
+        <scope>import</scope>
       </dependency>
       <dependency>
         <groupId>org.bouncycastle</groupId>
         <artifactId>bcprov-jdk18on</artifactId>
-        <version>1.80.2</version>
+        <version>${bouncycastle.version}</version>
       </dependency>
       <dependency>
         <groupId>org.bouncycastle</groupId>
