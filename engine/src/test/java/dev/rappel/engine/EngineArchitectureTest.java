@@ -168,7 +168,7 @@ final class EngineArchitectureTest {
                     "value",
                     "text")
             .whereLayer("ssh")
-            .mayOnlyAccessLayers("host", "platform", "module", "value", "text")
+            .mayOnlyAccessLayers("host", "inventory", "platform", "module", "value", "text")
             .whereLayer("report")
             .mayOnlyAccessLayers(
                     "ledger",

@@ -6,6 +6,7 @@ import dev.rappel.engine.inventory.InventoryVariable;
 import dev.rappel.engine.inventory.JinjaRenderer;
 import dev.rappel.engine.inventory.VariableLayers;
 import dev.rappel.engine.inventory.connection.ConnectionSettings;
+import dev.rappel.engine.inventory.connection.SshTransport;
 import dev.rappel.engine.module.QueriesExcludedHosts;
 import dev.rappel.engine.plan.check.DelegatedHosts;
 import dev.rappel.engine.playbook.model.Play;
@@ -144,7 +145,7 @@ final class ConnectionSettingsByHost {
         List<InventoryVariable> rendered = new ArrayList<>();
         for (Map.Entry<String, VariableLayers.Definition> entry : vars.all().entrySet()) {
             InventoryVariable variable = entry.getValue().variable();
-            if (entry.getKey().startsWith("ansible_")
+            if ((entry.getKey().startsWith("ansible_") || entry.getKey().equals(SshTransport.VARIABLE))
                     && isTemplate(variable.value())
                     && names.find(entry.getKey()) instanceof NameBindings.Known(Value value)) {
                 rendered.add(new InventoryVariable(variable.name(), value, variable.span()));
@@ -220,6 +221,7 @@ final class ConnectionSettingsByHost {
                 c.becomePassword().or(entered::become),
                 c.arguments(),
                 c.timeout(),
+                c.transport(),
                 Optional.ofNullable(local.get(name)));
     }
 }

@@ -1,5 +1,6 @@
 package dev.rappel.cli.session;
 
+import dev.rappel.cli.terminal.TerminalLogin;
 import dev.rappel.cli.terminal.TerminalQuestions;
 import dev.rappel.engine.inventory.config.AnsibleConfig;
 import dev.rappel.engine.secret.KnownSecrets;
@@ -10,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Connects the sessions of one command, which asks for each password and passphrase only once. Thread-safe. */
 public final class SharedConnections implements AutoCloseable {
-    private final ConnectionSource source = new ConnectionSource(TerminalQuestions.passphrases());
+    private final ConnectionSource source = new ConnectionSource(TerminalQuestions.passphrases(), new TerminalLogin());
     private final ConnectingCommandOptions options;
     private @Nullable EnteredPasswords passwords;
 

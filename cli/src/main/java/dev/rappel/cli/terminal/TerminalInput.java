@@ -86,9 +86,15 @@ final class TerminalInput {
 
     /** Like {@link #ask}, without showing what is typed. Asks nothing if the echo cannot be turned off. */
     static Optional<String> askSecret(String question) throws InterruptedException {
+        return askSecret(question, Optional.empty());
+    }
+
+    static Optional<String> askSecret(String question, Optional<Duration> timeout) throws InterruptedException {
         try (Turn _ = takeTurn()) {
             try {
-                return stty("-echo", "echonl") ? ask(question) : Optional.empty();
+                return stty("-echo", "echonl") ? ask(question, timeout) : Optional.empty();
+            } catch (TimeoutException _) {
+                return Optional.empty();
             } finally {
                 boolean _ = stty("echo", "-echonl");
             }

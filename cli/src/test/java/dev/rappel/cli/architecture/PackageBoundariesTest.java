@@ -31,7 +31,7 @@ final class PackageBoundariesTest {
 
     @ArchTest
     static final ArchRule ssh =
-            boundary("engine.ssh", "ConnectionSource HostConnections KeyPassphraseSource SshTarget");
+            boundary("engine.ssh", "ConnectionSource HostConnections KeyPassphraseSource LoginConsole SshTarget");
 
     @ArchTest
     static final ArchRule file = boundary(

@@ -39,7 +39,8 @@ public final class ConnectionVariables {
             "ansible_sudo_pass",
             "ansible_sudo_user",
             "ansible_timeout",
-            "ansible_user");
+            "ansible_user",
+            "rappel_ssh_transport");
 
     /** Common guesses that are more than one typo away from the name that is meant. */
     private static final Map<String, String> GUESSES = Map.of(
@@ -65,6 +66,7 @@ public final class ConnectionVariables {
             "rappel_plugin_timeout",
             "rappel_reservation_timeout",
             "rappel_restart_watch",
+            "rappel_ssh_transport",
             "rappel_undo_days",
             "rappel_undo_runs",
             "rappel_undo_secrets",

@@ -1,5 +1,6 @@
 package dev.rappel.engine.ssh;
 
+import dev.rappel.engine.ssh.config.LoginConsole;
 import dev.rappel.engine.ssh.config.SshTarget;
 import dev.rappel.engine.ssh.keys.KeyPassphraseSource;
 import dev.rappel.engine.ssh.transport.SshConnector;
@@ -15,8 +16,8 @@ import java.util.function.Function;
 public final class ConnectionSource implements AutoCloseable {
     private final SshConnector connector;
 
-    public ConnectionSource(KeyPassphraseSource passphrases) {
-        this.connector = new SshConnector(passphrases);
+    public ConnectionSource(KeyPassphraseSource passphrases, LoginConsole console) {
+        this.connector = new SshConnector(passphrases, console);
     }
 
     /**

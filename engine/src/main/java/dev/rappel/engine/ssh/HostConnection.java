@@ -50,7 +50,7 @@ import org.slf4j.LoggerFactory;
 final class HostConnection {
     private static final Logger LOG = LoggerFactory.getLogger(HostConnection.class);
 
-    /** The overall connect timeout, which allows for a chain of jump hosts. Each hop also has its own timeout. */
+    /** The limit for connecting and logging in, unless {@code ansible_timeout} is longer. */
     static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(60);
 
     /** The connect timeout for a claim, which a run can do without on a minority of the hosts. */
@@ -158,7 +158,7 @@ final class HostConnection {
             connecting.acquire();
             long began = System.nanoTime();
             try {
-                current = connect(limit.compareTo(CONNECT_TIMEOUT) < 0 ? limit : CONNECT_TIMEOUT);
+                current = connect(limit.compareTo(CONNECT_TIMEOUT) < 0 ? limit : target.signOnTimeout());
             } catch (Failure failure) {
                 LOG.debug(
                         "{}: login failed after {} ms: {}",

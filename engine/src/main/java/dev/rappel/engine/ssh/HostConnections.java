@@ -10,6 +10,7 @@ import dev.rappel.engine.module.Script;
 import dev.rappel.engine.module.ScriptResult;
 import dev.rappel.engine.module.StepRunner;
 import dev.rappel.engine.platform.Threads;
+import dev.rappel.engine.ssh.config.LoginConsole;
 import dev.rappel.engine.ssh.config.SshTarget;
 import dev.rappel.engine.ssh.keys.KeyPassphraseSource;
 import dev.rappel.engine.ssh.keys.SshAlgorithms;
@@ -79,7 +80,7 @@ public final class HostConnections implements Hosts, AutoCloseable {
      * @param passphrases supplies passphrases for private keys
      */
     public static HostConnections open(List<SshTarget> targets, KeyPassphraseSource passphrases) {
-        SshConnector connector = new SshConnector(passphrases);
+        SshConnector connector = new SshConnector(passphrases, LoginConsole.NONE);
         return new HostConnections(targets, connector, connector::close);
     }
 

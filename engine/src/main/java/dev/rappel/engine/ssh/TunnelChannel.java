@@ -104,7 +104,7 @@ final class TunnelChannel implements ByteChannel {
     private static Channel dial(SshConnection connection, String address, int port)
             throws IOException, InterruptedException {
         try {
-            return connection.client().newDirectConnection(address, port);
+            return connection.forward(address, port);
         } catch (OpenFailException e) {
             if (isForbidden(e)) {
                 return BashPortRelay.open(connection, address, port, e);

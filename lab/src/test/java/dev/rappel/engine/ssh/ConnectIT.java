@@ -3,8 +3,10 @@ package dev.rappel.engine.ssh;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.rappel.engine.inventory.connection.SshTransport;
 import dev.rappel.engine.platform.LocalCommand;
 import dev.rappel.engine.ssh.config.LocalUserAndHost;
+import dev.rappel.engine.ssh.config.LoginConsole;
 import dev.rappel.engine.ssh.config.SshConfigQuery;
 import dev.rappel.engine.ssh.config.SshSettings;
 import dev.rappel.engine.ssh.config.SshTarget;
@@ -52,7 +54,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Connections to hosts with a real sshd, and the errors when connecting fails. */
 @LabTest
 @Tag("ssh")
-final class ConnectIT {
+class ConnectIT {
     private static final String LAB = LabName.of("connect");
     private static final CacheDirectory CACHE = CacheDirectory.ofThisUser();
     private static final Duration LIMIT = Duration.ofSeconds(30);
@@ -90,19 +92,44 @@ final class ConnectIT {
         return SshTarget.of(host, host).withArguments(all);
     }
 
-    private static SshConnector connector() {
-        return new SshConnector(KeyPassphraseSource.NONE);
+    SshTransport transport() {
+        return SshTransport.SSHJ;
     }
 
-    private static String run(SshConnection connection, String command) throws IOException {
-        try (Session session = connection.client().startSession()) {
+    /** The built-in client knows more details of some failures. */
+    private boolean isBuiltIn() {
+        return transport() == SshTransport.SSHJ;
+    }
+
+    /** Connects with the transport under test. */
+    private record Connector(SshConnector real, SshTransport transport) implements AutoCloseable {
+        SshConnection connect(SshTarget target, Duration limit) throws Failure, InterruptedException {
+            return real.connect(target.withTransport(transport), limit);
+        }
+
+        @Override
+        public void close() {
+            real.close();
+        }
+    }
+
+    private Connector connector() {
+        return connector(KeyPassphraseSource.NONE);
+    }
+
+    private Connector connector(KeyPassphraseSource passphrases) {
+        return new Connector(new SshConnector(passphrases, LoginConsole.NONE), transport());
+    }
+
+    private static String run(SshConnection connection, String command) throws IOException, InterruptedException {
+        try (Session session = connection.session(false)) {
             Session.Command running = session.exec(command);
             return new String(running.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
         }
     }
 
-    private static Failure failure(SshTarget target) {
-        try (SshConnector connector = connector()) {
+    private Failure failure(SshTarget target) {
+        try (Connector connector = connector()) {
             connector.connect(target, LIMIT).close();
             throw new AssertionError("connected to " + target.name());
         } catch (Failure e) {
@@ -116,7 +143,7 @@ final class ConnectIT {
 
     @Test
     void a_host_of_the_configuration_is_logged_in_to() throws Exception {
-        try (SshConnector connector = connector();
+        try (Connector connector = connector();
                 SshConnection connection = connector.connect(target("plain"), LIMIT);
                 SshConnection other = connector.connect(target("port"), LIMIT)) {
             assertThat(run(connection, "id -un")).isEqualTo("ops\n");
@@ -145,7 +172,7 @@ final class ConnectIT {
                 .forEach(name ->
                         wanted.add((name.startsWith("hmac-sha2") ? "-o Ciphers=aes128-ctr " : "") + "-o MACs=" + name));
         int port = 2300;
-        try (SshConnector connector = connector()) {
+        try (Connector connector = connector()) {
             for (String options : wanted) {
                 hosts.host("plain")
                         .script("/usr/sbin/sshd -p " + ++port + " " + options)
@@ -169,7 +196,7 @@ final class ConnectIT {
     void hosts_behind_a_jump_host_share_one_connection_to_it() throws Exception {
         // The session of an earlier test may still be closing.
         List<String> earlier = sessionsOnJumpHost();
-        try (SshConnector connector = connector();
+        try (Connector connector = connector();
                 SshConnection one = connector.connect(target("inner"), LIMIT);
                 SshConnection two = connector.connect(target("inner"), LIMIT)) {
             assertThat(run(one, "cat /etc/hostname")).isEqualTo("inner\n");
@@ -191,7 +218,7 @@ final class ConnectIT {
     @Test
     void the_proxy_command_that_inventories_have_is_a_jump() throws Exception {
         String command = "ProxyCommand=ssh -W %h:%p -q -F " + hosts.directory().sshConfig() + " " + LabHosts.JUMP;
-        try (SshConnector connector = connector();
+        try (Connector connector = connector();
                 SshConnection connection = connector.connect(target("inner", "-o", command), LIMIT)) {
             assertThat(run(connection, "cat /etc/hostname")).isEqualTo("inner\n");
         }
@@ -229,7 +256,7 @@ final class ConnectIT {
                 .with("SSH_ASKPASS", person.toString())
                 .with("SSH_ASKPASS_REQUIRE", "force")
                 .expect();
-        try (SshConnector connector = connector();
+        try (Connector connector = connector();
                 SshConnection one = connector.connect(inner, LIMIT);
                 SshConnection two = connector.connect(inner, LIMIT)) {
             assertThat(run(one, "cat /etc/hostname")).isEqualTo("inner\n");
@@ -257,7 +284,7 @@ final class ConnectIT {
                         used, hosts.directory().knownHosts(), hosts.directory().sshConfig()));
         SshTarget plain = SshTarget.of("plain", "plain").withArguments(List.of("-F", config.toString()));
         SshTarget inner = SshTarget.of("inner", "inner").withArguments(plain.arguments());
-        try (SshConnector connector = connector();
+        try (Connector connector = connector();
                 SshConnection direct = connector.connect(plain, LIMIT);
                 SshConnection through = connector.connect(inner, LIMIT)) {
             assertThat(run(direct, "cat /etc/hostname")).isEqualTo("plain\n");
@@ -269,7 +296,8 @@ final class ConnectIT {
         assertThat(no.why()).endsWith("no way to " + address("plain"));
         Failure unknown =
                 failure(target("plain", "-o", "KnownHostsCommand=/usr/bin/false", "-o", "UserKnownHostsFile=none"));
-        assertThat(unknown.why()).contains("KnownHostsCommand", "/usr/bin/false");
+        assertThat(unknown.why()).contains("KnownHostsCommand");
+        assertThat(unknown.why() + unknown.evidence()).contains("/usr/bin/false");
     }
 
     @Test
@@ -284,13 +312,13 @@ final class ConnectIT {
                 .expect();
         for (Path file : List.of(plainList, list)) {
             assertThat(failure(target("plain", "-o", "RevokedHostKeys=" + file)).why())
-                    .contains("is revoked by " + file);
+                    .contains(isBuiltIn() ? "is revoked by " + file : "is revoked");
             connector()
                     .connect(target("port", "-o", "RevokedHostKeys=" + file), LIMIT)
                     .close();
         }
         assertThat(failure(target("port", "-o", "RevokedHostKeys=" + directory)).why())
-                .contains("no host key can be trusted");
+                .contains(isBuiltIn() ? "no host key can be trusted" : "cannot be verified");
     }
 
     /** Hardened hosts allow few tries and few algorithms. */
@@ -314,7 +342,7 @@ final class ConnectIT {
         }
         Path right = keyPair("ed25519", "");
         authorize(right);
-        try (SshConnector connector = connector()) {
+        try (Connector connector = connector()) {
             // The fourth key, over the second connection.
             connector
                     .connect(
@@ -381,10 +409,28 @@ final class ConnectIT {
 
         Failure f = failure(target("port", "-o", "UserKnownHostsFile=" + known));
 
-        assertThat(f.why()).contains(known + ":1").containsPattern("SHA256:.*SHA256:");
+        assertThat(f.reason()).isEqualTo(SshReason.HOST_KEY);
+        assertThat(f.why()).contains("has changed", "SHA256:", known + ":1");
+        if (!isBuiltIn()) {
+            return;
+        }
+        assertThat(f.why()).containsPattern("SHA256:.*SHA256:");
         assertThat(f.help())
                 .contains("ssh-keygen -R '[" + port.address() + "]:2222' -f " + known)
                 .contains("ssh-keyscan -t ed25519 -p 2222 " + port.address() + " >> " + known);
+    }
+
+    @Test
+    void a_changed_host_key_that_the_configuration_allows_is_marked() throws Exception {
+        Path known = Files.writeString(
+                directory.resolve("known"), address("plain") + " " + publicKey(keyPair("ed25519", "")) + "\n");
+        try (Connector connector = connector();
+                SshConnection changed = connector.connect(
+                        target("plain", "-o", "UserKnownHostsFile=" + known, "-o", "StrictHostKeyChecking=no"), LIMIT);
+                SshConnection same = connector.connect(target("plain"), LIMIT)) {
+            assertThat(changed.hasChangedHostKey()).isTrue();
+            assertThat(same.hasChangedHostKey()).isFalse();
+        }
     }
 
     @Test
@@ -395,13 +441,13 @@ final class ConnectIT {
         assertThat(failure(target("plain", "-o", file)).why())
                 .contains("its host key is unknown")
                 .contains(known.toString());
-        try (SshConnector connector = connector();
+        try (Connector connector = connector();
                 SshConnection connection = connector.connect(
                         target("plain", "-o", file, "-o", "StrictHostKeyChecking=accept-new"), LIMIT)) {
             assertThat(connection.isAlive()).isTrue();
         }
         assertThat(Files.readString(known)).startsWith(hosts.host("plain").address() + " ssh-");
-        try (SshConnector connector = connector();
+        try (Connector connector = connector();
                 SshConnection connection = connector.connect(target("plain", "-o", file), LIMIT)) {
             assertThat(connection.isAlive()).isTrue();
         }
@@ -427,7 +473,7 @@ final class ConnectIT {
                     .exec("cat /etc/ssh/ssh_host_" + type + "_key.pub")
                     .out();
             Files.writeString(known, hosts.host("plain").address() + " " + key);
-            try (SshConnector connector = connector();
+            try (Connector connector = connector();
                     SshConnection connection =
                             connector.connect(target("plain", "-o", "UserKnownHostsFile=" + known), LIMIT)) {
                 assertThat(run(connection, "id -un")).isEqualTo("ops\n");
@@ -445,8 +491,10 @@ final class ConnectIT {
         Files.writeString(known, scanned + "@revoked * " + scanned.split(" ", 2)[1]);
 
         assertThat(failure(target("plain", "-o", "UserKnownHostsFile=" + known)).why())
-                .contains("revoked")
-                .contains(known + ":2");
+                .contains(isBuiltIn() ? "revoked by " + known + ":2" : "revoked");
+        assertThat(failure(target("plain", "-o", "UserKnownHostsFile=" + known, "-o", "StrictHostKeyChecking=no"))
+                        .reason())
+                .isEqualTo(SshReason.HOST_KEY);
     }
 
     @Test
@@ -462,7 +510,7 @@ final class ConnectIT {
             Path key = keyPair(kind.type, "", kind.more.toArray(String[]::new));
             authorize(key);
             Files.delete(Path.of(key + ".pub"));
-            try (SshConnector connector = connector();
+            try (Connector connector = connector();
                     SshConnection connection = connector.connect(withKey(key), LIMIT)) {
                 assertThat(run(connection, "id -un")).as(kind.type).isEqualTo("ops\n");
             }
@@ -493,7 +541,7 @@ final class ConnectIT {
         Path known = directory.resolve("known");
         Files.writeString(known, "@cert-authority * " + publicKey(authority) + "\n");
         SshTarget target = withKey(key, known, "-p", String.valueOf(port));
-        try (SshConnector connector = connector();
+        try (Connector connector = connector();
                 SshConnection connection = connector.connect(target, LIMIT)) {
             assertThat(run(connection, "id -un")).isEqualTo("ops\n");
         }
@@ -502,10 +550,32 @@ final class ConnectIT {
                 .contains("its certificate was rejected")
                 .contains("elsewhere");
         certify(authority, key, "-n", "ops", "-V", "20200101:20210101");
-        assertThat(failure(target).why()).contains("it expired at 20");
-        assertThat(failure(target).help()).contains("sign the key again");
+        assertThat(failure(target).reason()).isEqualTo(SshReason.LOGIN_DENIED);
+        if (isBuiltIn()) {
+            assertThat(failure(target).why()).contains("it expired at 20");
+            assertThat(failure(target).help()).contains("sign the key again");
+        }
         Files.delete(Path.of(key + "-cert.pub"));
         assertThat(failure(target).why()).contains("was denied");
+    }
+
+    @Test
+    void the_installed_ssh_takes_over_a_login_that_only_it_can_make() throws Exception {
+        hosts.host("plain")
+                .script("/usr/sbin/sshd -p 2701 -o PubkeyAcceptedAlgorithms=rsa-sha2-256")
+                .expect();
+        Path key = keyPair("rsa", "", "-b", "2048");
+        authorize(key);
+        SshTarget target = at(2701, directory.resolve("known"), "-i", key.toString());
+        List<String> notes = new ArrayList<>();
+        try (SshConnector connector = new SshConnector(KeyPassphraseSource.NONE, notes::add);
+                SshConnection one = connector.connect(target, LIMIT);
+                SshConnection two = connector.connect(target, LIMIT)) {
+            assertThat(run(one, "id -un") + run(two, "id -un")).isEqualTo("ops\nops\n");
+        }
+        assertThat(notes)
+                .filteredOn(note -> note.startsWith("using the installed ssh"))
+                .hasSize(1);
     }
 
     private static void certify(Path authority, Path key, String... whom) throws Exception {
@@ -524,7 +594,7 @@ final class ConnectIT {
             asked.add(again);
             return Optional.of((again ? "correct horse" : "wrong").toCharArray());
         };
-        try (SshConnector connector = new SshConnector(passphrases);
+        try (Connector connector = connector(passphrases);
                 SshConnection one = connector.connect(withKey(key), LIMIT);
                 SshConnection two = connector.connect(withKey(key), LIMIT)) {
             assertThat(two.isAlive() && one.isAlive()).isTrue();
@@ -562,7 +632,7 @@ final class ConnectIT {
                             "UserKnownHostsFile=" + hosts.directory().knownHosts(),
                             "-o",
                             "IdentityAgent=" + socket));
-            try (SshConnector connector = connector();
+            try (Connector connector = connector();
                     SshConnection connection = connector.connect(only, LIMIT)) {
                 assertThat(run(connection, "id -un")).isEqualTo("ops\n");
             }
@@ -577,7 +647,11 @@ final class ConnectIT {
 
         Failure f = failure(withKey(key));
 
-        assertThat(f.why()).contains(key.toString()).contains("user ops").contains("publickey");
+        assertThat(f.why()).contains("user ops", "publickey");
+        if (!isBuiltIn()) {
+            return;
+        }
+        assertThat(f.why()).contains(key.toString());
         assertThat(f.help())
                 .contains("ssh-copy-id -i " + key)
                 .contains("ops@" + hosts.host("plain").address());
@@ -601,7 +675,7 @@ final class ConnectIT {
                 .exec("echo 'ops:open sesame' | chpasswd; printf 'PasswordAuthentication yes\\n' >"
                         + " /etc/ssh/sshd_config.d/00-password.conf; systemctl restart ssh");
         hosts.host("port").awaitSsh(LIMIT);
-        try (SshConnector connector = connector();
+        try (Connector connector = connector();
                 SshConnection connection = connector.connect(withPassword("open sesame"), LIMIT)) {
             assertThat(run(connection, "id -un")).isEqualTo("ops\n");
         }
@@ -667,7 +741,7 @@ final class ConnectIT {
     void a_jump_host_that_goes_silent_is_named_and_not_the_host_behind_it() throws Exception {
         SshTarget inner = target("inner", "-o", "ConnectTimeout=2");
         LabHost jump = hosts.host(LabHosts.JUMP);
-        try (SshConnector connector = connector();
+        try (Connector connector = connector();
                 SshConnection there = connector.connect(inner, LIMIT)) {
             assertThat(there.firstUnresponsive()).isEmpty();
             HostFaults.inject(jump, new HostFault.Pause());
@@ -694,8 +768,18 @@ final class ConnectIT {
     void explicit_settings_apply_without_an_ssh_client() throws Exception {
         SshConfigQuery reader =
                 new SshConfigQuery(new LocalUserAndHost("eva", directory, Map.of()), directory.resolve("etc"));
-        SshSettings settings = reader.read(new SshConfigQuery.Query(
-                "web1", OptionalInt.of(2222), Optional.of("ops"), Optional.of("~/key"), List.of()));
+        SshSettings settings = reader.read(
+                new SshTarget(
+                        "web1",
+                        "web1",
+                        OptionalInt.of(2222),
+                        Optional.of("ops"),
+                        Optional.of("~/key"),
+                        Optional.empty(),
+                        Optional.empty(),
+                        List.of(),
+                        Optional.empty()),
+                LoginConsole.NONE);
         assertThat(settings.where()).isEqualTo("ops@web1:2222");
         assertThat(settings.identityFiles()).containsExactly(directory.resolve("key"));
     }
@@ -703,7 +787,7 @@ final class ConnectIT {
     @Test
     void waiting_for_a_connection_ends_when_the_thread_is_interrupted() throws Exception {
         try (ServerSocket unresponsive = new ServerSocket(0, 5, InetAddress.getLoopbackAddress());
-                SshConnector connector = connector()) {
+                Connector connector = connector()) {
             Thread.currentThread().interrupt();
             assertThatThrownBy(() -> connector.connect(local(unresponsive), LIMIT))
                     .isInstanceOf(InterruptedException.class);

@@ -6,12 +6,14 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import dev.rappel.engine.host.RunAs;
+import dev.rappel.engine.inventory.connection.SshTransport;
 import dev.rappel.engine.module.FileContent;
 import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.module.Script;
 import dev.rappel.engine.module.ScriptResult;
 import dev.rappel.engine.module.Sha256;
 import dev.rappel.engine.module.Upload;
+import dev.rappel.engine.ssh.config.LoginConsole;
 import dev.rappel.engine.ssh.config.SshTarget;
 import dev.rappel.engine.ssh.keys.KeyPassphraseSource;
 import dev.rappel.engine.ssh.shell.ProcessTree;
@@ -61,7 +63,7 @@ import org.testcontainers.junit.jupiter.Testcontainers;
 @LabTest
 @Testcontainers
 @Tag("ssh")
-final class HostConnectionsIT {
+class HostConnectionsIT {
     private static final String PASSWORD = "it's a $ecret\\";
     private static final RunAs ROOT = RunAs.of("root");
 
@@ -97,7 +99,11 @@ final class HostConnectionsIT {
         links.close();
     }
 
-    private static HostConnections open(Optional<String> sudoPassword) {
+    SshTransport transport() {
+        return SshTransport.SSHJ;
+    }
+
+    private HostConnections open(Optional<String> sudoPassword) {
         List<SshTarget> targets = new ArrayList<>();
         for (LabHost host : HOSTS.all()) {
             targets.add(target(host, host.user(), sudoPassword));
@@ -105,17 +111,18 @@ final class HostConnectionsIT {
         return HostConnections.open(targets, KeyPassphraseSource.NONE);
     }
 
-    private static SshTarget target(LabHost host, String user, Optional<String> sudoPassword) {
+    private SshTarget target(LabHost host, String user, Optional<String> sudoPassword) {
         return new SshTarget(
-                host.name(),
-                host.name(),
-                OptionalInt.empty(),
-                Optional.of(user),
-                Optional.empty(),
-                Optional.empty(),
-                sudoPassword.map(word -> new Value.Secret(new Value.Text(word))),
-                List.of("-F", host.directory().sshConfig().toString()),
-                Optional.empty());
+                        host.name(),
+                        host.name(),
+                        OptionalInt.empty(),
+                        Optional.of(user),
+                        Optional.empty(),
+                        Optional.empty(),
+                        sudoPassword.map(word -> new Value.Secret(new Value.Text(word))),
+                        List.of("-F", host.directory().sshConfig().toString()),
+                        Optional.empty())
+                .withTransport(transport());
     }
 
     private static Script script(String text, String... parameters) {
@@ -271,7 +278,7 @@ final class HostConnectionsIT {
 
     @Test
     void a_process_that_only_got_the_same_number_is_left_alone() throws Exception {
-        try (SshConnection connection = new SshConnector(KeyPassphraseSource.NONE)
+        try (SshConnection connection = new SshConnector(KeyPassphraseSource.NONE, LoginConsole.NONE)
                 .connect(target(HOSTS.host("plain"), "ops", Optional.empty()), Duration.ofSeconds(30))) {
             RemoteShell shell = RemoteShell.open(connection, RunAs.LOGIN);
             ScriptOutput said = shell.run(
@@ -701,17 +708,18 @@ final class HostConnectionsIT {
         }
     }
 
-    private static SshTarget againAsRoot(LabHost plain) {
+    private SshTarget againAsRoot(LabHost plain) {
         return new SshTarget(
-                "again",
-                "plain",
-                OptionalInt.empty(),
-                Optional.of("root"),
-                Optional.empty(),
-                Optional.empty(),
-                Optional.empty(),
-                List.of("-F", plain.directory().sshConfig().toString()),
-                Optional.empty());
+                        "again",
+                        "plain",
+                        OptionalInt.empty(),
+                        Optional.of("root"),
+                        Optional.empty(),
+                        Optional.empty(),
+                        Optional.empty(),
+                        List.of("-F", plain.directory().sshConfig().toString()),
+                        Optional.empty())
+                .withTransport(transport());
     }
 
     @Test

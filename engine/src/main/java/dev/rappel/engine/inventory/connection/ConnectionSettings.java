@@ -38,6 +38,7 @@ public record ConnectionSettings(
         Optional<Value.Secret> becomePassword,
         List<String> arguments,
         Optional<Duration> timeout,
+        SshTransport transport,
         boolean local) {
     public ConnectionSettings {
         arguments = List.copyOf(arguments);

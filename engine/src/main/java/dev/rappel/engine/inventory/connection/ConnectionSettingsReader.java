@@ -55,6 +55,7 @@ record ConnectionSettingsReader(
                 secret("ansible_become_password", "ansible_become_pass", "ansible_sudo_pass"),
                 arguments(),
                 timeout(),
+                transport(),
                 local);
     }
 
@@ -261,5 +262,21 @@ record ConnectionSettingsReader(
             return Optional.empty();
         }
         return Optional.of(Duration.ofSeconds(Long.parseLong(text.get())));
+    }
+
+    private SshTransport transport() {
+        Optional<Found> found = find(SshTransport.VARIABLE);
+        String text = found.flatMap(this::scalar).orElse("auto");
+        for (SshTransport transport : SshTransport.values()) {
+            if (transport.name().equalsIgnoreCase(text)) {
+                return transport;
+            }
+        }
+        reportInvalid(
+                found.orElseThrow(),
+                InventoryErrorCode.BAD_CONNECTION,
+                "is `" + text + "`, which is not a transport",
+                "use `auto`, `sshj` for the built-in client, or `ssh` for the installed one");
+        return SshTransport.AUTO;
     }
 }

@@ -1,5 +1,6 @@
 package dev.rappel.engine.ssh.config;
 
+import dev.rappel.engine.ssh.keys.SshAlgorithms;
 import dev.rappel.engine.text.LocalPaths;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -75,8 +76,6 @@ final class SshConfigOutputParser {
         Optional<String> unsupportedRoute = named("proxyjump")
                 .filter(j -> named.isEmpty())
                 .map(j -> "ProxyJump " + j)
-                .or(() ->
-                        command.filter(_ -> first("proxyusefdpass").equals(YES)).map(c -> c + " (ProxyUseFdpass)"))
                 .or(() -> command.filter(
                                 c -> UNSAFE.matcher(names(c, address, user)).find())
                         .map(c -> c + ", with shell metacharacters in the host or user name"));
@@ -92,7 +91,6 @@ final class SshConfigOutputParser {
                 each("certificatefile", List.of(), tokens),
                 first("identitiesonly").equals(YES),
                 agent(tokens),
-                named("pkcs11provider"),
                 all,
                 userFiles,
                 strictness(address),
@@ -103,9 +101,37 @@ final class SshConfigOutputParser {
                 unsupportedRoute,
                 named("knownhostscommand").map(c -> new KnownHostsCommand(c, tokens)),
                 named("revokedhostkeys").map(f -> LocalPaths.of(tokens.expand(f))),
-                seconds("connecttimeout", DEFAULT_CONNECT_TIMEOUT),
+                // A proxy command may wait for a sign-on in a browser.
+                seconds(
+                        "connecttimeout",
+                        command.isPresent() && jumps.isEmpty() ? SshTarget.SIGN_ON_TIMEOUT : DEFAULT_CONNECT_TIMEOUT),
                 alive == 0 ? DEFAULT_ALIVE_INTERVAL : Duration.ofSeconds(alive),
-                alive == 0 ? ALIVE_COUNT : Math.max(1, number("serveralivecountmax", ALIVE_COUNT)));
+                alive == 0 ? ALIVE_COUNT : Math.max(1, number("serveralivecountmax", ALIVE_COUNT)),
+                algorithms(),
+                needsOpenSsh(tokens),
+                first("forkafterauthentication").equals(YES));
+    }
+
+    /** Only ssh can resolve a list that starts with a sign, because it modifies ssh's defaults. */
+    private Map<String, List<String>> algorithms() {
+        Map<String, List<String>> lists = new HashMap<>();
+        for (String option : SshAlgorithms.OPTIONS) {
+            first(option)
+                    .filter(list -> Character.isLetterOrDigit(list.charAt(0)))
+                    .ifPresent(list -> lists.put(option, List.of(list.split(",", -1))));
+        }
+        return lists;
+    }
+
+    private Optional<String> needsOpenSsh(SshConfigTokens tokens) {
+        if (named("proxycommand").isPresent() && first("proxyusefdpass").equals(YES)) {
+            return Optional.of("ProxyUseFdpass");
+        } else if (first("gssapikeyexchange").equals(YES)) {
+            return Optional.of("GSSAPIKeyExchange");
+        } else if (files("revokedhostkeys", "", tokens).size() > 1) {
+            return Optional.of("RevokedHostKeys with several files");
+        }
+        return named("pkcs11provider").map(_ -> "PKCS11Provider").or(() -> SshAlgorithms.unsupported(algorithms()));
     }
 
     /**

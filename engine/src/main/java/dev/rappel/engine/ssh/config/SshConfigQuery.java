@@ -1,6 +1,8 @@
 package dev.rappel.engine.ssh.config;
 
 import dev.rappel.engine.platform.PooledTask;
+import dev.rappel.engine.platform.Threads;
+import dev.rappel.engine.ssh.keys.SshAlgorithms;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.text.LocalPaths;
 import java.io.IOException;
@@ -13,7 +15,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Resolves a host's ssh configuration by running {@code ssh -G}, because only OpenSSH interprets
@@ -21,7 +25,9 @@ import java.util.concurrent.TimeUnit;
  * not installed or there is no configuration. Thread-safe.
  */
 public final class SshConfigQuery {
-    private static final Duration TIMEOUT = Duration.ofSeconds(10);
+    private static final Duration STDERR_TIMEOUT = Duration.ofMillis(500);
+    private static final Query WITHOUT_CONFIGURATION =
+            new Query("localhost", OptionalInt.empty(), Optional.empty(), Optional.empty(), List.of("-F", "/dev/null"));
 
     /**
      * An option that makes ssh print the value of the {@code %C} token. {@code ssh -G} expands tokens only in {@code
@@ -39,10 +45,14 @@ public final class SshConfigQuery {
             "-b", "bindaddress ");
 
     /** The inputs of a query; also the cache key. */
-    public record Query(
+    record Query(
             String address, OptionalInt port, Optional<String> user, Optional<String> keyFile, List<String> arguments) {
-        public Query {
+        Query {
             arguments = List.copyOf(arguments);
+        }
+
+        static Query of(SshTarget target) {
+            return new Query(target.address(), target.port(), target.user(), target.keyFile(), target.arguments());
         }
     }
 
@@ -51,6 +61,7 @@ public final class SshConfigQuery {
     private final SharedSshOutput shared;
     private final ConcurrentHashMap<Query, SshSettings> cache = new ConcurrentHashMap<>();
     private volatile boolean unread;
+    private @Nullable List<String> defaultAlgorithms;
 
     public SshConfigQuery(LocalUserAndHost local, Path systemDirectory) {
         this.local = local;
@@ -58,14 +69,23 @@ public final class SshConfigQuery {
         this.shared = new SharedSshOutput(files);
     }
 
-    public SshSettings read(Query question) throws Failure, InterruptedException {
+    /** Makes the next query run ssh again, and with it a {@code Match exec} that renews a certificate. */
+    public void forget(SshTarget target) {
+        cache.remove(Query.of(target));
+    }
+
+    public SshSettings read(SshTarget target, LoginConsole console) throws Failure, InterruptedException {
+        Query question = Query.of(target);
         SshSettings known = cache.get(question);
         if (known != null) {
             return known;
         }
         Optional<String> output = shared.find(question);
         if (output.isEmpty() && (!question.arguments.isEmpty() || files.hasSettings())) {
-            output = runSsh(question);
+            output = runSsh(question, target.signOnTimeout(), console);
+            if (output.isPresent()) {
+                output = Optional.of(withoutDefaultAlgorithms(output.get()));
+            }
             output.ifPresent(text -> shared.learn(question, text));
             unread |= output.isEmpty() && (files.hasSettings() || question.arguments.contains("-F"));
         }
@@ -73,6 +93,32 @@ public final class SshConfigQuery {
                 new SshConfigOutputParser(question.address, output.orElseGet(() -> own(question)), local).settings();
         cache.put(question, settings);
         return settings;
+    }
+
+    /** Removes the lists of algorithms that nobody has chosen. They only reflect the age of the installed ssh. */
+    private synchronized String withoutDefaultAlgorithms(String output) throws Failure, InterruptedException {
+        if (defaultAlgorithms == null) {
+            defaultAlgorithms = runSsh(WITHOUT_CONFIGURATION, SshTarget.SIGN_ON_TIMEOUT, LoginConsole.NONE)
+                    .orElse("")
+                    .lines()
+                    .filter(line -> SshAlgorithms.OPTIONS.contains(line.split(" ", 2)[0]))
+                    .toList();
+        }
+        return output.lines().filter(Predicate.not(defaultAlgorithms::contains)).collect(Collectors.joining("\n"));
+    }
+
+    /** Returns the options with which ssh applies the target's settings from the inventory. */
+    public List<String> options(SshTarget target) {
+        return options(Query.of(target));
+    }
+
+    private List<String> options(Query question) {
+        List<String> options = new ArrayList<>(question.arguments);
+        question.port.ifPresent(p -> options.addAll(List.of("-p", Integer.toString(p))));
+        // Recent versions reject a backslash or dollar sign after -l, and Windows domain users contain them.
+        question.user.ifPresent(u -> options.addAll(List.of("-o", "User=\"" + u + "\"")));
+        question.keyFile.ifPresent(k -> options.addAll(List.of("-i", local.withHome(k))));
+        return options;
     }
 
     /** Whether a configuration exists but could not be read because ssh is not installed. */
@@ -102,14 +148,10 @@ public final class SshConfigQuery {
     }
 
     /** Runs {@code ssh -G}; returns empty if ssh is not installed. */
-    private Optional<String> runSsh(Query question) throws Failure, InterruptedException {
+    private Optional<String> runSsh(Query question, Duration timeout, LoginConsole console)
+            throws Failure, InterruptedException {
         List<String> command = new ArrayList<>(List.of("ssh", "-G"));
-        command.addAll(question.arguments);
-        question.port.ifPresent(p -> command.addAll(List.of("-p", Integer.toString(p))));
-        // Recent versions reject a backslash or dollar sign after -l, and Windows domain users
-        // contain them.
-        question.user.ifPresent(u -> command.addAll(List.of("-o", "User=\"" + u + "\"")));
-        question.keyFile.ifPresent(k -> command.addAll(List.of("-i", local.withHome(k))));
+        command.addAll(options(question));
         command.addAll(List.of("--", question.address));
         List<String> withHash = new ArrayList<>(command);
         withHash.addAll(2, List.of("-o", HASH));
@@ -122,19 +164,21 @@ public final class SshConfigQuery {
         } catch (IOException e) {
             return Optional.empty();
         }
-        try {
+        try (SignOnOutput errors = new SignOnOutput(question.address, console)) {
             // Drain both pipes so that ssh cannot block on either.
             var out = read(process.getInputStream());
-            var err = read(process.getErrorStream());
-            if (!process.waitFor(TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)) {
+            Thread err = Threads.start("ssh -G", () -> errors.read(process.getErrorStream()));
+            if (!process.waitFor(timeout)) {
                 throw unusable(question, command)
-                        .why("ssh -G did not finish within " + TIMEOUT.toSeconds() + " s")
-                        .help("check for a slow \"Match exec\" in the ssh configuration");
+                        .why("ssh -G did not finish within " + timeout.toSeconds() + " s")
+                        .help(
+                                "check for a slow \"Match exec\" in the ssh configuration; ansible_timeout raises the limit")
+                        .evidence(errors.last(5));
             }
             String text = out.join();
             if (process.exitValue() != 0) {
-                List<String> lines =
-                        err.join().lines().filter(l -> !l.isBlank()).toList();
+                boolean _ = err.join(STDERR_TIMEOUT);
+                List<String> lines = errors.last(20);
                 throw unusable(question, command)
                         .why(reason(lines).orElse("exit status " + process.exitValue()))
                         .help("fix the configuration until this command succeeds: " + String.join(" ", command))

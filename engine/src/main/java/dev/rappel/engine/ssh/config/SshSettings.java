@@ -4,6 +4,7 @@ import dev.rappel.engine.ssh.keys.KnownHosts;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -17,7 +18,6 @@ import java.util.Optional;
  * @param certificateFiles certificates for these keys
  * @param identitiesOnly whether to ignore agent keys that are not among these files
  * @param agent the agent's socket, if any
- * @param tokenLibrary {@code PKCS11Provider}: a smart card library
  * @param knownHosts the user's files, then the system's
  * @param userKnownHosts the user's files only; new hosts are added to the first
  * @param strictness how to treat an unknown host
@@ -31,6 +31,9 @@ import java.util.Optional;
  * @param connectTimeout the timeout per hop
  * @param aliveInterval the keepalive interval
  * @param aliveCount the number of unanswered keepalives after which the connection is dropped
+ * @param algorithms the lists of algorithms that differ from ssh's defaults, by the lower-case name of their option
+ * @param needsOpenSsh an option that only the installed ssh supports
+ * @param forks whether {@code ForkAfterAuthentication} is set
  */
 public record SshSettings(
         String alias,
@@ -42,7 +45,7 @@ public record SshSettings(
         List<Path> certificateFiles,
         boolean identitiesOnly,
         Optional<Path> agent,
-        Optional<String> tokenLibrary,
+
         List<Path> knownHosts,
         List<Path> userKnownHosts,
         Strictness strictness,
@@ -55,7 +58,10 @@ public record SshSettings(
         Optional<Path> revokedKeys,
         Duration connectTimeout,
         Duration aliveInterval,
-        int aliveCount) {
+        int aliveCount,
+        Map<String, List<String>> algorithms,
+        Optional<String> needsOpenSsh,
+        boolean forks) {
     /** The values of {@code StrictHostKeyChecking}. */
     public enum Strictness {
         /** Accepts known hosts only. Also used for {@code ask}, since there is no prompt. */
@@ -72,6 +78,7 @@ public record SshSettings(
         knownHosts = List.copyOf(knownHosts);
         userKnownHosts = List.copyOf(userKnownHosts);
         jumps = List.copyOf(jumps);
+        algorithms = Map.copyOf(algorithms);
     }
 
     /** Returns the name to look up in {@code known_hosts}. */

@@ -1,5 +1,6 @@
 package dev.rappel.engine.ssh.config;
 
+import dev.rappel.engine.inventory.connection.SshTransport;
 import dev.rappel.engine.value.Value;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -32,6 +33,7 @@ public record SshTarget(
         Optional<Value.Secret> becomePassword,
         List<String> arguments,
         Optional<Duration> timeout,
+        SshTransport transport,
         Optional<Local> local) {
 
     /**
@@ -41,6 +43,8 @@ public record SshTarget(
      * @param exclusive whether a run locks the control machine
      */
     public record Local(Path directory, boolean exclusive) {}
+
+    static final Duration SIGN_ON_TIMEOUT = Duration.ofSeconds(60);
 
     public SshTarget {
         arguments = List.copyOf(arguments);
@@ -57,7 +61,18 @@ public record SshTarget(
             Optional<Value.Secret> becomePassword,
             List<String> arguments,
             Optional<Duration> timeout) {
-        this(name, address, port, user, keyFile, password, becomePassword, arguments, timeout, Optional.empty());
+        this(
+                name,
+                address,
+                port,
+                user,
+                keyFile,
+                password,
+                becomePassword,
+                arguments,
+                timeout,
+                SshTransport.AUTO,
+                Optional.empty());
     }
 
     /** Creates a target that specifies only an address. */
@@ -77,7 +92,7 @@ public record SshTarget(
     /** Returns a copy with different ssh arguments. */
     public SshTarget withArguments(List<String> newArguments) {
         return new SshTarget(
-                name, address, port, user, keyFile, password, becomePassword, newArguments, timeout, local);
+                name, address, port, user, keyFile, password, becomePassword, newArguments, timeout, transport, local);
     }
 
     /** Returns a copy whose commands run on the control machine. */
@@ -92,7 +107,18 @@ public record SshTarget(
                 becomePassword,
                 arguments,
                 timeout,
+                transport,
                 Optional.of(settings));
+    }
+
+    public SshTarget withTransport(SshTransport client) {
+        return new SshTarget(
+                name, address, port, user, keyFile, password, becomePassword, arguments, timeout, client, local);
+    }
+
+    /** Returns how long a person may take for one step of a login, such as a sign-on or a second factor. */
+    public Duration signOnTimeout() {
+        return timeout.filter(longer -> longer.compareTo(SIGN_ON_TIMEOUT) > 0).orElse(SIGN_ON_TIMEOUT);
     }
 
     public boolean isLocal() {

@@ -40,7 +40,7 @@ import org.bouncycastle.pqc.crypto.ntruprime.SNTRUPrimePublicKeyParameters;
 import org.bouncycastle.util.Arrays;
 
 /**
- * Post-quantum hybrid key exchange, for hosts whose sshd accepts nothing else. The session key is
+ * Post-quantum hybrid key exchange. The session key is
  * the hash of a KEM secret and an X25519 shared secret. Available in OpenSSH since 9.0 (sntrup761)
  * and 9.9 (ML-KEM); specified in draft-ietf-sshm-ntruprime-ssh and
  * draft-ietf-sshm-mlkem-hybrid-kex.

@@ -142,7 +142,7 @@ public final class KnownHosts {
     }
 
     /**
-     * Returns the host key algorithms to request, in order of preference. A host has several keys, and negotiating
+     * Returns the types of host key to request. A host has several keys, and negotiating
      * one that is not in {@code known_hosts} would be reported as a changed host key.
      */
     public List<String> algorithms(HostName host) {
@@ -154,12 +154,7 @@ public final class KnownHosts {
         }
         List<KnownHost> known = keys(host.withPort());
         for (KnownHost line : known.isEmpty() ? keys(host.name()) : known) {
-            if (line.type().equals("ssh-rsa")) {
-                names.add("rsa-sha2-512");
-                names.add("rsa-sha2-256");
-            } else {
-                names.add(line.type());
-            }
+            names.add(line.type());
         }
         return List.copyOf(names);
     }

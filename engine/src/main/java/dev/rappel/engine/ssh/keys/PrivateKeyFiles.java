@@ -1,6 +1,7 @@
 package dev.rappel.engine.ssh.keys;
 
 import java.io.IOException;
+import java.io.StringReader;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -59,6 +60,7 @@ public final class PrivateKeyFiles {
     private final Config config;
     private final KeyPassphraseSource passphrases;
     private final Map<Path, Loaded> loaded = new HashMap<>();
+    private final Map<Path, Optional<String>> contents = new HashMap<>();
 
     /** Keys for which no passphrase was entered; the user is not prompted again. */
     private final Set<Path> unanswered = new HashSet<>();
@@ -70,6 +72,11 @@ public final class PrivateKeyFiles {
 
     /** Loads a key without prompting for a passphrase. */
     public synchronized Loaded load(Path file) {
+        // A sign-on tool replaces the key along with its certificate.
+        Optional<String> content = text(file);
+        if (!content.equals(contents.put(file, content))) {
+            loaded.remove(file);
+        }
         return loaded.computeIfAbsent(file, f -> read(f, Optional.empty()));
     }
 
@@ -100,7 +107,7 @@ public final class PrivateKeyFiles {
             return new Loaded.Missing();
         }
         if (isSecurityKey(file)) {
-            return new Loaded.Bad("it is a FIDO security key, which can only be used through the agent");
+            return new Loaded.Bad("it is a FIDO security key, which needs the agent or the installed ssh");
         }
         boolean[] asked = {false};
         PasswordFinder finder = new PasswordFinder() {
@@ -116,13 +123,15 @@ public final class PrivateKeyFiles {
             }
         };
         try {
-            KeyFormat format = KeyProviderUtil.detectKeyFileFormat(file.toFile());
+            String text = new String(Files.readAllBytes(file), StandardCharsets.UTF_8);
+            KeyFormat format = KeyProviderUtil.detectKeyFileFormat(text, false);
             FileKeyProvider provider =
                     Factory.Named.Util.create(config.getFileKeyProviderFactories(), format.toString());
             if (provider == null) {
                 return new Loaded.Bad("it is not a private key in a supported format");
             }
-            provider.init(file.toFile(), finder);
+            // Given the file, SSHJ would take a certificate beside it for the public key.
+            provider.init(new StringReader(text), finder);
             PrivateKey secret = wellFormed(provider.getPrivate());
             PublicKey publicKey = provider.getPublic();
             return new Loaded.Usable(secret, PublicKeyBlob.of(publicKey));

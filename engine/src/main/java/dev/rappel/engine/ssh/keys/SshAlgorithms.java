@@ -7,7 +7,10 @@ import com.hierynomus.sshj.transport.cipher.ChachaPolyCiphers;
 import com.hierynomus.sshj.transport.cipher.GcmCiphers;
 import com.hierynomus.sshj.transport.kex.DHGroups;
 import com.hierynomus.sshj.transport.mac.Macs;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 import net.schmizz.keepalive.KeepAliveProvider;
 import net.schmizz.sshj.Config;
@@ -23,11 +26,20 @@ import net.schmizz.sshj.transport.kex.DHGexSHA256;
 import net.schmizz.sshj.transport.kex.ECDHNistP;
 import net.schmizz.sshj.transport.mac.MAC;
 import net.schmizz.sshj.transport.random.SingletonRandomFactory;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.helpers.NOPLogger;
 
 /** The supported algorithms, as one SSHJ configuration shared by all connections of a run. */
 public final class SshAlgorithms {
+    private static final String KEX_OPTION = "kexalgorithms";
+    private static final String CIPHER_OPTION = "ciphers";
+    private static final String MAC_OPTION = "macs";
+    private static final String HOST_KEY_OPTION = "hostkeyalgorithms";
+
+    /** The options of ssh_config that restrict the algorithms, as {@code ssh -G} prints them. */
+    public static final List<String> OPTIONS = List.of(KEX_OPTION, CIPHER_OPTION, MAC_OPTION, HOST_KEY_OPTION);
+
     private static final List<Factory.Named<Cipher>> CIPHERS = List.of(
             GcmCiphers.AES128GCM(),
             GcmCiphers.AES256GCM(),
@@ -75,9 +87,12 @@ public final class SshAlgorithms {
 
     private SshAlgorithms() {}
 
-    /** Returns the host certificate algorithm names, in order of preference. */
+    /** Returns the key types of host certificates. */
     static List<String> certificates() {
-        return Factory.Named.Util.getNames(CERTIFICATES);
+        return CERTIFICATES.stream()
+                .map(algorithm -> algorithm.create().getKeyFormat().toString())
+                .distinct()
+                .toList();
     }
 
     /**
@@ -86,6 +101,48 @@ public final class SshAlgorithms {
      * <p>AES-GCM is preferred because CPUs accelerate it. SHA-1 is never used.
      */
     public static Config offered() {
+        return supported();
+    }
+
+    /** Builds a configuration that keeps to the user's lists, which are keyed by {@link #OPTIONS}. */
+    public static Config offered(Map<String, List<String>> lists) {
+        DefaultConfig config = supported();
+        // The order of key exchanges says whether a post-quantum one is worth its time. Elsewhere, ours is faster.
+        List<String> order = lists.getOrDefault(KEX_OPTION, List.of());
+        config.setKeyExchangeFactories(among(lists.get(KEX_OPTION), config.getKeyExchangeFactories()).stream()
+                .sorted(Comparator.comparingInt(exchange -> order.indexOf(exchange.getName())))
+                .toList());
+        config.setCipherFactories(among(lists.get(CIPHER_OPTION), config.getCipherFactories()));
+        config.setMACFactories(among(lists.get(MAC_OPTION), config.getMACFactories()));
+        config.setKeyAlgorithms(among(lists.get(HOST_KEY_OPTION), config.getKeyAlgorithms()));
+        return config;
+    }
+
+    private static <T> List<Factory.Named<T>> among(@Nullable List<String> allowed, List<Factory.Named<T>> supported) {
+        return supported.stream()
+                .filter(one -> allowed == null || allowed.contains(one.getName()))
+                .toList();
+    }
+
+    /** Returns an option whose list has no supported algorithm. */
+    public static Optional<String> unsupported(Map<String, List<String>> lists) {
+        if (lists.isEmpty()) {
+            return Optional.empty();
+        }
+        Config config = offered(lists);
+        return Stream.of(
+                        Map.entry(
+                                "KexAlgorithms",
+                                config.getKeyExchangeFactories().size()),
+                        Map.entry("Ciphers", config.getCipherFactories().size()),
+                        Map.entry("MACs", config.getMACFactories().size()),
+                        Map.entry("HostKeyAlgorithms", config.getKeyAlgorithms().size()))
+                .filter(count -> count.getValue() == 0)
+                .map(count -> "the list in " + count.getKey())
+                .findFirst();
+    }
+
+    private static DefaultConfig supported() {
         SshCryptoProvider.use();
         DefaultConfig config = new DefaultConfig() {
             // The default implementation probes every cipher, which takes 0.1 s.
@@ -98,6 +155,7 @@ public final class SshAlgorithms {
         config.setRandomFactory(new SingletonRandomFactory(RandomPadding::new));
         config.setVersion("Rappel");
         config.setKeyExchangeFactories(List.of(
+                HybridKeyExchange.MLKEM768,
                 new Curve25519SHA256.Factory(),
                 new Curve25519SHA256.FactoryLibSsh(),
                 new ECDHNistP.Factory256(),
@@ -108,7 +166,7 @@ public final class SshAlgorithms {
                 DHGroups.Group14SHA256(),
                 new DHGexSHA256.Factory(),
                 // Slower, so only chosen for hosts that accept nothing else.
-                HybridKeyExchange.MLKEM768,
+
                 HybridKeyExchange.SNTRUP761,
                 HybridKeyExchange.SNTRUP761_OPENSSH));
         config.setMACFactories(Stream.concat(MACS.stream(), UNUSED_MACS.stream().map(UnusedMac::new))

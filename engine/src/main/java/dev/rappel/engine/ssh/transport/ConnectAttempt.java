@@ -1,13 +1,14 @@
 package dev.rappel.engine.ssh.transport;
 
 import dev.rappel.engine.platform.Threads;
-import dev.rappel.engine.ssh.config.LocalUserAndHost;
+import dev.rappel.engine.ssh.config.SignOnOutput;
 import dev.rappel.engine.ssh.config.SourceAddress;
 import dev.rappel.engine.ssh.config.SshSettings;
 import dev.rappel.engine.ssh.config.SshTarget;
 import dev.rappel.engine.ssh.keys.LoginKey;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.value.Value;
+import java.io.Closeable;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
@@ -21,6 +22,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.stream.Stream;
 import net.schmizz.keepalive.KeepAlive;
 import net.schmizz.keepalive.KeepAliveRunner;
 import net.schmizz.sshj.Config;
@@ -34,7 +36,6 @@ import org.jspecify.annotations.Nullable;
  * can time out if DNS, the socket or the SSH agent hangs.
  */
 final class ConnectAttempt {
-    private static final Duration LOGIN = Duration.ofSeconds(40);
 
     private enum Stage {
         RESOLVING,
@@ -43,11 +44,12 @@ final class ConnectAttempt {
         LOGIN
     }
 
+    private final Hop hop;
     private final SshTarget target;
     private final SshSettings settings;
     private final Route route;
     private final Config config;
-    private final LocalUserAndHost local;
+    private final SignOnOutput output;
     private final ConnectFailureExplainer explainer;
     private final HostKeyCheck check;
     private final CompletableFuture<Optional<SshConnection>> done = new CompletableFuture<>();
@@ -57,20 +59,14 @@ final class ConnectAttempt {
     private volatile @Nullable Socket socket;
     private volatile @Nullable SSHClient client;
 
-    ConnectAttempt(
-            SshTarget target,
-            SshSettings settings,
-            Route route,
-            Config config,
-            LocalUserAndHost local,
-            HostKeyCheck.KnownKeys known,
-            ConnectFailureExplainer explainer) {
-        this.target = target;
-        this.settings = settings;
-        this.route = route;
+    ConnectAttempt(Hop hop, Config config, HostKeyCheck.KnownKeys known, SignOnOutput output) {
+        this.hop = hop;
+        this.target = hop.target();
+        this.settings = hop.settings();
+        this.route = hop.route();
         this.config = config;
-        this.local = local;
-        this.explainer = explainer;
+        this.output = output;
+        this.explainer = hop.explainer();
         this.login = new SshLogin(settings.user());
         this.check = new HostKeyCheck(settings, known, explainer);
     }
@@ -96,20 +92,20 @@ final class ConnectAttempt {
      */
     Optional<SshConnection> run(List<LoginKey> keys, Optional<Value.Secret> password, Duration limit)
             throws Failure, InterruptedException {
-        Duration connect = min(target.timeout().orElse(settings.connectTimeout()), limit);
+        Duration connect = hop.connectTimeout(limit);
         long start = System.nanoTime();
         Thread worker = Threads.start("connect " + target.name(), () -> work(keys, password, connect));
         try {
             greeted.get(connect.toMillis(), TimeUnit.MILLISECONDS);
-            Duration rest = min(LOGIN, limit.minusNanos(System.nanoTime() - start));
+            Duration rest = min(target.signOnTimeout(), limit.minusNanos(System.nanoTime() - start));
             return done.get(Math.max(1, rest.toMillis()), TimeUnit.MILLISECONDS);
         } catch (TimeoutException e) {
             abandon(worker);
             throw switch (stage) {
                 case RESOLVING -> explainer.unresolved();
                 case CONNECTING -> explainer.noAnswer(connect);
-                case GREETING -> explainer.unresponsive(connect);
-                case LOGIN -> explainer.slowLogin(min(LOGIN, limit));
+                case GREETING -> explainer.unresponsive(connect).evidence(output.last(5));
+                case LOGIN -> explainer.slowLogin(min(target.signOnTimeout(), limit));
             };
         } catch (InterruptedException e) {
             abandon(worker);
@@ -152,13 +148,11 @@ final class ConnectAttempt {
                 return;
             }
             SshConnection connection = new SshConnection(
-                    target,
-                    settings.user(),
-                    sshClient,
-                    route.jump(),
-                    tunnel,
+                    hop,
+                    sshClient.getConnection(),
                     check.hasChangedKey(),
-                    explainer.sshCommand());
+                    Stream.<Closeable>concat(Stream.of(sshClient), tunnel.stream())
+                            .toList());
             if (!done.complete(Optional.of(connection))) {
                 connection.close();
             }
@@ -171,14 +165,14 @@ final class ConnectAttempt {
     private Optional<DirectConnection> open(SSHClient sshClient, Duration connect) throws IOException {
         if (route.jump().isPresent()) {
             stage = Stage.CONNECTING;
-            DirectConnection tunnel =
-                    route.jump().get().client().newDirectConnection(settings.address(), settings.port());
+            DirectConnection tunnel = route.jump().get().forward(settings.address(), settings.port());
             stage = Stage.GREETING;
             sshClient.connectVia(tunnel);
             return Optional.of(tunnel);
         }
-        Socket opened =
-                route.command().isPresent() ? ProxyCommand.start(route.command().get(), local) : dial(connect);
+        Socket opened = route.command().isPresent()
+                ? ProxyCommand.start(route.command().get(), hop.local(), output)
+                : dial(connect);
         socket = opened;
         if (done.isDone()) {
             // The attempt was abandoned meanwhile; an interrupt does not abort connect().
@@ -275,10 +269,8 @@ final class ConnectAttempt {
             return explainer.proxyCommand(command.command(), command.lastStderrLines());
         } else if (received.contains("SSH-2.0") || received.contains("SSH-1.99")) {
             return explainer.connectionLost(reasons.get(reasons.size() - 1));
-        } else if (received.isEmpty() || received.contains("Not allowed") || received.contains("Exceeded")) {
-            return explainer.closed(received);
         }
-        return explainer.notSsh(received.lines().findFirst().orElse(""));
+        return explainer.withoutGreeting(received);
     }
 
     /** Returns the messages of the cause chain, outermost first; never empty. */

@@ -1,5 +1,6 @@
 package dev.rappel.engine.ssh.transport;
 
+import dev.rappel.engine.inventory.connection.SshTransport;
 import dev.rappel.engine.ssh.config.KnownHostsCommand;
 import dev.rappel.engine.ssh.config.SourceAddress;
 import dev.rappel.engine.ssh.config.SshSettings;
@@ -38,7 +39,7 @@ public record ConnectFailureExplainer(
     /** The label for password authentication in the list of methods tried. */
     static final String PASSWORD = "the password";
 
-    private Failure failure(SshReason reason) {
+    Failure failure(SshReason reason) {
         return Failure.of(
                         Failure.Kind.UNREACHABLE,
                         "cannot connect to "
@@ -75,7 +76,7 @@ public record ConnectFailureExplainer(
     Failure unsupportedRoute(String route) {
         return failure(SshReason.CONFIGURATION)
                 .why("unsupported ssh configuration: " + route)
-                .help("use ProxyJump, or a ProxyCommand without ProxyUseFdpass");
+                .help("correct the route, or the names in the inventory");
     }
 
     /** Returns the failure for a ProxyCommand that did not establish a connection. */
@@ -131,6 +132,12 @@ public record ConnectFailureExplainer(
     }
 
     Failure unresponsive(Duration limit) {
+        if (settings.proxyCommand().isPresent()) {
+            return failure(SshReason.TIMEOUT)
+                    .why("ProxyCommand did not reach an SSH server within " + seconds(limit) + ": "
+                            + settings.proxyCommand().get())
+                    .help("if it waits for a sign-on, raise ansible_timeout; try: " + sshCommand());
+        }
         return failure(SshReason.TIMEOUT)
                 .why("the port is open, but no SSH banner arrived within "
                         + seconds(limit)
@@ -141,11 +148,19 @@ public record ConnectFailureExplainer(
     Failure slowLogin(Duration limit) {
         return failure(SshReason.TIMEOUT)
                 .why("authentication did not complete within " + seconds(limit))
-                .help("the agent may be waiting for a confirmation, or sshd for a DNS lookup; try: " + sshCommand());
+                .help(
+                        "the agent may be waiting for a confirmation, or sshd for a second factor or a DNS lookup; ansible_timeout raises the limit; try:  "
+                                + sshCommand());
     }
 
     /** Returns the failure for a server that closed the connection before sending its SSH banner. */
-    Failure closed(String words) {
+    Failure withoutGreeting(String received) {
+        return received.isEmpty() || received.contains("Not allowed") || received.contains("Exceeded")
+                ? closed(received)
+                : notSsh(received.lines().findFirst().orElse(""));
+    }
+
+    private Failure closed(String words) {
         Failure failure = words.isEmpty()
                 ? failure(SshReason.CONNECTION_CLOSED).why("the server closed the connection immediately")
                 : failure(SshReason.CONNECTION_CLOSED).why("the server closed the connection: " + words);
@@ -154,7 +169,7 @@ public record ConnectFailureExplainer(
                         + " wait a minute, and check its journal for the cause");
     }
 
-    Failure notSsh(String words) {
+    private Failure notSsh(String words) {
         return failure(SshReason.HANDSHAKE)
                 .why("not an SSH server; it sent: " + words)
                 .help("check port " + settings.port() + " (ansible_port)");
@@ -162,8 +177,9 @@ public record ConnectFailureExplainer(
 
     Failure handshake(String reason) {
         return AlgorithmMismatch.of(reason)
-                .map(mismatch ->
-                        failure(SshReason.HANDSHAKE).why(mismatch.why()).help(mismatch.help()))
+                .map(mismatch -> failure(SshReason.NO_COMMON_ALGORITHM)
+                        .why(mismatch.why())
+                        .help(mismatch.help()))
                 .orElseGet(() -> failure(SshReason.HANDSHAKE)
                         .why("the SSH handshake failed: " + reason)
                         .help("try: " + sshCommand()));
@@ -262,15 +278,9 @@ public record ConnectFailureExplainer(
      * @param certificateProblem why the host's certificate was rejected; empty if it presented none
      */
     Failure unknown(PublicKeyBlob presented, Optional<String> certificateProblem) {
-        List<Path> files = settings.knownHosts();
+
         return failure(SshReason.HOST_KEY)
-                .why("its host key is unknown: no entry for "
-                        + settings.knownAs().withPort()
-                        + " in "
-                        + (files.isEmpty() ? "any file" : join(files))
-                        + certificateProblem
-                                .map(d -> "; its certificate was rejected: " + d)
-                                .orElse("") + ignoredVariable())
+                .why(unknownKey(certificateProblem))
                 .help("if "
                         + presented.fingerprint()
                         + " is correct (ssh-keygen -lf /etc/ssh/ssh_host_"
@@ -280,8 +290,19 @@ public record ConnectFailureExplainer(
                 .evidence(List.of("received: " + presented));
     }
 
+    String unknownKey(Optional<String> certificateProblem) {
+        List<Path> files = settings.knownHosts();
+        return "its host key is unknown: no entry for "
+                + settings.knownAs().withPort()
+                + " in "
+                + (files.isEmpty() ? "any file" : join(files))
+                + certificateProblem
+                        .map(d -> "; its certificate was rejected: " + d)
+                        .orElse("") + ignoredVariable();
+    }
+
     /** Returns a remark for a user who has turned off Ansible's check of host keys, and may expect the same here. */
-    private String ignoredVariable() {
+    String ignoredVariable() {
         return Stream.of("ANSIBLE_HOST_KEY_CHECKING", "ANSIBLE_SSH_HOST_KEY_CHECKING")
                 .filter(variable ->
                         environment.getOrDefault(variable, "").strip().matches("(?i)n|no|off|0|0\\.0|false|f"))
@@ -294,6 +315,8 @@ public record ConnectFailureExplainer(
     /** Returns the command that adds the host's key to known_hosts. */
     private String addKeyCommand(PublicKeyBlob presented) {
         if (jump.isPresent()
+                || !settings.jumps().isEmpty()
+                || settings.proxyCommand().isPresent()
                 || settings.hostKeyAlias().isPresent()
                 || settings.userKnownHosts().isEmpty()) {
             return sshCommand() + " once, and answer yes";
@@ -363,9 +386,6 @@ public record ConnectFailureExplainer(
             why += "; the host accepted it, but requires a second authentication method";
         } else if (!allowed.isEmpty()) {
             why += "; the host allows " + String.join(", ", allowed);
-            if (allowed.contains("gssapi-with-mic")) {
-                why += " (Kerberos tickets are not supported)";
-            }
         }
         if (left > 0) {
             why += "; skipped after reaching the host's limit on authentication attempts: " + left
@@ -384,19 +404,18 @@ public record ConnectFailureExplainer(
                         !expired.isEmpty()
                                 ? "have your CA sign the key again"
                                 : wantsPassword
-                                        ? PASSWORD_HELP + (allowed.contains("password") ? "" : CODE_HELP)
+                                        ? PASSWORD_HELP + (allowed.contains("password") ? "" : "; " + CODE_HELP)
                                         : left > 0 ? SPECIFY_KEY_HELP : loginHelp(keys, tried))
                 .evidence(evidence);
     }
 
-    private static final String PASSWORD_HELP = "use -k to prompt for a password, or set ansible_password";
+    static final String PASSWORD_HELP = "use -k to prompt for a password, or set ansible_password";
 
-    private static final String CODE_HELP =
-            "; one-time codes are not supported, so allow key-only login for this user (AuthenticationMethods in the"
-                    + " host's sshd_config)";
+    static final String CODE_HELP =
+            "to enter a one-time code, run in a terminal with -e " + SshTransport.VARIABLE + "=ssh";
 
     private static final String JUMP_LOGIN_HELP =
-            "jump hosts support key authentication only; log in to the jump host manually and keep the connection open for Rappel to reuse (ControlMaster and ControlPersist in your ssh configuration)";
+            "run in a terminal; or log in to the jump host first, and keep the connection open for Rappel to reuse (ControlMaster and ControlPersist in your ssh configuration)";
 
     private static final String SPECIFY_KEY_HELP =
             "specify the key that the host accepts: ansible_ssh_private_key_file, or IdentityFile with IdentitiesOnly"

@@ -9,7 +9,7 @@ public interface ConnectionFactory {
     /**
      * Connects and authenticates.
      *
-     * @param deadline the overall timeout, including all jump hosts
+     * @param deadline the timeout of each hop, without the time that the operator takes to answer
      * @throws Failure of kind UNREACHABLE, with a suggested fix
      */
     SshConnection connect(SshTarget target, Duration deadline) throws Failure, InterruptedException;

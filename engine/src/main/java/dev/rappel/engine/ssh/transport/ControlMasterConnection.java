@@ -7,15 +7,15 @@ import dev.rappel.engine.text.syntax.ShellWords;
 import java.io.File;
 import java.io.IOException;
 import java.lang.ProcessBuilder.Redirect;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /**
- * A connection to a jump host that the user's own ssh keeps open ({@code ControlMaster} in
- * ssh_config(5)). Used when Rappel cannot authenticate itself, for example because the host
- * requires a one-time code.
+ * A connection to a jump host that an ssh keeps open ({@code ControlMaster} in ssh_config(5)): the user's own, or one that
+ * Rappel has started.
  *
  * @param arguments the ssh arguments before the host name
  */
@@ -35,6 +35,12 @@ record ControlMasterConnection(List<String> arguments, String host) {
         jump.user().ifPresent(u -> command.addAll(List.of("-l", u)));
         jump.port().ifPresent(p -> command.addAll(List.of("-p", Integer.toString(p))));
         return new ControlMasterConnection(command, jump.address());
+    }
+
+    /** Returns the master at a socket. If that is gone, ssh must fail rather than make a connection of its own. */
+    static ControlMasterConnection at(Path socket) {
+        return new ControlMasterConnection(
+                List.of("-F", "/dev/null", "-S", socket.toString(), "-o", "ProxyCommand=false"), "jump");
     }
 
     boolean isOpen() throws InterruptedException {

@@ -7,7 +7,6 @@ import dev.rappel.engine.ssh.keys.PrivateKeyFiles;
 import dev.rappel.engine.ssh.keys.PublicKeyBlob;
 import dev.rappel.engine.ssh.keys.SshAgent;
 import dev.rappel.engine.text.LocalPaths;
-import dev.rappel.engine.text.syntax.ShellWords;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -16,16 +15,18 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /**
- * The keys for logging in to one host, in the order offered: the configured keys, then the agent's
- * remaining keys.
+ * The keys for logging in to one host, in ssh's order: configured keys that the agent has, the agent's other keys,
+ * and the remaining files.
  *
  * @param offered keys that are ready to use
+ * @param inFiles those of them that were read from a file
  * @param locked key files that need a passphrase
  * @param notes why other keys could not be used, for error messages
  */
-record Keyring(List<LoginKey> offered, List<Path> locked, List<String> notes) {
+record Keyring(List<LoginKey> offered, Set<PublicKeyBlob> inFiles, List<Path> locked, List<String> notes) {
     private static final String SEPARATOR = ": ";
 
     Keyring {
@@ -49,6 +50,7 @@ record Keyring(List<LoginKey> offered, List<Path> locked, List<String> notes) {
             }
         }
         Map<PublicKeyBlob, LoginKey> offered = new LinkedHashMap<>();
+        Map<PublicKeyBlob, LoginKey> fromFiles = new LinkedHashMap<>();
         List<Path> locked = new ArrayList<>();
         List<PublicKeyBlob> certificates = new ArrayList<>();
         settings.certificateFiles().forEach(f -> PrivateKeyFiles.line(f).ifPresent(certificates::add));
@@ -65,7 +67,7 @@ record Keyring(List<LoginKey> offered, List<Path> locked, List<String> notes) {
             }
             switch (files.load(file)) {
                 case PrivateKeyFiles.Loaded.Usable usable ->
-                    add(offered, file, usable.shown(), certificates, files.signer(usable));
+                    add(fromFiles, file, usable.shown(), certificates, files.signer(usable));
                 case PrivateKeyFiles.Loaded.Locked ignored -> locked.add(file);
                 case PrivateKeyFiles.Loaded.Bad bad -> notes.add(file + SEPARATOR + bad.why());
                 case PrivateKeyFiles.Loaded.Missing ignored -> {
@@ -75,11 +77,6 @@ record Keyring(List<LoginKey> offered, List<Path> locked, List<String> notes) {
                 }
             }
         }
-        settings.tokenLibrary()
-                .ifPresent(l -> notes.add("keys from "
-                        + l
-                        + " (PKCS11Provider) must be loaded into the agent: ssh-add -s "
-                        + ShellWords.quote(l)));
         if (!settings.identitiesOnly() && agent.isPresent()) {
             SshAgent liveAgent = agent.get();
             for (SshAgent.Identity identity : agentKeys) {
@@ -94,7 +91,8 @@ record Keyring(List<LoginKey> offered, List<Path> locked, List<String> notes) {
                                         data -> liveAgent.sign(key, data))));
             }
         }
-        return new Keyring(List.copyOf(offered.values()), locked, notes);
+        fromFiles.forEach(offered::putIfAbsent);
+        return new Keyring(List.copyOf(offered.values()), Set.copyOf(fromFiles.keySet()), locked, notes);
     }
 
     /** Whether {@link #notes} lists this key file as unusable. */

@@ -2,20 +2,20 @@ package dev.rappel.engine.ssh.transport;
 
 import dev.rappel.engine.ssh.config.SshTarget;
 import dev.rappel.engine.text.Failure;
+import java.io.Closeable;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
-import net.schmizz.sshj.SSHClient;
 import net.schmizz.sshj.common.SSHException;
 import net.schmizz.sshj.connection.channel.OpenFailException;
 import net.schmizz.sshj.connection.channel.direct.DirectConnection;
 import net.schmizz.sshj.connection.channel.direct.Session;
 import org.jspecify.annotations.Nullable;
 
-/** An authenticated SSH connection to a host. Thread-safe. */
+/** An authenticated SSH connection to a host, over either transport. Thread-safe. */
 public final class SshConnection implements Connection {
     private static final Duration PING_TIMEOUT = Duration.ofSeconds(5);
 
@@ -24,9 +24,9 @@ public final class SshConnection implements Connection {
 
     private final SshTarget target;
     private final String user;
-    private final SSHClient client;
+    private final net.schmizz.sshj.connection.Connection channels;
     private final Optional<SshConnection> via;
-    private final Optional<DirectConnection> tunnel;
+    private final List<Closeable> resources;
     private final boolean hostKeyChanged;
     private final String sshCommand;
     private final List<SshConnection> extraConnections = new CopyOnWriteArrayList<>();
@@ -38,27 +38,35 @@ public final class SshConnection implements Connection {
     }
 
     /**
-     * @param via the connection to the jump host, if any
-     * @param tunnel the channel through the jump host
-     * @param hostKeyChanged whether the host key has changed and the configuration allows
-     *     connecting anyway
-     * @param sshCommand the equivalent OpenSSH command
+     * @param hostKeyChanged whether the host key has changed and the configuration allows connecting anyway
+     * @param resources what carries the channels, in the order in which it is closed
      */
     SshConnection(
-            SshTarget target,
-            String user,
-            SSHClient client,
-            Optional<SshConnection> via,
-            Optional<DirectConnection> tunnel,
+            Hop hop,
+            net.schmizz.sshj.connection.Connection channels,
             boolean hostKeyChanged,
-            String sshCommand) {
-        this.target = target;
-        this.user = user;
-        this.client = client;
-        this.via = via;
-        this.tunnel = tunnel;
+            List<Closeable> resources) {
+        this.target = hop.target();
+        this.user = hop.settings().user();
+        this.channels = channels;
+        this.via = hop.route().jump();
+        this.resources = resources;
         this.hostKeyChanged = hostKeyChanged;
-        this.sshCommand = sshCommand;
+        this.sshCommand = hop.explainer().sshCommand();
+    }
+
+    /** Returns the master connection, if the installed ssh has logged in. */
+    Optional<ControlMasterConnection> master() {
+        return channels.getTransport() instanceof MuxTransport mux
+                ? Optional.of(ControlMasterConnection.at(mux.path()))
+                : Optional.empty();
+    }
+
+    /** Opens a TCP connection from the host. */
+    public DirectConnection forward(String address, int port) throws IOException {
+        DirectConnection tunnel = new DirectConnection(channels, address, port);
+        tunnel.open();
+        return tunnel;
     }
 
     @Override
@@ -91,10 +99,6 @@ public final class SshConnection implements Connection {
         return new SshCommandChannel(SshCommandChannel.open(this, commandLine));
     }
 
-    public SSHClient client() {
-        return client;
-    }
-
     /** Enables additional connections to this host; see {@link #session}. */
     public void allowAdditionalConnections(Opener opener) {
         this.opener = opener;
@@ -111,13 +115,13 @@ public final class SshConnection implements Connection {
     public Session session(boolean grow) throws IOException, InterruptedException {
         OpenFailException full;
         try {
-            return TwoStreamSession.start(client);
+            return TwoStreamSession.start(channels);
         } catch (OpenFailException e) {
             full = e;
         }
         for (SshConnection one : extraConnections) {
             try {
-                return TwoStreamSession.start(one.client);
+                return TwoStreamSession.start(one.channels);
             } catch (OpenFailException e) {
                 full = e;
             }
@@ -129,7 +133,7 @@ public final class SshConnection implements Connection {
         try {
             SshConnection next = factory.make();
             extraConnections.add(next);
-            return TwoStreamSession.start(next.client);
+            return TwoStreamSession.start(next.channels);
         } catch (Failure refused) {
             throw new IOException(refused.getMessage(), refused);
         }
@@ -137,9 +141,7 @@ public final class SshConnection implements Connection {
 
     @Override
     public boolean isAlive() {
-        return client.isConnected()
-                && client.isAuthenticated()
-                && extraConnections.stream().allMatch(SshConnection::isAlive);
+        return channels.getTransport().isRunning() && extraConnections.stream().allMatch(SshConnection::isAlive);
     }
 
     /**
@@ -159,8 +161,10 @@ public final class SshConnection implements Connection {
 
     private boolean responds() throws InterruptedException {
         try {
-            return client.getConnection()
-                            .sendGlobalRequest("keepalive@openssh.com", true, new byte[0])
+            if (channels.getTransport() instanceof MuxTransport mux) {
+                return mux.responds(PING_TIMEOUT);
+            }
+            return channels.sendGlobalRequest("keepalive@openssh.com", true, new byte[0])
                             .tryRetrieve(PING_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
                     != null;
         } catch (SSHException e) {
@@ -168,7 +172,7 @@ public final class SshConnection implements Connection {
                 throw new InterruptedException();
             }
             // Rejecting the request also counts as a response.
-            return client.isConnected();
+            return channels.getTransport().isRunning();
         }
     }
 
@@ -176,16 +180,11 @@ public final class SshConnection implements Connection {
     @Override
     public void close() {
         extraConnections.forEach(SshConnection::close);
-        try {
-            client.disconnect();
-        } catch (IOException e) {
-            // Already closed.
-        }
-        if (tunnel.isPresent()) {
+        for (Closeable resource : resources) {
             try {
-                tunnel.get().close();
+                resource.close();
             } catch (IOException e) {
-                // The connection to the jump host is already closed.
+                // Already closed.
             }
         }
     }

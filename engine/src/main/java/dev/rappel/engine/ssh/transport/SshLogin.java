@@ -1,6 +1,7 @@
 package dev.rappel.engine.ssh.transport;
 
 import dev.rappel.engine.ssh.keys.LoginKey;
+import dev.rappel.engine.ssh.keys.PublicKeyBlob;
 import dev.rappel.engine.value.Value;
 import java.io.IOException;
 import java.util.Collection;
@@ -34,7 +35,7 @@ final class SshLogin {
      * Matches the prompts that are answered with the password. This is the same rule as in sshpass, which Ansible
      * uses.
      */
-    private static final Pattern PROMPT = Pattern.compile(".*assword.*", Pattern.DOTALL);
+    static final Pattern PROMPT = Pattern.compile(".*assword.*", Pattern.DOTALL);
 
     private final String user;
     private final List<String> tried = new CopyOnWriteArrayList<>();
@@ -42,6 +43,8 @@ final class SshLogin {
     private final AtomicInteger keys = new AtomicInteger();
     private volatile boolean hadPartialSuccess;
     private volatile boolean ended;
+    private volatile boolean askedForCode;
+    private volatile Optional<PublicKeyBlob> acceptedKey = Optional.empty();
 
     SshLogin(String user) {
         this.user = user;
@@ -91,12 +94,13 @@ final class SshLogin {
             tried.add(key.name());
             int _ = keys.incrementAndGet();
             if (accepted(client, new KeyLogin(key))) {
+                acceptedKey = Optional.of(key.publicKey());
                 return true;
             }
         }
         if (password.isPresent() && (allows("password") || allows("keyboard-interactive"))) {
-            tried.add(ConnectFailureExplainer.PASSWORD);
             if (allows("password")) {
+                recordPassword();
                 if (accepted(client, new AuthPassword(finder(password.get())))) {
                     return true;
                 } else if (!hadPartialSuccess) {
@@ -106,9 +110,7 @@ final class SshLogin {
                 }
             }
             return allows("keyboard-interactive")
-                    && accepted(
-                            client,
-                            new AuthKeyboardInteractive(new PasswordResponseProvider(finder(password.get()), PROMPT)));
+                    && accepted(client, new AuthKeyboardInteractive(passwordOnly(password.get())));
         }
         return false;
     }
@@ -116,6 +118,36 @@ final class SshLogin {
     /** Whether the host currently allows the method. Returns true if the host has not listed its methods yet. */
     private boolean allows(String method) {
         return !ended && (allowed.isEmpty() || allowed.contains(method));
+    }
+
+    /** Whether the host has asked for something other than a password. */
+    boolean askedForCode() {
+        return askedForCode;
+    }
+
+    Optional<PublicKeyBlob> acceptedKey() {
+        return acceptedKey;
+    }
+
+    private void recordPassword() {
+        if (!tried.contains(ConnectFailureExplainer.PASSWORD)) {
+            tried.add(ConnectFailureExplainer.PASSWORD);
+        }
+    }
+
+    private PasswordResponseProvider passwordOnly(Value.Secret password) {
+        return new PasswordResponseProvider(finder(password), PROMPT) {
+            @Override
+            public char[] getResponse(String prompt, boolean echo) {
+                if (echo || !PROMPT.matcher(prompt).matches()) {
+                    askedForCode = true;
+                    // This ends the connection. SSHJ would send an empty answer, which counts toward a lock-out.
+                    throw new IllegalStateException("no answer to: " + prompt);
+                }
+                recordPassword();
+                return super.getResponse(prompt, echo);
+            }
+        };
     }
 
     private static PasswordFinder finder(Value.Secret password) {

@@ -12,8 +12,9 @@ public enum SshReason implements Failure.Reason {
     CONNECTION_REFUSED,
     TIMEOUT,
     CONNECTION_CLOSED,
-    /** The peer does not speak SSH, or shares no algorithm with this client. */
+    /** The peer does not speak SSH. */
     HANDSHAKE,
+    NO_COMMON_ALGORITHM,
     /** The host key is unknown, changed or revoked, or cannot be checked. */
     HOST_KEY,
     LOGIN_DENIED,

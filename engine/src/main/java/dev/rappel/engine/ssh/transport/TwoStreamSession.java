@@ -2,7 +2,6 @@ package dev.rappel.engine.ssh.transport;
 
 import java.io.IOException;
 import java.time.Duration;
-import net.schmizz.sshj.SSHClient;
 import net.schmizz.sshj.common.Buffer;
 import net.schmizz.sshj.common.SSHException;
 import net.schmizz.sshj.common.SSHPacket;
@@ -25,11 +24,11 @@ final class TwoStreamSession extends SessionChannel {
         super(connection);
     }
 
-    static Session start(SSHClient client) throws IOException {
-        if (!client.isConnected() || !client.isAuthenticated()) {
+    static Session start(net.schmizz.sshj.connection.Connection channels) throws IOException {
+        if (!channels.getTransport().isRunning()) {
             throw new IOException("the connection was lost");
         }
-        TwoStreamSession session = new TwoStreamSession(client.getConnection());
+        TwoStreamSession session = new TwoStreamSession(channels);
         session.open();
         return session;
     }

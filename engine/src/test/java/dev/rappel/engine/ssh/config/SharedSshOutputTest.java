@@ -55,7 +55,9 @@ final class SharedSshOutputTest {
         Files.writeString(directory.resolve("config"), config.replace(";", "\n").replace("@", directory.toString()));
         SshConfigQuery sharing = reader();
         for (String host : HOSTS) {
-            assertThat(sharing.read(query(host))).isEqualTo(reader().read(query(host)));
+            SshTarget target =
+                    SshTarget.of(host, host).withArguments(query(host).arguments());
+            assertThat(sharing.read(target, LoginConsole.NONE)).isEqualTo(reader().read(target, LoginConsole.NONE));
         }
     }
 

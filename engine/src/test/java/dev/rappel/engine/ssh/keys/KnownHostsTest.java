@@ -128,7 +128,7 @@ final class KnownHostsTest {
     @Test
     void the_known_key_type_is_preferred() {
         assertThat(KnownHosts.of(FILE, line("web1", RSA)).algorithms(KnownHosts.HostName.of("web1", 22)))
-                .isEqualTo(List.of("rsa-sha2-512", "rsa-sha2-256"));
+                .isEqualTo(List.of("ssh-rsa"));
         assertThat(KnownHosts.of(FILE, line("@cert-authority *", RSA) + line("web1", ED))
                         .algorithms(KnownHosts.HostName.of("web1", 22)))
                 .startsWith("ssh-ed25519-cert-v01@openssh.com")

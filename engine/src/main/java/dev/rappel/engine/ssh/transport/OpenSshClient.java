@@ -1,0 +1,92 @@
+package dev.rappel.engine.ssh.transport;
+
+import dev.rappel.engine.ssh.config.LocalUserAndHost;
+import dev.rappel.engine.ssh.config.LoginConsole;
+import dev.rappel.engine.ssh.config.SignOnOutput;
+import dev.rappel.engine.ssh.config.SshConfigQuery;
+import dev.rappel.engine.text.Failure;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
+
+/** Logs in with the installed ssh, and stops before repeated failures can lock an account. Thread-safe. */
+final class OpenSshClient {
+    /** Whether a host may ask for a password or a second factor. */
+    enum Questions {
+        FORBIDDEN,
+        POSSIBLE,
+        EXPECTED
+    }
+
+    /** @param isFinal whether the account is not tried again */
+    private record Rejection(Failure failure, boolean isFinal) {}
+
+    private final SshConfigQuery configuration;
+    private final LoginConsole console;
+    private final LoginAnswers answers;
+    private final Map<Object, Rejection> rejections = new ConcurrentHashMap<>();
+    private final Set<Object> admitted = ConcurrentHashMap.newKeySet();
+
+    OpenSshClient(SshConfigQuery configuration, LoginConsole console) {
+        this.configuration = configuration;
+        this.console = console;
+        this.answers = new LoginAnswers(console);
+    }
+
+    static boolean isInstalled(LocalUserAndHost local) {
+        return Stream.of(local.variable("PATH").orElse("/usr/bin").split(":", -1))
+                .anyMatch(directory -> Files.isExecutable(Path.of(directory, "ssh")));
+    }
+
+    boolean canAsk(Hop hop) {
+        return answers.canAsk(hop);
+    }
+
+    SshConnection logIn(Hop hop, Questions questions, Duration limit) throws Failure, InterruptedException {
+        List<String> options = OpenSshOptions.of(hop, configuration.options(hop.target()), jump(hop), questions);
+        try (LoginAnswers.Dialogue dialogue = answers.begin(hop, questions == Questions.EXPECTED);
+                SignOnOutput output = new SignOnOutput(hop.target().name(), console)) {
+            Rejection earlier = rejections.get(hop.account());
+            if (earlier != null && earlier.isFinal()) {
+                throw earlier.failure();
+            }
+            OpenSshAttempt attempt = new OpenSshAttempt(hop, dialogue, output);
+            try {
+                SshConnection connection = attempt.run(options, limit);
+                dialogue.judged(true);
+                admitted.add(hop.account());
+                rejections.remove(hop.account());
+                return connection;
+            } catch (Failure e) {
+                boolean denied = e.is(SshReason.LOGIN_DENIED);
+                if (denied) {
+                    dialogue.judged(false);
+                }
+                // A key that has worked may be denied while its host boots, and a denied key locks no account.
+                if (attempt.mayCountAsFailure() || (denied && !admitted.contains(hop.account()))) {
+                    // A typing error, or a host that was shutting down, gets a second chance. pam_faillock locks after
+                    // three.
+                    boolean excusable = dialogue.wasTyped() || admitted.contains(hop.account());
+                    rejections.put(hop.account(), new Rejection(e, earlier != null || !excusable));
+                }
+                throw e;
+            }
+        }
+    }
+
+    private static Optional<ControlMasterConnection> jump(Hop hop) throws Failure, InterruptedException {
+        Optional<Route.Master> master = hop.route().master();
+        try {
+            return master.isPresent() ? Optional.of(master.get().get()) : Optional.empty();
+        } catch (Failure e) {
+            throw ConnectFailureExplainer.jumpFailed(
+                    hop.target().name(), hop.explainer().jump().orElse(""), e);
+        }
+    }
+}

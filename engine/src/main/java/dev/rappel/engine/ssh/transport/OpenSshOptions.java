@@ -1,0 +1,75 @@
+package dev.rappel.engine.ssh.transport;
+
+import dev.rappel.engine.ssh.config.SshSettings;
+import java.util.ArrayList;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Optional;
+
+/** Builds the options of a master connection. All that concerns the login is left to the user's configuration. */
+final class OpenSshOptions {
+    private OpenSshOptions() {}
+
+    /**
+     * @param given the options from the inventory
+     * @param jump the master connection to the last jump host
+     */
+    static List<String> of(
+            Hop hop, List<String> given, Optional<ControlMasterConnection> jump, OpenSshClient.Questions questions) {
+        // ssh keeps the first value of a setting, but the last of a flag.
+        List<String> options = new ArrayList<>();
+        settings(hop, jump, questions).forEach(setting -> options.addAll(List.of("-o", setting)));
+        for (Iterator<String> words = given.iterator(); words.hasNext(); ) {
+            String word = words.next();
+            if (word.startsWith("-J")) {
+                // ssh refuses -J beside a ProxyCommand, but lets the command override the setting.
+                options.addAll(List.of(
+                        "-o",
+                        "ProxyJump=" + (word.equals("-J") && words.hasNext() ? words.next() : word.substring(2))));
+            } else if (!word.matches("-[Mfy]")) {
+                options.add(word);
+            }
+        }
+        options.addAll(List.of("-N", "-T", "-a", "-x", "-vv"));
+        return options;
+    }
+
+    private static List<String> settings(
+            Hop hop, Optional<ControlMasterConnection> jump, OpenSshClient.Questions questions) {
+        SshSettings configured = hop.settings();
+        String strictness = switch (configured.strictness()) {
+            case STRICT -> "yes";
+            case ACCEPT_NEW -> "accept-new";
+            case OFF -> "no";
+        };
+        List<String> settings = new ArrayList<>(List.of(
+                "ControlMaster=yes",
+                "ControlPersist=no",
+                "ClearAllForwardings=yes",
+                "PermitLocalCommand=no",
+                "NumberOfPasswordPrompts=1",
+                "UpdateHostKeys=no",
+                "StrictHostKeyChecking=" + strictness,
+                // Rappel has its own deadline, which stands still while the operator answers.
+                "ConnectTimeout=86400",
+                "ServerAliveInterval=" + configured.aliveInterval().toSeconds(),
+                "ServerAliveCountMax=" + configured.aliveCount()));
+        if (jump.isPresent()) {
+            settings.add("ProxyCommand=" + jump.get().proxyCommandTo(configured).replace("%", "%%"));
+            settings.add("ProxyUseFdpass=no");
+        } else if (configured.proxyCommand().isEmpty()) {
+            // A ProxyJump under "Host *" would route a jump host through itself.
+            settings.add("ProxyCommand=none");
+        }
+        if (configured.forks()) {
+            // Not always given, because ssh before 8.7 refuses it.
+            settings.add("ForkAfterAuthentication=no");
+        }
+        if (questions == OpenSshClient.Questions.FORBIDDEN) {
+            settings.addAll(List.of("PasswordAuthentication=no", "KbdInteractiveAuthentication=no"));
+        } else if (hop.target().password().isPresent()) {
+            settings.add("BatchMode=no");
+        }
+        return settings;
+    }
+}

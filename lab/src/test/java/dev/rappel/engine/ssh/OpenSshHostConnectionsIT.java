@@ -1,0 +1,15 @@
+package dev.rappel.engine.ssh;
+
+import dev.rappel.engine.inventory.connection.SshTransport;
+import dev.rappel.testkit.LabTest;
+import org.junit.jupiter.api.Tag;
+
+/** The same tests with the installed ssh. */
+@LabTest
+@Tag("slow")
+final class OpenSshHostConnectionsIT extends HostConnectionsIT {
+    @Override
+    SshTransport transport() {
+        return SshTransport.SSH;
+    }
+}
