@@ -49,7 +49,7 @@ final class SshLoginsIT {
     @BeforeAll
     static void up() throws Exception {
         site = Site.up(LabName.of("logins"), 1, directory);
-        site.write("relay", "#!/bin/bash\nexec 3<>/dev/tcp/$1/$2; cat <&3 & exec cat >&3\n");
+        site.write("relay", "#!/bin/bash\nexec 2>/dev/null 3<>/dev/tcp/$1/$2; cat <&3 & exec cat >&3\n");
         agent = new ProcessBuilder("ssh-agent", "-D", "-a", directory + "/agent")
                 .redirectOutput(ProcessBuilder.Redirect.DISCARD)
                 .start();
@@ -187,7 +187,8 @@ final class SshLoginsIT {
     @ValueSource(strings = {"-o PubkeyAcceptedAlgorithms=rsa-sha2-256", "-o Ciphers=aes192-ctr", TWO_FACTORS})
     void a_host_that_only_ssh_can_log_in_to(String options) throws Exception {
         sshd(SILENT, options);
-        configure("IdentityFile rsa");
+        // sshd before 9.6 announces all algorithms, whichever it accepts.
+        configure("IdentityFile rsa", "PubkeyAcceptedAlgorithms rsa-sha2-256");
         output(ssh(), true);
         inventory("target", "second", "third", "fourth");
         assertThat(output(facts(), true)).containsOnlyOnce(NOTE);
@@ -369,7 +370,7 @@ final class SshLoginsIT {
     @Test
     void a_certificate_is_renewed_within_a_run() throws Exception {
         site.on("host1", ": >/run/revoked");
-        sshd(SILENT, "-o RevokedKeys=/run/revoked");
+        sshd(SILENT, "-o RevokedKeys=/run/revoked -o ExposeAuthInfo=yes");
         site.write(
                 "renew",
                 "rm -f short; ssh-keygen -q -t ed25519 -N '' -f short; ssh-keygen -q -s ca -I ops -n ops short.pub");
@@ -379,7 +380,7 @@ final class SshLoginsIT {
       gather_facts: false
       become: true
       tasks:
-        - ansible.builtin.shell: echo "{{ lookup('file', 'short.pub') }}" >/run/revoked
+        - ansible.builtin.shell: cut -d' ' -f2- /tmp/sshauth.* >/run/revoked
         - ansible.builtin.meta: reset_connection
         - ansible.builtin.command: id
     """);
@@ -428,5 +429,17 @@ final class SshLoginsIT {
     void an_unknown_transport_is_refused_with_its_position() throws Exception {
         inventory("target rappel_ssh_transport=openssh");
         assertThat(output(facts(), false)).contains("hosts.ini:1", "is not a transport", "`sshj`");
+    }
+
+    @Test
+    void a_proxy_that_outlives_ssh_does_not_keep_the_session() throws Exception {
+        sshd(SILENT, "");
+        configure("IdentityFile plain", "ProxyCommand ./relay %h %p");
+        inventory("target rappel_ssh_transport=ssh");
+        output(facts(), true);
+        site.host("host1")
+                .script("timeout 30 sh -c 'until grep -q \"Disconnected from user\" /run/sshd" + port
+                        + ".log; do sleep 0.1; done'")
+                .expect();
     }
 }

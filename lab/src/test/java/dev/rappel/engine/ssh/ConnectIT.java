@@ -566,7 +566,8 @@ class ConnectIT {
                 .expect();
         Path key = keyPair("rsa", "", "-b", "2048");
         authorize(key);
-        SshTarget target = at(2701, directory.resolve("known"), "-i", key.toString());
+        SshTarget target =
+                at(2701, directory.resolve("known"), "-oPubkeyAcceptedAlgorithms=rsa-sha2-256", "-i", key.toString());
         List<String> notes = new ArrayList<>();
         try (SshConnector connector = new SshConnector(KeyPassphraseSource.NONE, notes::add);
                 SshConnection one = connector.connect(target, LIMIT);

@@ -95,17 +95,20 @@ final class MuxTransport implements EstablishedTransport {
     }
 
     private void receive() {
-        try {
+        try (socket) {
             DataInputStream in =
                     new DataInputStream(new BufferedInputStream(Channels.newInputStream(socket), BUFFER_BYTES));
             if (frame(in).readUInt32AsInt() != HELLO || frame(in).readUInt32AsInt() != PROXY_GRANTED) {
                 throw new IOException(
                         "the installed ssh refuses to share its connection; OpenSSH 7.4 or later is required");
             }
-            while (isRunning()) {
+            // ssh closes the socket first. If we did, a channel that the host has refused would make it abort.
+            while (true) {
                 SSHPacket packet = frame(in);
                 byte _ = packet.readByte(); // the length of the padding, always 0
-                handle(packet.readMessageID(), packet);
+                if (isRunning()) {
+                    handle(packet.readMessageID(), packet);
+                }
             }
         } catch (EOFException e) {
             die(new IOException("ssh has lost the connection", e));
@@ -180,11 +183,7 @@ final class MuxTransport implements EstablishedTransport {
         }
         outgoing.add(ByteBuffer.allocate(0));
         onEnd.run();
-        try {
-            socket.close();
-        } catch (IOException e) {
-            cause.addSuppressed(e);
-        }
+
         channels.notifyError(new TransportException(String.valueOf(cause.getMessage()), cause));
     }
 }

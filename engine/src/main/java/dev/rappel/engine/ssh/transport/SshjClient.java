@@ -20,6 +20,7 @@ import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -137,7 +138,7 @@ final class SshjClient {
         PublicKeyBlob accepted = acceptedKeys.get(hop.account());
         return ring.offered().stream()
                 .filter(key -> !refused.contains(key.publicKey()))
-                .sorted(Comparator.comparing((LoginKey key) -> !key.publicKey().equals(accepted))
+                .sorted(Comparator.comparing((LoginKey key) -> !Objects.equals(key.publicKey(), accepted))
                         .thenComparing(
                                 key -> !refused.isEmpty() && !ring.inFiles().contains(key.publicKey())))
                 .toList();

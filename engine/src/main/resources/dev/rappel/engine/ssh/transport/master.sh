@@ -30,6 +30,13 @@ exec 3<&0 4<>"$directory/answers"
     trap '' TERM
     while IFS= read -r answer <&3; do printf '%s\n' "$answer" >&4; done
     read -r children <"/proc/$$/task/$$/children"
+    if [ -S "$directory/socket" ] && kill $$; then
+        # ssh says goodbye. Without that, a proxy could keep the connection open, and with it the host's lock.
+        for delay in 0.2 0.5 1 1; do
+            sleep "$delay"
+            kill -0 $$ || break
+        done
+    fi
     # ssh goes first, because it takes the end of askpass for an empty answer.
     kill -KILL $$
     for child in $children; do kill "$child"; done
