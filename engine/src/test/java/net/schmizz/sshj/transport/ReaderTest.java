@@ -31,7 +31,7 @@ final class ReaderTest {
                         new JarFile(Path.of(URI.create(place(SSHClient.class))).toFile());
                 InputStream original = sshj.getInputStream(sshj.getEntry("net/schmizz/sshj/transport/Reader.class"))) {
             assertThat(Sha256.of(original.readAllBytes()))
-                    .isEqualTo("4d0e93f8985999b145ba31a57b95103edcdcebdb9d72e61a4fbeab7dddecc28e");
+                    .isEqualTo("65f3fa0e2ac70f48343a1a5d8dc558ecce298045c9935272604a11e4e001f5c2");
         }
     }
 }
