@@ -1,5 +1,6 @@
 package dev.rappel.cli;
 
+import static dev.rappel.testkit.ExitCodes.INVALID;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rappel.cli.ansible.LocalRuns.Outcome;
@@ -139,7 +140,7 @@ final class ManualExamplesTest {
                 "rappel_guards: [kafak]\n"
             })
     void a_mistake_is_found_in_each_kind_of_example(String text) throws IOException {
-        check(new Example("test", 1, "yaml", text)).expect(65);
+        check(new Example("test", 1, "yaml", text)).expect(INVALID);
     }
 
     @Test

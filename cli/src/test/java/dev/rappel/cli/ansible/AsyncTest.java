@@ -1,5 +1,6 @@
 package dev.rappel.cli.ansible;
 
+import static dev.rappel.testkit.ExitCodes.FAILED;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Files;
@@ -15,7 +16,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Runs tasks with {@code async}. A test that starts a job removes its output. */
 @Tag("full")
 final class AsyncTest {
-    private static final int FAILED = 3;
 
     /** Ends once the file {@code go} exists, which only a later task creates. */
     private static final String JOB =

@@ -1,5 +1,7 @@
 package dev.rappel.cli.ansible;
 
+import static dev.rappel.testkit.ExitCodes.INVALID;
+import static dev.rappel.testkit.ExitCodes.NEEDS_ATTENTION;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
@@ -15,7 +17,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** With the same arguments, {@code check} and {@code plan} accept and reject the same projects. */
 @Tag("full")
 final class CheckAgreesWithPlanTest {
-    private static final int INVALID = 65;
     private static final String ASK = "- {command: echo no, register: later}\n";
 
     private final Project project;
@@ -70,7 +71,7 @@ final class CheckAgreesWithPlanTest {
         project.play(ASK + "- {debug: {}, loop: \"{{ groups['absent'] }}\", when: later.rc == 0}\n");
         project.rappel("check").expect(0);
 
-        assertThat(project.rappel("run", "-y").expect(9).text()).contains("`absent` is undefined");
+        assertThat(project.rappel("run", "-y").expect(NEEDS_ATTENTION).text()).contains("`absent` is undefined");
     }
 
     @Test

@@ -1,5 +1,8 @@
 package dev.rappel.cli.ansible;
 
+import static dev.rappel.testkit.ExitCodes.INVALID;
+import static dev.rappel.testkit.ExitCodes.REFUSED;
+import static dev.rappel.testkit.ExitCodes.UNREACHABLE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -18,9 +21,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Runs plays that rely on details of ansible-core 2.19. Most write what they have seen to the file {@code result}. */
 @Tag("full")
 final class CompatibilityRunTest {
-    private static final int REFUSED = 4;
-    private static final int UNREACHABLE = 7;
-    private static final int INVALID = 65;
 
     @TempDir
     private Path directory;

@@ -1,5 +1,6 @@
 package dev.rappel.cli.ansible;
 
+import static dev.rappel.testkit.ExitCodes.REFUSED;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Files;
@@ -12,7 +13,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Plans a playbook whose first play checks a requirement. The second has a command that runs during planning. */
 @Tag("shell")
 final class FailedAssertionTest {
-    private static final int REFUSED = 4;
     private static final String NOT_PLANNED = "later plays are not planned";
 
     @TempDir

@@ -1,5 +1,8 @@
 package dev.rappel.cli.ansible;
 
+import static dev.rappel.testkit.ExitCodes.INVALID;
+import static dev.rappel.testkit.ExitCodes.NEEDS_ATTENTION;
+import static dev.rappel.testkit.ExitCodes.REFUSED;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -75,7 +78,7 @@ final class LargeProjectsTest {
     void a_failed_version_check_names_the_option() throws Exception {
         play("- assert: {that: \"ansible_version.string is version('2.19.0', '<')\"}\n");
 
-        assertThat(rappel("plan").expect(4).text()).contains("--ansible-version");
+        assertThat(rappel("plan").expect(REFUSED).text()).contains("--ansible-version");
         rappel("plan", "--ansible-version", "2.18").expect(0);
     }
 
@@ -112,7 +115,7 @@ final class LargeProjectsTest {
     void a_name_for_each_item_of_include_vars_is_refused_with_a_remedy_that_works() throws Exception {
         write("api.yml", "port: 80");
         play("- {include_vars: {file: '{{ item }}.yml', name: 'svc_{{ item }}'}, loop: [api]}\n");
-        assertThat(rappel("check").expect(65).text()).contains("literal `name`");
+        assertThat(rappel("check").expect(INVALID).text()).contains("literal `name`");
 
         write("item.yml", """
         - include_vars: {file: "{{ item }}.yml", name: loaded}
@@ -166,7 +169,7 @@ final class LargeProjectsTest {
                 "- {command: seq 300, register: numbers}\n- {include_tasks: item.yml, loop: '{{ numbers.stdout_lines }}'}\n"
                         + result("{{ last }}"));
 
-        assertThat(rappel("run", "-y").expect(9).text()).contains("-e rappel_include_items=300");
+        assertThat(rappel("run", "-y").expect(NEEDS_ATTENTION).text()).contains("-e rappel_include_items=300");
         assertThat(directory.resolve("result")).doesNotExist();
         rappel("run", "-y", "-e", "rappel_include_items=300").expect(0);
 
@@ -240,7 +243,7 @@ final class LargeProjectsTest {
         """);
 
         rappel("run", "-y", "--ansible-version", "2.18").expect(0);
-        rappel("run", "-y").expect(65);
+        rappel("run", "-y").expect(INVALID);
     }
 
     @Test

@@ -1,5 +1,7 @@
 package dev.rappel.cli.ansible;
 
+import static dev.rappel.testkit.ExitCodes.INVALID;
+import static dev.rappel.testkit.ExitCodes.NEEDS_ATTENTION;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Files;
@@ -95,7 +97,7 @@ final class ProjectSettingsTest {
         project.configure("task_timeout = 1\nno_log = true");
         project.play("- {command: sleep 1.5, timeout: 60}\n- debug: {msg: confidential-text}\n- command: sleep 30\n");
 
-        assertThat(project.rappel("run", "-y", "-v").expect(9).text())
+        assertThat(project.rappel("run", "-y", "-v").expect(NEEDS_ATTENTION).text())
                 .contains("1 changed", "hidden by `no_log`")
                 .doesNotContain("confidential-text");
     }
@@ -125,7 +127,7 @@ final class ProjectSettingsTest {
                 "- {command: 'cat {{ playbook_dir }}/answer', register: read}\n- {debug: {}, when: '{{ read.stdout }}'}\n");
 
         assertThat(project.rappel("run", "-y", "--ansible-version", "2.18")
-                        .expect(9)
+                        .expect(NEEDS_ATTENTION)
                         .text())
                 .contains("a condition whose text comes from");
     }
@@ -144,6 +146,6 @@ final class ProjectSettingsTest {
 
         assertThat(project.rappel("run", "--ansible-version", "2.15").expect(0).out())
                 .contains("last 0", "last 1");
-        assertThat(project.rappel("check").expect(65).text()).contains("--ansible-version 2.15");
+        assertThat(project.rappel("check").expect(INVALID).text()).contains("--ansible-version 2.15");
     }
 }

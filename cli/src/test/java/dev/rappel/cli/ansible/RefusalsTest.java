@@ -1,5 +1,7 @@
 package dev.rappel.cli.ansible;
 
+import static dev.rappel.testkit.ExitCodes.INVALID;
+import static dev.rappel.testkit.ExitCodes.REFUSED;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -16,8 +18,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** What Rappel does not support is refused with its position, before anything changes. */
 @Tag("full")
 final class RefusalsTest {
-    private static final int REFUSED = 4;
-    private static final int INVALID = 65;
 
     @TempDir
     private Path directory;

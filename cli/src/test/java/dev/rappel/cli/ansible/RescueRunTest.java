@@ -1,5 +1,6 @@
 package dev.rappel.cli.ansible;
 
+import static dev.rappel.testkit.ExitCodes.NEEDS_ATTENTION;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -16,7 +17,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Runs playbooks with {@code rescue} and {@code always} that mean the same in both languages. */
 @Tag("full")
 final class RescueRunTest {
-    private static final int MANUAL_ACTION = 9;
 
     @TempDir
     private Path directory;
@@ -98,7 +98,7 @@ final class RescueRunTest {
                   - copy: {content: done, dest: "{{playbook_dir}}/status"}
             """.formatted(log("drain"), log("undrain $(cat {{playbook_dir}}/conf)"));
 
-        run(ansible, tasks).expect(MANUAL_ACTION); // No rollback reverts a command.
+        run(ansible, tasks).expect(NEEDS_ATTENTION); // No rollback reverts a command.
         assertThat(conf).hasContent("old");
         assertThat(directory.resolve("status")).exists();
 

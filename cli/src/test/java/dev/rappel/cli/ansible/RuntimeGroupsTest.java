@@ -1,5 +1,8 @@
 package dev.rappel.cli.ansible;
 
+import static dev.rappel.testkit.ExitCodes.FAILED;
+import static dev.rappel.testkit.ExitCodes.INVALID;
+import static dev.rappel.testkit.ExitCodes.REFUSED;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -18,9 +21,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Runs plays for groups that {@code group_by} and {@code add_host} build. The file {@code leader} names a host. */
 @Tag("full")
 final class RuntimeGroupsTest {
-    private static final int FAILED = 3;
-    private static final int REFUSED = 4;
-    private static final int INVALID = 65;
 
     private static final String ASK =
             "{command: 'cat {{ playbook_dir }}/leader', register: leader, changed_when: false}";

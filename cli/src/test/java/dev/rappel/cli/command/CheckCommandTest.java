@@ -1,5 +1,7 @@
 package dev.rappel.cli.command;
 
+import static dev.rappel.testkit.ExitCodes.INVALID;
+import static dev.rappel.testkit.ExitCodes.USAGE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rappel.cli.Main;
@@ -97,7 +99,7 @@ final class CheckCommandTest {
     @Test
     void twenty_mistakes_give_twenty_diagnostics_with_positions() {
         Answer answer = check(CASES.resolve("twenty-mistakes.yml"));
-        assertThat(answer.code()).isEqualTo(65);
+        assertThat(answer.code()).isEqualTo(INVALID);
         long positions = Pattern.compile("^ *--> .*\\.yml:\\d+:\\d+$", Pattern.MULTILINE)
                 .matcher(answer.err())
                 .results()
@@ -108,7 +110,7 @@ final class CheckCommandTest {
     @Test
     void json_gives_one_object_a_line_and_nothing_else() {
         Answer answer = check(CASES.resolve("twenty-mistakes.yml"), "--json");
-        assertThat(answer.code()).isEqualTo(65);
+        assertThat(answer.code()).isEqualTo(INVALID);
         assertThat(answer.err()).isEmpty();
         assertThat(answer.out().lines()).allMatch(l -> l.startsWith("{") && l.endsWith("}"));
         assertThat(answer.out()).contains("\"code\":\"R0301\"");
@@ -171,14 +173,14 @@ final class CheckCommandTest {
     @Test
     void a_list_of_tasks_is_not_checked_alone() {
         Answer answer = rappel("check", CASES.resolve("tasks/install.yml").toString());
-        assertThat(answer.code()).isEqualTo(65);
+        assertThat(answer.code()).isEqualTo(INVALID);
         assertThat(answer.err()).contains("R0329");
     }
 
     @Test
     void a_file_that_is_not_there_is_a_mistake_and_no_crash() {
         Answer answer = rappel("check", "nowhere.yml");
-        assertThat(answer.code()).isEqualTo(65);
+        assertThat(answer.code()).isEqualTo(INVALID);
         assertThat(answer.err()).contains("nowhere.yml").doesNotContain("Exception");
     }
 
@@ -187,7 +189,7 @@ final class CheckCommandTest {
         Path playbook = CASES.resolve("not-on-every-host.yml");
         assertThat(check(playbook, "-l", "app2").code()).isZero();
         assertThat(check(playbook, "-e", "rack=c").code()).isZero();
-        assertThat(check(playbook).code()).isEqualTo(65);
+        assertThat(check(playbook).code()).isEqualTo(INVALID);
     }
 
     @Test
@@ -217,7 +219,7 @@ final class CheckCommandTest {
             localhost ansible_connection=docker
             """).toString();
         Answer alone = rappel("check", hosts);
-        assertThat(alone.code()).isEqualTo(65);
+        assertThat(alone.code()).isEqualTo(INVALID);
         assertThat(alone.err())
                 .containsOnlyOnce("error[R0209]")
                 .contains("hosts.ini:6:1", "also affects 2 more hosts")
@@ -244,7 +246,7 @@ final class CheckCommandTest {
     @Test
     void an_inventory_that_is_not_there_is_said_once() {
         Answer answer = rappel("check", EXAMPLE.resolve("roll.yml").toString(), "-i", "nowhere.yml");
-        assertThat(answer.code()).isEqualTo(65);
+        assertThat(answer.code()).isEqualTo(INVALID);
         assertThat(answer.err()).contains("error[R0201]").doesNotContain("no host");
         assertThat(rappel("check", EXAMPLE.resolve("roll.yml").toString(), "-i", "")
                         .err())
@@ -253,14 +255,14 @@ final class CheckCommandTest {
 
     @Test
     void a_file_without_a_name_is_a_wrong_call_and_not_the_working_folder() {
-        assertThat(rappel("check", "").code()).isEqualTo(64);
+        assertThat(rappel("check", "").code()).isEqualTo(USAGE);
         assertThat(rappel("check", "nowhere").err()).contains("R0101").doesNotContain("inventory");
     }
 
     @Test
     void without_an_inventory_names_that_are_not_known_may_be_its_own() {
         Answer without = rappel("check", CASES.resolve("not-on-every-host.yml").toString());
-        assertThat(without.code()).isEqualTo(65);
+        assertThat(without.code()).isEqualTo(INVALID);
         assertThat(without.err()).contains("warning[R0336]", "`-i INVENTORY`");
         assertThat(check(CASES.resolve("unknown-variable.yml")).err()).doesNotContain("R0336");
     }
@@ -268,7 +270,7 @@ final class CheckCommandTest {
     @Test
     void an_inventory_that_cannot_be_read_is_one_mistake() {
         Answer answer = rappel("check", CASES.resolve("not-on-every-host.yml").toString(), "-i", "nowhere");
-        assertThat(answer.code()).isEqualTo(65);
+        assertThat(answer.code()).isEqualTo(INVALID);
         assertThat(answer.err()).contains("R0201").doesNotContain("R0234").doesNotContain("R0336");
     }
 
@@ -287,7 +289,7 @@ final class CheckCommandTest {
 
     @Test
     void a_code_that_does_not_exist_is_said_to_be_none() {
-        assertThat(rappel("explain", "R9999").code()).isEqualTo(64);
-        assertThat(rappel("explain", "../x").code()).isEqualTo(64);
+        assertThat(rappel("explain", "R9999").code()).isEqualTo(USAGE);
+        assertThat(rappel("explain", "../x").code()).isEqualTo(USAGE);
     }
 }

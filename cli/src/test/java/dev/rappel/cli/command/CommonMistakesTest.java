@@ -1,5 +1,9 @@
 package dev.rappel.cli.command;
 
+import static dev.rappel.testkit.ExitCodes.FAILED;
+import static dev.rappel.testkit.ExitCodes.INVALID;
+import static dev.rappel.testkit.ExitCodes.STALE_PLAN;
+import static dev.rappel.testkit.ExitCodes.USAGE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rappel.cli.ansible.LocalRuns;
@@ -76,15 +80,15 @@ final class CommonMistakesTest {
         rappel("plan %/site.yml -i %/hosts --out %/other.json").expect(0);
         String run = find("run  (\\S+)", rappel("run -y %/plan.json").expect(0).out());
 
-        String repeated = rappel("run -y %/plan.json").expect(5).err();
+        String repeated = rappel("run -y %/plan.json").expect(STALE_PLAN).err();
         assertThat(repeated).contains("plan.json was already applied", run).doesNotContain("different changes");
         assertThat(rappel(find("plan again: rappel (.*)", repeated)).expect(0).out())
                 .contains("No changes.");
-        assertThat(rappel("run -y %/other.json").expect(5).err()).contains("out of date");
+        assertThat(rappel("run -y %/other.json").expect(STALE_PLAN).err()).contains("out of date");
 
         rappel("undo -y").expect(0);
         write("web1", "edited");
-        assertThat(rappel("run -y %/plan.json").expect(5).err()).contains("out of date");
+        assertThat(rappel("run -y %/plan.json").expect(STALE_PLAN).err()).contains("out of date");
     }
 
     @Test
@@ -98,12 +102,12 @@ final class CommonMistakesTest {
         assertThat(rappel("run -y %/plan.json").expect(0).err()).contains("was already applied to a b", run);
         write("web1", "edited");
         for (String option : List.of("-y", "--check")) {
-            assertThat(rappel("run %/plan.json " + option).expect(5).out())
+            assertThat(rappel("run %/plan.json " + option).expect(STALE_PLAN).out())
                     .contains("1 already applied", "run " + run + " finished it")
                     .doesNotContain("out of date");
         }
         assertThat(directory.resolve("web1")).hasContent("edited");
-        assertThat(rappel("run -y %/other.json").expect(5).text())
+        assertThat(rappel("run -y %/other.json").expect(STALE_PLAN).text())
                 .contains("out of date")
                 .doesNotContain("already applied");
     }
@@ -124,8 +128,8 @@ final class CommonMistakesTest {
         writePlaybook("web1");
         for (String line :
                 List.of("web1 -m ping -i %/hosts", "-i %/hosts -y %/site.yml", "web --list-hosts -i %/hosts")) {
-            String meant =
-                    find("did you mean `rappel (.*)`", rappel(line).expect(64).err());
+            String meant = find(
+                    "did you mean `rappel (.*)`", rappel(line).expect(USAGE).err());
             assertThat(rappel(meant).expect(0).out()).contains("web1");
         }
     }
@@ -136,7 +140,7 @@ final class CommonMistakesTest {
             write("site.yml", "- {hosts: web1, tasks: [{etcd.snapshot: {" + name + ": /backups}}]}");
             for (String language : List.of("", " --ansible")) {
                 assertThat(rappel("check %/site.yml -i %/hosts" + language)
-                                .expect(65)
+                                .expect(INVALID)
                                 .err())
                         .contains("did you mean `folder`?", "1 error");
             }
@@ -148,10 +152,12 @@ final class CommonMistakesTest {
         String check = "check --ansible --no-ansible-core %/site.yml -i %/hosts";
         for (String name : List.of("etcd_health", "etcd-health", "community.general.etcd_health")) {
             write("site.yml", "- {hosts: web1, tasks: [{" + name + ": {}}]}");
-            assertThat(rappel(check).expect(65).err()).contains("`etcd.health`").doesNotContain("ansible-core");
+            assertThat(rappel(check).expect(INVALID).err())
+                    .contains("`etcd.health`")
+                    .doesNotContain("ansible-core");
         }
         write("site.yml", "- {hosts: web1, tasks: [{etcd.helth: {}}]}");
-        assertThat(rappel(check).expect(65).err()).contains("did you mean `etcd.health`");
+        assertThat(rappel(check).expect(INVALID).err()).contains("did you mean `etcd.health`");
         write("site.yml", "- {hosts: web1, tasks: [{etcd.health: {}}]}");
         rappel(check).expect(0);
         rappel("modules etcd.health").expect(0);
@@ -163,7 +169,9 @@ final class CommonMistakesTest {
                 "site.yml",
                 "- {hosts: web1, gather_facts: false, tasks: [{command: echo a, register: r, failed_when: r.stdout == 'a'}]}");
 
-        assertThat(rappel("run -y --ansible %/site.yml -i %/hosts").expect(3).out())
+        assertThat(rappel("run -y --ansible %/site.yml -i %/hosts")
+                        .expect(FAILED)
+                        .out())
                 .contains("web1: command failed because `failed_when` is true: r.stdout == 'a'")
                 .doesNotContain("failed with status");
     }
@@ -175,13 +183,13 @@ final class CommonMistakesTest {
             String play = "- {hosts: web, tasks: [{" + task + ", retries: 3KEYWORDS}]}";
             write("site.yml", play.replace("KEYWORDS", ""));
             String keywords =
-                    find("to wait for: `(.*)`", rappel(check).expect(65).text());
+                    find("to wait for: `(.*)`", rappel(check).expect(INVALID).text());
 
             write("site.yml", play.replace("KEYWORDS", ", " + keywords.replace("` and `", ", ")));
             rappel(check).expect(0);
         }
         write("site.yml", "- {hosts: web, tasks: [{stat: {path: /etc}, retries: 3}]}");
-        assertThat(rappel(check).expect(65).text())
+        assertThat(rappel(check).expect(INVALID).text())
                 .contains("which can test `result.")
                 .doesNotContain(".rc");
     }
@@ -192,11 +200,11 @@ final class CommonMistakesTest {
         write("prod", "colour: teal");
         String plan = "plan %/site.yml -i %/hosts ";
 
-        String option =
-                find("write `(-e .*)`", rappel(plan + "-e %/prod").expect(65).err());
+        String option = find(
+                "write `(-e .*)`", rappel(plan + "-e %/prod").expect(INVALID).err());
         assertThat(rappel(plan + option).expect(0).out()).contains("teal");
-        assertThat(rappel(plan + "-e vars/prod.yml").expect(65).err()).contains("`-e @vars/prod.yml`");
-        assertThat(rappel(plan + "-e colour").expect(65).err()).contains("`-e NAME=VALUE`");
+        assertThat(rappel(plan + "-e vars/prod.yml").expect(INVALID).err()).contains("`-e @vars/prod.yml`");
+        assertThat(rappel(plan + "-e colour").expect(INVALID).err()).contains("`-e NAME=VALUE`");
     }
 
     @Test

@@ -1,5 +1,7 @@
 package dev.rappel.cli.command;
 
+import static dev.rappel.testkit.ExitCodes.FAILED;
+import static dev.rappel.testkit.ExitCodes.REFUSED;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rappel.cli.ansible.LocalRuns;
@@ -40,8 +42,8 @@ final class ExecCommandTest {
     @Test
     void a_failed_exec_does_not_take_resume_or_status_from_a_stopped_playbook() throws Exception {
         write("site.yml", "- {hosts: web1, tasks: [{shell: 'test -e %/repaired'}]}");
-        rappel("run -y %/site.yml -i %/hosts").expect(3);
-        rappel("exec web -y -i %/hosts -a 'test -e %/healthy'").expect(3);
+        rappel("run -y %/site.yml -i %/hosts").expect(FAILED);
+        rappel("exec web -y -i %/hosts -a 'test -e %/healthy'").expect(FAILED);
 
         assertThat(rappel("status").out()).containsSubsequence("site.yml", "Failed.", "other runs:", "exec command");
         write("repaired", "");
@@ -52,7 +54,7 @@ final class ExecCommandTest {
     void a_failed_exec_is_resumed_if_the_playbook_has_finished() throws Exception {
         write("site.yml", "- {hosts: web1, tasks: [{shell: 'true'}]}");
         rappel("run -y %/site.yml -i %/hosts").expect(0);
-        rappel("exec web -y -i %/hosts -a 'test -e %/healthy'").expect(3);
+        rappel("exec web -y -i %/hosts -a 'test -e %/healthy'").expect(FAILED);
 
         assertThat(rappel("status").out()).containsSubsequence("exec command", "Failed.", "other runs:", "site.yml");
         write("healthy", "");
@@ -62,7 +64,7 @@ final class ExecCommandTest {
     @Test
     void a_command_that_has_ended_is_done_or_failed() throws Exception {
         Outcome exec = rappel("exec web -y -i %/hosts -a 'test {{inventory_hostname}} = web1'")
-                .expect(3);
+                .expect(FAILED);
 
         for (String output : List.of(exec.out(), rappel("status").out())) {
             assertThat(output)
@@ -83,7 +85,7 @@ final class ExecCommandTest {
                         line -> assertThat(line).isEqualTo("b"),
                         line -> assertThat(line).startsWith("Done. 2 hosts"));
         assertThat(rappel(exec + " -y -v").expect(0).out()).contains("Plan: 2 hosts", "journal");
-        assertThat(rappel(exec).expect(4).out()).contains("Plan: 2 hosts");
+        assertThat(rappel(exec).expect(REFUSED).out()).contains("Plan: 2 hosts");
     }
 
     @Test
@@ -107,12 +109,14 @@ final class ExecCommandTest {
         String pipeline = "exec web1 -y -i %/hosts -a 'ls %/hosts | grep hosts'";
         write("site.yml", "- {hosts: web1, gather_facts: false, tasks: [{command: 'ls %/hosts && true'}]}");
 
-        assertThat(rappel(pipeline).expect(3).out()).contains("`|` was passed", "`-m shell`");
+        assertThat(rappel(pipeline).expect(FAILED).out()).contains("`|` was passed", "`-m shell`");
         rappel(pipeline + " -m shell").expect(0);
-        assertThat(rappel("run -y --ansible %/site.yml -i %/hosts").expect(3).out())
+        assertThat(rappel("run -y --ansible %/site.yml -i %/hosts")
+                        .expect(FAILED)
+                        .out())
                 .contains("`&&` was passed");
         assertThat(rappel("exec web1 -y -i %/hosts -a 'grep -E \"x|y|z\" /dev/null'")
-                        .expect(3)
+                        .expect(FAILED)
                         .out())
                 .doesNotContain("-m shell");
     }

@@ -1,5 +1,9 @@
 package dev.rappel.cli.command;
 
+import static dev.rappel.testkit.ExitCodes.FAILED;
+import static dev.rappel.testkit.ExitCodes.INVALID;
+import static dev.rappel.testkit.ExitCodes.REFUSED;
+import static dev.rappel.testkit.ExitCodes.ROLLED_BACK;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rappel.cli.RappelProcess;
@@ -92,8 +96,8 @@ final class OperatorOutputTest {
     void a_successful_exec_hides_no_failed_run_and_other_unfinished_runs_are_named() throws Exception {
         playbook("first.yml", "shell: 'false'");
         playbook("second.yml", CHECK);
-        rappel("run -y @/first.yml -i @/hosts.yml").expect(3);
-        rappel("run -y @/second.yml -i @/hosts.yml").expect(3);
+        rappel("run -y @/first.yml -i @/hosts.yml").expect(FAILED);
+        rappel("run -y @/second.yml -i @/hosts.yml").expect(FAILED);
         for (int i = 0; i < 6; i++) {
             rappel("exec one -y -i @/hosts.yml -a true").expect(0);
         }
@@ -104,7 +108,9 @@ final class OperatorOutputTest {
         write("repaired", "");
         assertThat(rappel("resume -y").expect(0).out())
                 .containsSubsequence("other unfinished runs:", "first.yml", "resuming", "second.yml");
-        assertThat(rappel("resume -y").expect(4).out()).contains("first.yml").doesNotContain("second.yml");
+        assertThat(rappel("resume -y").expect(REFUSED).out())
+                .contains("first.yml")
+                .doesNotContain("second.yml");
     }
 
     @Test
@@ -143,11 +149,11 @@ final class OperatorOutputTest {
     void a_blocked_plan_shows_its_cause_and_position_and_is_not_saved() throws Exception {
         playbook("site.yml", WRITE, "name: Require, assert: {that: 1 > 2}");
 
-        assertThat(shell(4, ".", "state", "rappel plan site.yml -i hosts.yml"))
+        assertThat(shell(REFUSED, ".", "state", "rappel plan site.yml -i hosts.yml"))
                 .contains("Require  (site.yml:4")
                 .doesNotContain("Write", "to change", "Saved");
         assertThat(rappel("plan -v @/site.yml -i @/hosts.yml --no-save")
-                        .expect(4)
+                        .expect(REFUSED)
                         .out())
                 .contains("Write");
     }
@@ -157,7 +163,7 @@ final class OperatorOutputTest {
         playbook("site.yml", "copy: {dest: '@/conf', content: \"user=app\\nkey={{db_password}}\\n\"}");
         rappel("plan @/site.yml -i @/hosts.yml -e db_password=hunter2hunter2 --out @/plan.json")
                 .expect(0);
-        rappel("show @/site.yml").expect(65);
+        rappel("show @/site.yml").expect(INVALID);
         Files.delete(directory.resolve("site.yml"));
 
         assertThat(rappel("show @/plan.json --files").expect(0).out())
@@ -216,7 +222,7 @@ final class OperatorOutputTest {
         assertThat(shell(0, ".", "state", "rappel plan" + arguments))
                 .startsWith("plan  first-try ")
                 .contains("+port=8080");
-        assertThat(shell(8, ".", "state", "rappel run -y -e port=none" + arguments))
+        assertThat(shell(ROLLED_BACK, ".", "state", "rappel run -y -e port=none" + arguments))
                 .contains("0 changed, 1 rolled back")
                 .doesNotContain("run again:");
         assertThat(directory.resolve("rappel-demo")).doesNotExist();
@@ -241,7 +247,7 @@ final class OperatorOutputTest {
 
         shell(0, "plan", "plan-state", jobs.get(0) + "mv out ../apply; rm -r ../plan");
         assertThat(directory.resolve("apply/out/plan.txt")).content().contains("+new");
-        shell(8, "apply", "state", "trap 'rm -r ../apply' EXIT\n" + jobs.get(1));
+        shell(ROLLED_BACK, "apply", "state", "trap 'rm -r ../apply' EXIT\n" + jobs.get(1));
         write("repaired", "");
         shell(0, "resume", "state", jobs.get(2));
 
@@ -265,7 +271,7 @@ final class OperatorOutputTest {
         writeRollWithHooks();
         playbook("health.yml", "debug: {msg: well}");
         write("other.yml", Files.readString(directory.resolve("hosts.yml")));
-        rappel("run @/roll.yml -i @/hosts.yml -y").expect(3);
+        rappel("run @/roll.yml -i @/hosts.yml -y").expect(FAILED);
 
         assertThat(rappel("run @/health.yml -i @/other.yml").err()).doesNotContain("hook");
         assertThat(rappel("run @/health.yml -i @/hosts.yml").err())

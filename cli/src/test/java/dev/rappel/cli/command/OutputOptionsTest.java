@@ -1,5 +1,6 @@
 package dev.rappel.cli.command;
 
+import static dev.rappel.testkit.ExitCodes.USAGE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rappel.cli.RappelProcess;
@@ -76,7 +77,7 @@ final class OutputOptionsTest {
         String line = "plan @/site.yml -i @/hosts.ini " + options.replace("--out ", "--out @/");
 
         LocalRuns.rappel(directory, line.replace("@", directory.toString()).split(" ", -1))
-                .expect(64);
+                .expect(USAGE);
 
         assertThat(directory.resolve("site.yml")).hasContent(playbook);
         assertThat(directory.resolve("hosts.ini")).hasContent(inventory);

@@ -1,5 +1,6 @@
 package dev.rappel.cli.command;
 
+import static dev.rappel.testkit.ExitCodes.STALE_PLAN;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rappel.cli.ansible.LocalRuns;
@@ -22,7 +23,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("full")
 final class PlanFilesTest {
     private static final String SECRET = "correct-horse-battery";
-    private static final int STALE = 5;
 
     @TempDir
     private Path directory;
@@ -124,7 +124,7 @@ final class PlanFilesTest {
 
         Files.writeString(edited, "\n# edited\n", StandardOpenOption.CREATE, StandardOpenOption.APPEND);
 
-        assertThat(run().expect(STALE).err()).contains(file);
+        assertThat(run().expect(STALE_PLAN).err()).contains(file);
     }
 
     @ParameterizedTest
@@ -173,7 +173,7 @@ final class PlanFilesTest {
             assertThat(files()).containsPattern("keyed:\\w+  .*" + file);
         }
         write("files/pin", "1235");
-        assertThat(run().expect(STALE).err()).contains("files/pin has changed");
+        assertThat(run().expect(STALE_PLAN).err()).contains("files/pin has changed");
     }
 
     @Test
@@ -183,7 +183,7 @@ final class PlanFilesTest {
         state = "another home";
 
         write("host_vars/one.yml", "port: 2\ndb_password: " + SECRET + "\n");
-        run().expect(STALE);
+        run().expect(STALE_PLAN);
         write("host_vars/one.yml", "port: 1\ndb_password: " + SECRET + "\n");
         assertThat(run().expect(0).err()).contains("another digest.key", "host_vars/one.yml");
     }

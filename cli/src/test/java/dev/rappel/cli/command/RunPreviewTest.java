@@ -1,5 +1,10 @@
 package dev.rappel.cli.command;
 
+import static dev.rappel.testkit.ExitCodes.INVALID;
+import static dev.rappel.testkit.ExitCodes.REFUSED;
+import static dev.rappel.testkit.ExitCodes.STALE_PLAN;
+import static dev.rappel.testkit.ExitCodes.UNREACHABLE;
+import static dev.rappel.testkit.ExitCodes.USAGE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -77,7 +82,7 @@ final class RunPreviewTest {
         assertThat(List.of("web1", "web2", "touched", "metrics"))
                 .noneMatch(file -> Files.exists(directory.resolve(file)));
         assertThat(rappel("status").text()).doesNotContain("site.yml");
-        rappel("run %/site.yml -i %/closed " + options).expect(7);
+        rappel("run %/site.yml -i %/closed " + options).expect(UNREACHABLE);
     }
 
     @ParameterizedTest
@@ -88,7 +93,8 @@ final class RunPreviewTest {
         assertThat(rappel("run %/plan.json --check -y").expect(0).out()).contains(directory + "/web1");
         assertThat(directory.resolve("web1")).doesNotExist();
         write("web1", "edited");
-        assertThat(rappel("run %/plan.json --check -y").expect(5).text()).contains("out of date");
+        assertThat(rappel("run %/plan.json --check -y").expect(STALE_PLAN).text())
+                .contains("out of date");
         assertThat(directory.resolve("web2")).doesNotExist();
         Files.delete(directory.resolve("web1"));
         rappel("run %/plan.json -y").expect(0);
@@ -99,7 +105,7 @@ final class RunPreviewTest {
     void a_dry_run_fails_if_the_plan_is_blocked(String each) throws Exception {
         write("site.yml", "- {hosts: web, tasks: [{assert: {that: 'false'}}]}");
 
-        rappel("run %/site.yml -i %/hosts --check " + each).expect(4);
+        rappel("run %/site.yml -i %/hosts --check " + each).expect(REFUSED);
     }
 
     @Test
@@ -108,7 +114,7 @@ final class RunPreviewTest {
                         .expect(0)
                         .out())
                 .contains("Waves of 2,");
-        rappel("run %/site.yml -i %/hosts --waves 2 -C").expect(64);
+        rappel("run %/site.yml -i %/hosts --waves 2 -C").expect(USAGE);
     }
 
     @ParameterizedTest
@@ -131,11 +137,11 @@ final class RunPreviewTest {
 
         assertThat(rappel("run %/site.yml" + check).expect(0).out()).startsWith("ok: ");
         assertThat(rappel("run %/site.yml --json" + check).expect(0).out()).isEmpty();
-        assertThat(rappel("run %/hosts" + check).expect(65).err()).contains("not a playbook");
+        assertThat(rappel("run %/hosts" + check).expect(INVALID).err()).contains("not a playbook");
         write("site.yml", "- {hosts: web, tsaks: []}");
-        assertThat(rappel("run %/site.yml" + check).expect(65).err()).contains("site.yml:1:");
+        assertThat(rappel("run %/site.yml" + check).expect(INVALID).err()).contains("site.yml:1:");
         assertThat(rappel("run %/site.yml --list-tasks -i %/closed " + options)
-                        .expect(65)
+                        .expect(INVALID)
                         .out())
                 .isEmpty();
     }
@@ -175,7 +181,7 @@ final class RunPreviewTest {
                         .expect(0)
                         .out())
                 .contains("Inner", "\n  tags: more\n");
-        assertThat(rappel("run --ansible %/site.yml --list-hosts").expect(64).err())
+        assertThat(rappel("run --ansible %/site.yml --list-hosts").expect(USAGE).err())
                 .contains("no inventory");
     }
 
@@ -209,7 +215,7 @@ final class RunPreviewTest {
                 .contains("web2", "Touch")
                 .doesNotContain("web1", "Write");
         assertThat(rappel("run %/plan.json -y --syntax-check").expect(0).out()).startsWith("ok: ");
-        rappel("run %/plan.json --list-hosts -l web1").expect(64);
+        rappel("run %/plan.json --list-hosts -l web1").expect(USAGE);
         assertThat(directory.resolve("touched")).doesNotExist();
     }
 }

@@ -1,5 +1,10 @@
 package dev.rappel.cli.command;
 
+import static dev.rappel.testkit.ExitCodes.FAILED;
+import static dev.rappel.testkit.ExitCodes.INVALID;
+import static dev.rappel.testkit.ExitCodes.REFUSED;
+import static dev.rappel.testkit.ExitCodes.STALE_PLAN;
+import static dev.rappel.testkit.ExitCodes.UNREACHABLE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rappel.cli.ansible.LocalRuns;
@@ -95,7 +100,7 @@ final class ScheduledRunsTest {
 
     @Test
     void the_last_change_stays_first_in_status_and_resume() throws Exception {
-        run("change", "-y -l h1").expect(3);
+        run("change", "-y -l h1").expect(FAILED);
         run("check", "").expect(0);
         run("backup", "-y -l h1").expect(0);
         run("check", "--each cluster --name nightly").expect(0);
@@ -108,8 +113,8 @@ final class ScheduledRunsTest {
 
     @Test
     void runs_under_the_home_of_the_account_are_found_and_resumed_from_another_home() throws Exception {
-        run("change", "-y -l h1").expect(3);
-        run("change", "-y --each cluster --name job").expect(3);
+        run("change", "-y -l h1").expect(FAILED);
+        run("change", "-y --each cluster --name job").expect(FAILED);
         String single = runs().toFile().list()[0];
         Path home = directory.resolve("service");
         write("repaired", "");
@@ -119,7 +124,8 @@ final class ScheduledRunsTest {
             assertThat(LocalRuns.rappel(home, "status").out()).contains("job", single);
             LocalRuns.rappel(home, "resume", "job", "-y").expect(0);
             LocalRuns.rappel(home, "resume", single, "-y").expect(0);
-            assertThat(LocalRuns.rappel(home, "resume", "-y").expect(4).err()).contains("no run to resume");
+            assertThat(LocalRuns.rappel(home, "resume", "-y").expect(REFUSED).err())
+                    .contains("no run to resume");
         } finally {
             System.clearProperty("rappel.account.home");
         }
@@ -134,7 +140,7 @@ final class ScheduledRunsTest {
                 "copy: {dest: '@/written', content: x}, when: 'probe.stdout == \"\"'",
                 REPORT);
 
-        run("check", "-y -l h1").expect(5);
+        run("check", "-y -l h1").expect(STALE_PLAN);
 
         assertThat(directory.resolve("written")).doesNotExist();
     }
@@ -160,7 +166,7 @@ final class ScheduledRunsTest {
     void a_failed_check_is_resumed_by_the_command_that_it_prints() throws Exception {
         playbook("check", "wait_for: {path: '@/ready', timeout: 1}");
         Matcher resume = Pattern.compile("rappel (resume \\S+)")
-                .matcher(run("check", "-l h1").expect(3).text());
+                .matcher(run("check", "-l h1").expect(FAILED).text());
         assertThat(resume.find()).isTrue();
 
         write("ready", "");
@@ -174,17 +180,17 @@ final class ScheduledRunsTest {
         assertThat(run("check", "").expect(0).out()).contains("checked");
         run("check", "--each cluster --name job --shard 0/1").expect(0);
         assertThat(run("backup", "-y").expect(0).out()).contains("without a journal");
-        assertThat(run("change", "-y").expect(4).err()).contains("RAPPEL_STATE");
+        assertThat(run("change", "-y").expect(REFUSED).err()).contains("RAPPEL_STATE");
 
         playbook("check", "wait_for: {path: '@/ready', timeout: 1}");
-        assertThat(run("check", "-l h1").expect(3).text())
+        assertThat(run("check", "-l h1").expect(FAILED).text())
                 .contains("rappel run")
                 .doesNotContain("rappel resume");
     }
 
     @Test
     void one_failed_backup_stops_no_other_and_none_runs_without_approval() throws Exception {
-        run("backup", "--each cluster").expect(4);
+        run("backup", "--each cluster").expect(REFUSED);
         assertThat(directory.resolve("b.copy")).doesNotExist();
 
         Files.delete(directory.resolve("a.data"));
@@ -198,7 +204,7 @@ final class ScheduledRunsTest {
     @Test
     void many_checks_leave_a_bounded_state_directory() throws Exception {
         playbook("check", REPORT);
-        run("change", "-y -l h1").expect(3);
+        run("change", "-y -l h1").expect(FAILED);
         run("backup", "-y -l h1").expect(0);
         String[] kept = runs().toFile().list();
 
@@ -226,7 +232,7 @@ final class ScheduledRunsTest {
                         "rappel_run_last_success_timestamp_seconds{cluster=\"c\",textfile=\"m\"} 0");
 
         write("check.yml", "- hosts: [");
-        run("check", "--each cluster --metrics @/m.prom").expect(65);
+        run("check", "--each cluster --metrics @/m.prom").expect(INVALID);
         assertThat(metrics().lines())
                 .contains(
                         "rappel_command_exit_code{textfile=\"m\"} 65",
@@ -240,7 +246,10 @@ final class ScheduledRunsTest {
                 "hosts.ini",
                 "[app]\nh1 cluster=a ansible_host=127.0.0.1 ansible_ssh_common_args='-o ProxyCommand=false'\n");
 
-        assertThat(run("check", "--json --metrics @/m.prom").expect(7).out().lines())
+        assertThat(run("check", "--json --metrics @/m.prom")
+                        .expect(UNREACHABLE)
+                        .out()
+                        .lines())
                 .last()
                 .asString()
                 .contains("\"event\":\"failed\"", "\"kind\":\"unreachable\"");
@@ -253,6 +262,7 @@ final class ScheduledRunsTest {
     void metrics_that_cannot_be_written_are_an_error_that_hides_no_other() throws Exception {
         assertThat(run("check", "--metrics @/none/m.prom").expect(1).text())
                 .contains("checked", "cannot write the metrics");
-        assertThat(run("change", "-y --metrics @/none/m.prom").expect(3).err()).contains("cannot write the metrics");
+        assertThat(run("change", "-y --metrics @/none/m.prom").expect(FAILED).err())
+                .contains("cannot write the metrics");
     }
 }

@@ -1,5 +1,8 @@
 package dev.rappel.cli.command;
 
+import static dev.rappel.testkit.ExitCodes.NEEDS_ATTENTION;
+import static dev.rappel.testkit.ExitCodes.REFUSED;
+import static dev.rappel.testkit.ExitCodes.STALE_PLAN;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rappel.cli.ansible.LocalRuns;
@@ -228,12 +231,12 @@ final class SecretRoutesTest {
         rappel("show", "-v", "--files", plan()).expect(0);
         rappel("show", "--json", plan()).expect(0);
 
-        Outcome stopped = rappel("run", "-y", "-v", "--no-rollback", plan()).expect(9);
+        Outcome stopped = rappel("run", "-y", "-v", "--no-rollback", plan()).expect(NEEDS_ATTENTION);
         rappel("status").expect(0);
         assertThat(rappel("status", "--json").expect(0).out()).contains("extra_password=•••••• plain=••••••");
         rappel("report", "--out", home + "/stopped.html").expect(0);
         assertThat(home.resolve("stopped.html")).content().contains("+port: 2").doesNotContain("••••••[");
-        rappel("resume", "-y", "-v", "--json", "--no-rollback").expect(9);
+        rappel("resume", "-y", "-v", "--json", "--no-rollback").expect(NEEDS_ATTENTION);
 
         write("ready", "");
         follow(stopped, "resume").expect(0);
@@ -252,7 +255,7 @@ final class SecretRoutesTest {
     @Test
     void no_route_leaks_from_a_fleet_plan_its_run_and_its_resume() throws Exception {
         playbook("plan", "--each", "cluster", "--json", "--out", plan()).expect(0);
-        rappel("run", "-y", "-v", "--no-rollback", "--wave-soak", "0s", plan()).expect(9);
+        rappel("run", "-y", "-v", "--no-rollback", "--wave-soak", "0s", plan()).expect(NEEDS_ATTENTION);
         rappel("status", "--json").expect(0);
         rappel("report", "--out", home + "/fleet.html").expect(0);
 
@@ -268,14 +271,14 @@ final class SecretRoutesTest {
     @Test
     void a_named_fleet_run_is_not_continued_with_another_secret() throws Exception {
         String[] options = {"-y", "--each", "cluster", "--name", "patch", "--no-rollback"};
-        playbook("run", options).expect(9);
+        playbook("run", options).expect(NEEDS_ATTENTION);
 
         assertThat(LocalRuns.rappel(
                                 home,
                                 arguments("run", options).stream()
                                         .map(argument -> argument.replace("planted-plain", "planted-other"))
                                         .toArray(String[]::new))
-                        .expect(4)
+                        .expect(REFUSED)
                         .err())
                 .contains("other options")
                 .doesNotContain("planted-");
@@ -294,7 +297,7 @@ final class SecretRoutesTest {
                 """);
         Outcome stopped = rappel(
                 "run", "-y", "--no-rollback", site + "/p.yml", "-i", site + "/hosts.ini", "-e", "db_password=postgres");
-        assertThat(stopped.expect(9).text()).doesNotContain("postgres");
+        assertThat(stopped.expect(NEEDS_ATTENTION).text()).doesNotContain("postgres");
         assertThat(subjectsOfOnlyRun()).contains(site + "/postgres/conf");
         write("ready", "");
 
@@ -308,12 +311,12 @@ final class SecretRoutesTest {
     void a_masked_value_that_changes_still_makes_a_saved_plan_stale() throws Exception {
         playbook("plan", "--out", plan()).expect(0);
 
-        rappel("run", "-y", plan(), "-e", "extra_password=planted-other").expect(5);
+        rappel("run", "-y", plan(), "-e", "extra_password=planted-other").expect(STALE_PLAN);
         write("one/app.yml", APP_CONFIG.replace("context", "edited"));
-        rappel("run", "-y", plan()).expect(5);
+        rappel("run", "-y", plan()).expect(STALE_PLAN);
         write("one/app.yml", APP_CONFIG);
         write("one/hidden", "edited\n");
-        rappel("run", "-y", plan()).expect(5);
+        rappel("run", "-y", plan()).expect(STALE_PLAN);
     }
 
     @Test
@@ -339,9 +342,9 @@ final class SecretRoutesTest {
         assertThat(Path.of(plan())).content().doesNotContain("=abc");
         Files.delete(Path.of(plan() + ".secrets"));
 
-        assertThat(rappel("run", "-y", plan()).expect(4).err())
+        assertThat(rappel("run", "-y", plan()).expect(REFUSED).err())
                 .contains("plan.json.secrets is missing", "-e 'db_password=••••••'");
-        rappel("run", "-y", plan(), "-e", "other=1").expect(4);
+        rappel("run", "-y", plan(), "-e", "other=1").expect(REFUSED);
         rappel("run", "-y", plan(), "-e", "db_password=abc").expect(0);
 
         assertThat(read("out")).isEqualTo("abc");
@@ -357,10 +360,10 @@ final class SecretRoutesTest {
                     - command: test -e @/ready
                 """);
         rappel("run", "-y", site + "/p.yml", "--ansible", "-i", site + "/hosts.ini", "--no-rollback")
-                .expect(9);
+                .expect(NEEDS_ATTENTION);
         Files.delete(secretsFiles().getFirst());
 
-        assertThat(rappel("resume", "-y").expect(4).err()).contains("journal.jsonl.secrets is missing");
+        assertThat(rappel("resume", "-y").expect(REFUSED).err()).contains("journal.jsonl.secrets is missing");
     }
 
     @Test

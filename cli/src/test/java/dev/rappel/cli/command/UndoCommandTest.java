@@ -1,5 +1,11 @@
 package dev.rappel.cli.command;
 
+import static dev.rappel.testkit.ExitCodes.FAILED;
+import static dev.rappel.testkit.ExitCodes.NEEDS_ATTENTION;
+import static dev.rappel.testkit.ExitCodes.REFUSED;
+import static dev.rappel.testkit.ExitCodes.ROLLED_BACK;
+import static dev.rappel.testkit.ExitCodes.STALE_PLAN;
+import static dev.rappel.testkit.ExitCodes.USAGE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rappel.cli.ansible.LocalRuns;
@@ -87,7 +93,7 @@ final class UndoCommandTest {
     void a_finished_run_is_shown_with_diffs_and_reverted_after_approval() throws Exception {
         run(List.of(EDIT, "name: Migrate, command: {cmd: 'true'}")).expect(0);
 
-        assertThat(rappel("undo").expect(4).out()).contains("-new", "+old", "cannot be undone");
+        assertThat(rappel("undo").expect(REFUSED).out()).contains("-new", "+old", "cannot be undone");
         assertThat(read("one.conf")).isEqualTo("new\n");
 
         rappel("undo", "-y").expect(0);
@@ -125,7 +131,7 @@ final class UndoCommandTest {
 
         rappel("undo", "-y", "-l", "two").expect(0);
         assertThat(read("one.conf") + read("two.conf")).isEqualTo("new\nold\n");
-        rappel("undo", "-y", "-l", "two").expect(4);
+        rappel("undo", "-y", "-l", "two").expect(REFUSED);
 
         rappel("undo", "-y").expect(0);
         assertThat(read("one.conf")).isEqualTo("old\n");
@@ -136,7 +142,8 @@ final class UndoCommandTest {
         run(List.of(EDIT)).expect(0);
         write("one.conf", "by hand\n");
 
-        assertThat(rappel("undo", "-y").expect(4).text()).contains("one.conf has changed since the run", "+by hand");
+        assertThat(rappel("undo", "-y").expect(REFUSED).text())
+                .contains("one.conf has changed since the run", "+by hand");
         assertThat(read("one.conf") + read("two.conf")).isEqualTo("by hand\nnew\n");
     }
 
@@ -144,7 +151,7 @@ final class UndoCommandTest {
     void a_missing_backup_blocks_the_plan() throws Exception {
         run(List.of(EDIT), "-e", "rappel_undo_runs=0").expect(0);
 
-        assertThat(rappel("undo", "-y").expect(4).text()).contains("its backup is missing");
+        assertThat(rappel("undo", "-y").expect(REFUSED).text()).contains("its backup is missing");
         assertThat(read("two.conf")).isEqualTo("new\n");
     }
 
@@ -170,7 +177,7 @@ final class UndoCommandTest {
         String second = latestRun();
         Files.delete(directory.resolve("p.yml"));
 
-        rappel("undo", "-y", first).expect(4);
+        rappel("undo", "-y", first).expect(REFUSED);
         rappel("undo", "-y", second).expect(0);
         rappel("undo", "-y", first).expect(0);
 
@@ -198,22 +205,23 @@ final class UndoCommandTest {
 
     @Test
     void without_a_rollback_everything_stays_until_the_printed_undo() throws Exception {
-        Outcome failed = run(List.of(EDIT, FAIL), "--no-rollback").expect(9);
+        Outcome failed = run(List.of(EDIT, FAIL), "--no-rollback").expect(NEEDS_ATTENTION);
         assertThat(read("one.conf") + read("two.conf")).isEqualTo("new\nold\n");
-        rappel("resume", "-y", "--no-rollback").expect(9);
+        rappel("resume", "-y", "--no-rollback").expect(NEEDS_ATTENTION);
         assertThat(read("one.conf")).isEqualTo("new\n");
 
         follow(failed, "undo").expect(0);
 
         assertThat(read("one.conf")).isEqualTo("old\n");
-        assertThat(follow(failed, "resume").expect(8).out()).containsSubsequence("applying", "again", "undone by");
+        assertThat(follow(failed, "resume").expect(ROLLED_BACK).out())
+                .containsSubsequence("applying", "again", "undone by");
     }
 
     @Test
     void a_resumed_run_rolls_back_what_the_run_before_it_left() throws Exception {
-        Outcome failed = run(List.of(EDIT, FAIL), "--no-rollback").expect(9);
+        Outcome failed = run(List.of(EDIT, FAIL), "--no-rollback").expect(NEEDS_ATTENTION);
 
-        follow(failed, "resume").expect(8);
+        follow(failed, "resume").expect(ROLLED_BACK);
 
         assertThat(read("one.conf")).isEqualTo("old\n");
     }
@@ -221,7 +229,7 @@ final class UndoCommandTest {
     @Test
     void resuming_an_old_run_again_does_not_repeat_what_its_successor_did() throws Exception {
         Outcome failed =
-                run(List.of(FAIL, "shell: {cmd: 'echo ran >> @/migrations'}")).expect(3);
+                run(List.of(FAIL, "shell: {cmd: 'echo ran >> @/migrations'}")).expect(FAILED);
         write("healthy", "");
         follow(failed, "resume").expect(0);
 
@@ -237,21 +245,21 @@ final class UndoCommandTest {
         write("host1.conf", "old\n");
         String secret = "vars: {word: !secret host}, name: Edit, copy: {dest: '@/{{target}}', content: '{{word}}'}";
         Outcome failed = run(List.of(secret, FAIL), "--no-rollback", "-e", "target=host1.conf", "-e", "kind=hostile")
-                .expect(9);
+                .expect(NEEDS_ATTENTION);
         assertThat(failed.text()).contains("host1");
         assertThat(Files.readString(latestJournal())).doesNotContain("hostile");
 
-        rappel("resume", "-y").expect(8);
+        rappel("resume", "-y").expect(ROLLED_BACK);
 
         assertThat(read("host1.conf")).isEqualTo("old\n");
     }
 
     @Test
     void a_journal_is_not_matched_under_another_key() throws Exception {
-        run(List.of("shell: {cmd: 'echo ran >> @/migrations'}", FAIL)).expect(9);
+        run(List.of("shell: {cmd: 'echo ran >> @/migrations'}", FAIL)).expect(NEEDS_ATTENTION);
         Files.delete(directory.resolve(".local/state/rappel/digest.key"));
 
-        assertThat(rappel("resume", "-y").expect(4).text()).contains("digest.key");
+        assertThat(rappel("resume", "-y").expect(REFUSED).text()).contains("digest.key");
         assertThat(read("migrations")).isEqualTo("ran\n");
     }
 
@@ -261,7 +269,7 @@ final class UndoCommandTest {
         write("two.conf", "new\n");
         run(List.of(EDIT), "--each", "site", "--parallel", "1").expect(0);
 
-        Outcome refused = rappel("undo", "-y").expect(4);
+        Outcome refused = rappel("undo", "-y").expect(REFUSED);
         assertThat(refused.text()).containsOnlyOnce("rappel undo 2");
         follow(refused, "undo").expect(0);
 
@@ -308,14 +316,14 @@ final class UndoCommandTest {
         Files.writeString(
                 latestJournal(), Files.readString(latestJournal()).replaceAll("\"(call|ledger)\":", "\"ignored\":"));
 
-        assertThat(rappel("undo", "-y").expect(4).text()).contains("older version");
+        assertThat(rappel("undo", "-y").expect(REFUSED).text()).contains("older version");
         assertThat(read("one.conf")).isEqualTo("new\n");
     }
 
     /** Adds the option that a blocked plan offers. */
     private Outcome resolve(Outcome blocked, String option) throws InterruptedException {
-        Matcher advice =
-                Pattern.compile(option + " (\\S+)").matcher(blocked.expect(4).text());
+        Matcher advice = Pattern.compile(option + " (\\S+)")
+                .matcher(blocked.expect(REFUSED).text());
         assertThat(advice.find()).as(blocked.text()).isTrue();
         return rappel("undo", "-y", option, advice.group(1));
     }
@@ -331,7 +339,7 @@ final class UndoCommandTest {
         run(List.of(EDIT)).expect(0);
         write("one.conf", "by hand\n");
         assertThat(rappel("undo", "-y", "--skip", directory + "/on.conf")
-                        .expect(64)
+                        .expect(USAGE)
                         .text())
                 .contains("has not changed");
 
@@ -350,7 +358,7 @@ final class UndoCommandTest {
         Files.setPosixFilePermissions(directory.resolve("one.conf"), PosixFilePermissions.fromString("rwx------"));
         write("two.conf", "old\n");
 
-        assertThat(rappel("undo", "-y").expect(4).text()).contains("→ 0700", "1 blocked");
+        assertThat(rappel("undo", "-y").expect(REFUSED).text()).contains("→ 0700", "1 blocked");
         rappel("undo", "-y", "-l", "two").expect(0);
         assertThat(read("two.conf")).isEqualTo("old\n");
     }
@@ -361,7 +369,7 @@ final class UndoCommandTest {
                 .expect(0);
         write("two.conf", "by hand\n");
 
-        rappel("undo", "-y", "-l", "two").expect(4);
+        rappel("undo", "-y", "-l", "two").expect(REFUSED);
         assertThat(Path.of(saved(rappel("undo", "-y", "-l", "one").expect(0)))).hasContent("new\nmore");
         assertThat(read("one.conf")).isEqualTo("old\n");
     }
@@ -398,7 +406,7 @@ final class UndoCommandTest {
         run(List.of("file: {path: '@/current', src: release, state: link}"), "-l", "one")
                 .expect(0);
 
-        assertThat(rappel("undo", "-y", first).expect(4).text()).contains(latestRun());
+        assertThat(rappel("undo", "-y", first).expect(REFUSED).text()).contains(latestRun());
         assertThat(directory.resolve("current")).isDirectory();
     }
 
@@ -417,10 +425,11 @@ final class UndoCommandTest {
         }
         Outcome last = run(tasks, "-l", "one").expect(fails ? 9 : 0);
         if (!fails) {
-            assertThat(rappel("undo", "-y").expect(4).text()).contains("would point to a path that no longer exists");
+            assertThat(rappel("undo", "-y").expect(REFUSED).text())
+                    .contains("would point to a path that no longer exists");
             // Once the link stays, it needs its release.
             String link = directory + "/current";
-            rappel("undo", "-y", "--skip", link).expect(4);
+            rappel("undo", "-y", "--skip", link).expect(REFUSED);
             last = rappel("undo", "-y", "--skip", link, "--skip", directory + "/releases/2")
                     .expect(0);
         }
@@ -441,10 +450,10 @@ final class UndoCommandTest {
                         "one")
                 .expect(0);
         Files.createSymbolicLink(directory.resolve("new"), Path.of("old/../tool"));
-        assertThat(rappel("undo", "-y").expect(4).text()).contains("needed by the link " + directory + "/new");
+        assertThat(rappel("undo", "-y").expect(REFUSED).text()).contains("needed by the link " + directory + "/new");
         Files.delete(directory.resolve("new"));
         write("opt/tool", "edited");
-        assertThat(rappel("undo", "-y").expect(4).text()).contains("since the run: " + directory + "/opt/tool");
+        assertThat(rappel("undo", "-y").expect(REFUSED).text()).contains("since the run: " + directory + "/opt/tool");
         write("opt/tool", "1");
         rappel("undo", "-y").expect(0);
         assertThat(directory.resolve("opt/tool")).doesNotExist();
@@ -483,7 +492,7 @@ final class UndoCommandTest {
         rappel("run", "-y", directory + "/p.yml", "-i", directory + "/hosts.ini")
                 .expect(0);
         write("app/two.conf", "by hand\n");
-        Outcome blocked = rappel("undo", "-y").expect(4);
+        Outcome blocked = rappel("undo", "-y").expect(REFUSED);
         write("app/two.conf", "old\n");
         rappel("undo", "-y").expect(0);
         assertThat(directory.resolve("app")).isEmptyDirectory();
@@ -511,7 +520,7 @@ final class UndoCommandTest {
     @Test
     void the_hosts_of_a_limit_file_are_those_that_it_had_for_the_run() throws Exception {
         write("limit", "one\n");
-        run(List.of(EDIT, FAIL), "-l", "@" + directory + "/limit").expect(8);
+        run(List.of(EDIT, FAIL), "-l", "@" + directory + "/limit").expect(ROLLED_BACK);
         write("limit", "two\n");
         write("healthy", "");
         rappel("resume", "-y").expect(0);
@@ -527,13 +536,13 @@ final class UndoCommandTest {
         String[] options = {"--ansible", "-l", "one"};
         run(List.of(EDIT, probe), options).expect(0);
         run(List.of(EDIT, probe), options).expect(0);
-        run(List.of(probe.replace("one.conf", "none")), options).expect(3);
+        run(List.of(probe.replace("one.conf", "none")), options).expect(FAILED);
         rappel("undo", "-y").expect(0);
         assertThat(read("one.conf")).isEqualTo("old\n");
         assertThat(rappel("status").text()).contains(": undone by " + latestRun());
 
         run(List.of(EDIT), options).expect(0);
-        run(List.of(probe, EDIT.replace("new", "newer"), FAIL), options).expect(8);
+        run(List.of(probe, EDIT.replace("new", "newer"), FAIL), options).expect(ROLLED_BACK);
         assertThat(rappel("undo", "-y").expect(0).text()).contains("Nothing to undo");
         assertThat(read("one.conf")).isEqualTo("new\n");
     }
@@ -553,7 +562,7 @@ final class UndoCommandTest {
         assertThat(directory.resolve("tls/key")).exists();
 
         assertThat(run(remove, "-l", "one").expect(0).text()).contains("cannot restore private keys");
-        assertThat(rappel("undo").expect(4).text()).contains("tls/key cannot be restored");
+        assertThat(rappel("undo").expect(REFUSED).text()).contains("tls/key cannot be restored");
         assertThat(rappel("undo", "-y").expect(0).text()).contains("Done in part");
         assertThat(read("tls/cert")).isEqualTo("public");
         assertThat(directory.resolve("tls/key")).doesNotExist();
@@ -565,7 +574,7 @@ final class UndoCommandTest {
         run(List.of(EDIT, FAIL)).expect(0);
         Files.delete(directory.resolve("healthy"));
 
-        Outcome stopped = rappel("undo", "-y").expect(9);
+        Outcome stopped = rappel("undo", "-y").expect(NEEDS_ATTENTION);
         assertThat(read("one.conf") + read("two.conf")).isEqualTo("new\nold\n");
 
         assertThat(stopped.text()).contains("resume with --skip " + directory + "/healthy");
@@ -593,7 +602,7 @@ final class UndoCommandTest {
                 byUndo ? "--no-rollback" : "-v");
 
         if (byUndo) {
-            follow(failed.expect(9), "undo").expect(0);
+            follow(failed.expect(NEEDS_ATTENTION), "undo").expect(0);
         }
 
         assertThat(read("state")).isEqualTo("enabled\n");
@@ -634,7 +643,7 @@ final class UndoCommandTest {
                 .expect(0);
 
         write("one.conf", "another text\n");
-        rappel("run", "-y", directory + "/plan.json").expect(5);
+        rappel("run", "-y", directory + "/plan.json").expect(STALE_PLAN);
         write("one.conf", "old\nappended\n");
         rappel("run", "-y", directory + "/plan.json").expect(0);
         assertThat(read("one.conf")).isEmpty();

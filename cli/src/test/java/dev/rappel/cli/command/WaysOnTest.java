@@ -1,5 +1,7 @@
 package dev.rappel.cli.command;
 
+import static dev.rappel.testkit.ExitCodes.REFUSED;
+import static dev.rappel.testkit.ExitCodes.UNREACHABLE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -259,7 +261,7 @@ final class WaysOnTest {
             outcome = rappel(verb, "-y", "-i", directory + "/rest.ini");
         } else {
             switchOff(lost);
-            outcome = follow(offered(last(rappel(verb, "-y", "--json").expect(7)), verb, true)
+            outcome = follow(offered(last(rappel(verb, "-y", "--json").expect(UNREACHABLE)), verb, true)
                     .orElseThrow());
         }
         if (verb.equals("resume") && ending == Ending.KILLED_IN_ROLLBACK && !lost.equals("two")) {
@@ -302,7 +304,7 @@ final class WaysOnTest {
                 .path("run")
                 .asText();
         writeInventory("hosts.ini", except("two"));
-        assertThat(rappel(verb, "-y").expect(4).text()).contains("it lacks two", "-l '!two'");
+        assertThat(rappel(verb, "-y").expect(REFUSED).text()).contains("it lacks two", "-l '!two'");
 
         assertThat(rappel(verb, "-y", "-l", "!two").expect(0).out()).contains("Left out: two.");
 

@@ -1,5 +1,8 @@
 package dev.rappel.cli.fleet;
 
+import static dev.rappel.testkit.ExitCodes.FAILED;
+import static dev.rappel.testkit.ExitCodes.INVALID;
+import static dev.rappel.testkit.ExitCodes.REFUSED;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rappel.cli.ansible.LocalRuns;
@@ -83,7 +86,7 @@ final class FleetVerdictsTest {
     /** Runs a fleet that changes a and b, and stops at c. */
     private Outcome stoppedRun(String options) throws Exception {
         write("c.sh", "exit 1");
-        Outcome stopped = run("--name job" + options).expect(3);
+        Outcome stopped = run("--name job" + options).expect(FAILED);
         Files.delete(directory.resolve("c.sh"));
         return stopped;
     }
@@ -110,7 +113,7 @@ final class FleetVerdictsTest {
         playbook(HOOK, COPY + ", notify: Load");
         write("b.sh", "printf old > @/a.conf");
 
-        assertThat(run("--name job --waves 1").expect(3).out())
+        assertThat(run("--name job --waves 1").expect(FAILED).out())
                 .contains("a.conf is not as the run left it", "a failed in the first wave");
         assertThat(releases()).isEqualTo("old new old");
 
@@ -185,7 +188,7 @@ final class FleetVerdictsTest {
         run("--name job").expect(0);
         write(file, read(file) + "\n# two\n");
 
-        Outcome refused = run("--name job").expect(4);
+        Outcome refused = run("--name job").expect(REFUSED);
         assertThat(refused.text()).contains("other files", file);
         assertThat(releases()).isEqualTo("one one one");
 
@@ -201,7 +204,7 @@ final class FleetVerdictsTest {
         run("--name job").expect(0);
         write("c.conf", "old");
 
-        assertThat(run("--name job").expect(3).out()).containsPattern("c +outdated");
+        assertThat(run("--name job").expect(FAILED).out()).containsPattern("c +outdated");
     }
 
     @Test
@@ -224,10 +227,10 @@ final class FleetVerdictsTest {
     void a_selected_host_without_a_label_is_an_error_unless_it_is_excluded() throws Exception {
         write("hosts.ini", HOSTS.replace("cluster=c", "clsuter=c") + "[balancers]\nlb ansible_connection=local\n");
 
-        Outcome refused = run("--parallel 1").expect(65);
+        Outcome refused = run("--parallel 1").expect(INVALID);
         assertThat(refused.text()).contains("in no cluster: h3");
         assertThat(releases()).isEqualTo("old old old");
-        rappel("plan @/p.yml -i @/hosts.ini --each cluster --no-save").expect(65);
+        rappel("plan @/p.yml -i @/hosts.ini --each cluster --no-save").expect(INVALID);
 
         run(printed(refused, "(-l \\S+)").getFirst()).expect(0);
         assertThat(releases()).isEqualTo("new new old");

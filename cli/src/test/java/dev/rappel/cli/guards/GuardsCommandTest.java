@@ -1,5 +1,8 @@
 package dev.rappel.cli.guards;
 
+import static dev.rappel.testkit.ExitCodes.INVALID;
+import static dev.rappel.testkit.ExitCodes.REFUSED;
+import static dev.rappel.testkit.ExitCodes.USAGE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rappel.cli.ansible.LocalRuns;
@@ -104,7 +107,7 @@ final class GuardsCommandTest {
     @Test
     void an_unhealthy_member_fails_even_if_the_limit_excludes_its_host() throws Exception {
         assertThat(query(guard, "-l", "h2", "-e", "ledger_down=c", "-v")
-                        .expect(4)
+                        .expect(REFUSED)
                         .text())
                 .contains("false   a majority remains", "cannot spare b: ledger requires", "1 cluster is unhealthy")
                 .doesNotContain("h1", "h3");
@@ -115,14 +118,16 @@ final class GuardsCommandTest {
         String five =
                 write("five.yml", Files.readString(Path.of(guard)).replace("probe: |\n", "probe: |\n  echo size=5\n"));
 
-        assertThat(query(five).expect(4).text())
+        assertThat(query(five).expect(REFUSED).text())
                 .containsIgnoringWhitespaces("3 of 5 members healthy", "2 of its 5 members are missing")
                 .doesNotContain("member 4");
     }
 
     @Test
     void a_failing_probe_is_reported_once_with_its_masked_stderr() throws Exception {
-        assertThat(query(guard, "-e", "ledger_login=wrong-login").expect(4).text())
+        assertThat(query(guard, "-e", "ledger_login=wrong-login")
+                        .expect(REFUSED)
+                        .text())
                 .containsIgnoringWhitespaces("h1 h2 h3: " + guard + ":8:1: the probe exited with status 1")
                 .containsOnlyOnce("logging in with")
                 .doesNotContain("wrong-login");
@@ -140,7 +145,7 @@ final class GuardsCommandTest {
     void a_pattern_that_matches_no_process_fails() throws Exception {
         String other = write("other.yml", GUARD.formatted(root.resolve("absent"), TOKEN));
 
-        assertThat(query(other, "--json").expect(4).out())
+        assertThat(query(other, "--json").expect(REFUSED).out())
                 .contains("\"state\":\"absent\"", "no cluster member was found on 3 hosts");
     }
 
@@ -148,10 +153,10 @@ final class GuardsCommandTest {
     void a_file_is_described_or_rejected_without_an_inventory() throws Exception {
         assertThat(guards(guard).expect(0).out()).contains("ledger: The ledger's servers", "ledger_login (secret)");
         assertThat(guards(write("typo.yml", GUARD.replace("m.role != ", "m.rol != ")))
-                        .expect(65)
+                        .expect(INVALID)
                         .err())
                 .contains("typo.yml:18:");
-        assertThat(guards("nonesuch").expect(65).err()).contains("no bundled guard is named `nonesuch`");
+        assertThat(guards("nonesuch").expect(INVALID).err()).contains("no bundled guard is named `nonesuch`");
     }
 
     @Test
@@ -174,6 +179,6 @@ final class GuardsCommandTest {
         mine.yml --print -i hosts.ini  | cannot be combined
         """)
     void a_command_that_would_check_nothing_is_a_usage_error(String arguments, String expected) throws Exception {
-        assertThat(guards(arguments.split(" ")).expect(64).err()).contains(expected);
+        assertThat(guards(arguments.split(" ")).expect(USAGE).err()).contains(expected);
     }
 }

@@ -1,5 +1,8 @@
 package dev.rappel.e2e.ansible;
 
+import static dev.rappel.testkit.ExitCodes.INVALID;
+import static dev.rappel.testkit.ExitCodes.NEEDS_ATTENTION;
+import static dev.rappel.testkit.ExitCodes.REFUSED;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
@@ -23,9 +26,6 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 @Tag("modules")
 final class AnsiblePluginsIT {
-    private static final int NEEDS_ATTENTION = 9;
-    private static final int REFUSED = 4;
-    private static final int INVALID = 65;
     private final Path directory;
 
     AnsiblePluginsIT(@TempDir Path directory) throws Exception {

@@ -1,5 +1,7 @@
 package dev.rappel.e2e.ansible;
 
+import static dev.rappel.testkit.ExitCodes.REFUSED;
+import static dev.rappel.testkit.ExitCodes.ROLLED_BACK;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rappel.e2e.etcd.Operator;
@@ -80,7 +82,7 @@ final class PlayMeaningIT {
             Operator.exec(roll, host, "etcdctl member list | cut -d, -f3,4 | sed 's/^ //; s/, /=/' >/srv/peers");
         }
 
-        assertThat(run(4, cold(false, RESTORE))).contains("restores a snapshot", "`allow_outage: true`");
+        assertThat(run(REFUSED, cold(false, RESTORE))).contains("restores a snapshot", "`allow_outage: true`");
         run(0, cold(true, RESTORE));
 
         for (String host : roll.hosts()) {
@@ -91,11 +93,13 @@ final class PlayMeaningIT {
 
     @Test
     void file_modules_that_reset_the_members_are_blocked_and_others_roll() throws Exception {
-        assertThat(run(4, cold(false, "- file: {path: '{{ etcd_data_dir }}/member', state: absent}")))
+        assertThat(run(REFUSED, cold(false, "- file: {path: '{{ etcd_data_dir }}/member', state: absent}")))
                 .contains("deletes the member's data");
-        assertThat(run(4, cold(false, "- lineinfile: {path: /etc/environment, line: ETCD_FORCE_NEW_CLUSTER=true}")))
+        assertThat(run(
+                        REFUSED,
+                        cold(false, "- lineinfile: {path: /etc/environment, line: ETCD_FORCE_NEW_CLUSTER=true}")))
                 .contains("forces a new cluster");
-        assertThat(run(4, cold(false, "- copy: {src: site.yml, dest: '{{ etcd_data_dir }}/member/snap/db'}")))
+        assertThat(run(REFUSED, cold(false, "- copy: {src: site.yml, dest: '{{ etcd_data_dir }}/member/snap/db'}")))
                 .contains("restores a snapshot");
         assertThat(run(0, cold(false, "- command: cp -a {{ etcd_data_dir }} /srv/backup")))
                 .contains("runs as a roll");
@@ -117,7 +121,7 @@ final class PlayMeaningIT {
                 - %s
             """;
 
-        assertThat(run(8, play.formatted("service: {name: daemon, state: restarted}")))
+        assertThat(run(ROLLED_BACK, play.formatted("service: {name: daemon, state: restarted}")))
                 .contains("daemon.service has no process after its restart");
         for (String host : roll.hosts()) {
             assertThat(Operator.exec(roll, host, "systemctl status daemon")).contains("sleep 1000");

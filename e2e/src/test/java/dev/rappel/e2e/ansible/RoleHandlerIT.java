@@ -1,5 +1,6 @@
 package dev.rappel.e2e.ansible;
 
+import static dev.rappel.testkit.ExitCodes.REFUSED;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rappel.e2e.etcd.Operator;
@@ -78,7 +79,8 @@ final class RoleHandlerIT {
 
         Operator.exec(roll, "etcd3", "systemctl stop etcd");
         Operator.exec(roll, "etcd2", "rm /etc/systemd/system/etcd.service.d/zz-test.conf");
-        assertThat(Operator.run(roll, 4, playbook, "--ansible", "-l", "etcd2")).contains("unhealthy: etcd3");
+        assertThat(Operator.run(roll, REFUSED, playbook, "--ansible", "-l", "etcd2"))
+                .contains("unhealthy: etcd3");
     }
 
     private void assertRestartedInTurn() throws Exception {

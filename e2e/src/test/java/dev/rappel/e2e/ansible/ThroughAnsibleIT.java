@@ -1,5 +1,8 @@
 package dev.rappel.e2e.ansible;
 
+import static dev.rappel.testkit.ExitCodes.INVALID;
+import static dev.rappel.testkit.ExitCodes.LOCKED;
+import static dev.rappel.testkit.ExitCodes.REFUSED;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
@@ -35,9 +38,6 @@ final class ThroughAnsibleIT {
     private static final String RAPPEL = "host2";
     private static final String SECRET = "s3cret-" + "of-this-test";
     private static final String LOG = "killed.log";
-    private static final int REFUSED = 4;
-    private static final int LOCKED = 6;
-    private static final int INVALID = 65;
 
     private static final String PREPARE = """
         git init -q -b main /srv/origin && cd /srv/origin && echo one > file && git add file &&

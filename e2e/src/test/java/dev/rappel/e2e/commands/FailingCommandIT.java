@@ -1,5 +1,9 @@
 package dev.rappel.e2e.commands;
 
+import static dev.rappel.testkit.ExitCodes.FAILED;
+import static dev.rappel.testkit.ExitCodes.NEEDS_ATTENTION;
+import static dev.rappel.testkit.ExitCodes.REFUSED;
+import static dev.rappel.testkit.ExitCodes.ROLLED_BACK;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -70,7 +74,7 @@ final class FailingCommandIT {
         LocalCommand.Result result = run(FAILS);
         String run = result.out().substring(result.out().indexOf("\nrun "));
 
-        assertThat(result.status()).as(result.out()).isEqualTo(8);
+        assertThat(result.status()).as(result.out()).isEqualTo(ROLLED_BACK);
         assertThat(run)
                 .contains("✗ host1  Fill")
                 .contains("exited with status 7")
@@ -90,7 +94,7 @@ final class FailingCommandIT {
     void a_failing_first_task_leaves_nothing_to_roll_back() throws Exception {
         LocalCommand.Result result = run("- {hosts: host1, tasks: [{name: Only, command: /bin/false}]}\n");
 
-        assertThat(result.status()).as(result.out()).isEqualTo(3);
+        assertThat(result.status()).as(result.out()).isEqualTo(FAILED);
         assertThat(result.out()).contains("`/bin/false` exited with status 1");
     }
 
@@ -98,7 +102,7 @@ final class FailingCommandIT {
     void a_missing_command_is_reported_as_not_found() throws Exception {
         LocalCommand.Result result = run("- {hosts: host1, tasks: [{name: Only, command: no-such-program -x}]}\n");
 
-        assertThat(result.status()).as(result.out()).isEqualTo(3);
+        assertThat(result.status()).as(result.out()).isEqualTo(FAILED);
         assertThat(result.out())
                 .contains("`no-such-program -x` exited with status 127")
                 .contains("not found on the host");
@@ -108,7 +112,7 @@ final class FailingCommandIT {
     void a_failing_read_only_command_rolls_back_earlier_changes() throws Exception {
         LocalCommand.Result result = run(FAILS.replace("command:\n", "command:\n        read_only: true\n"));
 
-        assertThat(result.status()).as(result.out() + result.err()).isEqualTo(8);
+        assertThat(result.status()).as(result.out() + result.err()).isEqualTo(ROLLED_BACK);
         assertThat(result.out()).contains("exited with status 7: disk is full");
         assertThat(site.on("host1", "ls /srv")).isEmpty();
     }
@@ -118,7 +122,7 @@ final class FailingCommandIT {
         LocalCommand.Result result = run(FAILS.replace(
                 "    - name: Fill", "    - name: Earlier\n      command: touch /srv/earlier\n    - name: Fill"));
 
-        assertThat(result.status()).as(result.out()).isEqualTo(9);
+        assertThat(result.status()).as(result.out()).isEqualTo(NEEDS_ATTENTION);
         assertThat(result.out())
                 .contains("✗ host1  NEEDS ATTENTION")
                 .contains("\"Earlier\": the effects of a command are unknown");
@@ -134,7 +138,7 @@ final class FailingCommandIT {
                         "run", "--yes", "--json", "blocked.yml", "-i", "hosts.yml", "-l", "host2", "-e", "name=reports")
                 .run();
 
-        assertThat(blocked.status()).as(blocked.out() + blocked.err()).isEqualTo(4);
+        assertThat(blocked.status()).as(blocked.out() + blocked.err()).isEqualTo(REFUSED);
         JsonNode failed =
                 new ObjectMapper().readTree(blocked.out().lines().toList().getLast());
         assertThat(failed.path("event").asText()).isEqualTo("failed");

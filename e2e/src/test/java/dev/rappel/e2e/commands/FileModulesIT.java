@@ -1,5 +1,6 @@
 package dev.rappel.e2e.commands;
 
+import static dev.rappel.testkit.ExitCodes.ROLLED_BACK;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rappel.engine.platform.LocalCommand;
@@ -134,7 +135,7 @@ final class FileModulesIT {
         LocalCommand.Result result = run(PLAYBOOK
                 + "    - {name: Fails, shell: {cmd: cat /srv/app/conf/* | grep nothing,"
                 + " read_only: true}}\n");
-        assertThat(result.status()).as(result.out() + result.err()).isEqualTo(8);
+        assertThat(result.status()).as(result.out() + result.err()).isEqualTo(ROLLED_BACK);
         assertThat(result.out()).contains("✓ host1  Download", "✓ host1  rolled back");
         assertThat(site.on("host1", STATE)).isEqualTo(before);
     }

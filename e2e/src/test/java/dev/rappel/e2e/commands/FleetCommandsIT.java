@@ -1,5 +1,11 @@
 package dev.rappel.e2e.commands;
 
+import static dev.rappel.testkit.ExitCodes.FAILED;
+import static dev.rappel.testkit.ExitCodes.INVALID;
+import static dev.rappel.testkit.ExitCodes.LOCKED;
+import static dev.rappel.testkit.ExitCodes.REFUSED;
+import static dev.rappel.testkit.ExitCodes.STALE_PLAN;
+import static dev.rappel.testkit.ExitCodes.USAGE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rappel.engine.platform.LocalCommand;
@@ -72,15 +78,15 @@ final class FleetCommandsIT {
                 .contains("== 3 clusters", "Run it: rappel run plan.json");
         site.on("host1", "touch /tmp/saved.refuse");
 
-        assertThat(rappel(4, "run plan.json")).contains("requires approval");
-        assertThat(rappel(5, "run plan.json -y")).contains("out of date", "2 done");
+        assertThat(rappel(REFUSED, "run plan.json")).contains("requires approval");
+        assertThat(rappel(STALE_PLAN, "run plan.json -y")).contains("out of date", "2 done");
         assertThat(counts("saved")).isEqualTo("011");
     }
 
     @Test
     void the_printed_command_resumes_a_stopped_fleet_and_no_secret_is_stored() throws Exception {
         site.on("host1", "touch /tmp/canary.refuse");
-        String output = rappel(3, "run " + fleet("canary") + " -y --max-failed 2 -e token=" + SECRET);
+        String output = rappel(FAILED, "run " + fleet("canary") + " -y --max-failed 2 -e token=" + SECRET);
         assertThat(output).contains("c1 failed in the first wave");
         assertThat(counts("canary")).isEqualTo("000");
 
@@ -106,8 +112,8 @@ final class FleetCommandsIT {
     @Tag("slow")
     void a_fleet_does_not_repeat_what_the_resumed_run_of_one_cluster_has_done() throws Exception {
         site.on("host1", "touch /tmp/alone.refuse");
-        String run =
-                rappel(3, "run " + fleet("alone") + " -y --name alone").replaceFirst("(?s).*c1  run (\\S+).*", "$1");
+        String run = rappel(FAILED, "run " + fleet("alone") + " -y --name alone")
+                .replaceFirst("(?s).*c1  run (\\S+).*", "$1");
         site.on("host1", "rm /tmp/alone.refuse");
 
         rappel(0, "resume -y " + run);
@@ -126,11 +132,11 @@ final class FleetCommandsIT {
             TimeUnit.MILLISECONDS.sleep(100);
         }
         assertThat(rappel(0, "status shards")).containsPattern("c1 +running").contains("2 not planned");
-        assertThat(rappel(6, shard + "2/3")).contains("is still running");
+        assertThat(rappel(LOCKED, shard + "2/3")).contains("is still running");
         process.destroy();
         assertThat(process.waitFor()).isEqualTo(143);
-        assertThat(rappel(6, shard + "1/3 --first-wave-timeout 1s")).contains("rappel status shards");
-        assertThat(rappel(4, shard + "1/3 --max-failed 1")).contains("other options");
+        assertThat(rappel(LOCKED, shard + "1/3 --first-wave-timeout 1s")).contains("rappel status shards");
+        assertThat(rappel(REFUSED, shard + "1/3 --max-failed 1")).contains("other options");
 
         site.on("host1", "rm /tmp/shards.hold");
         for (String share : List.of("2/3", "1/3", "3/3", "2/3")) {
@@ -150,10 +156,10 @@ final class FleetCommandsIT {
                         .replace("host2: {", "host2: {cluster: c2, "));
         String arguments = "site.yml -i partial.yml --each cluster";
 
-        assertThat(rappel(65, "run " + arguments + " -y")).contains("`rappel plan` with --cluster NAME");
+        assertThat(rappel(INVALID, "run " + arguments + " -y")).contains("`rappel plan` with --cluster NAME");
 
         assertThat(counts("partial")).isEqualTo("101");
-        assertThat(rappel(65, "plan " + arguments + " --cluster c2")).contains("site.yml:5:", "`run`");
+        assertThat(rappel(INVALID, "plan " + arguments + " --cluster c2")).contains("site.yml:5:", "`run`");
     }
 
     @Test
@@ -180,7 +186,7 @@ final class FleetCommandsIT {
         site.on("host2", "systemctl kill -s KILL app");
 
         for (String file : List.of("unit.yml", "shell.yml")) {
-            assertThat(rappel(3, "run " + file + options))
+            assertThat(rappel(FAILED, "run " + file + options))
                     .contains("host2: app is not running", "c2 failed in the first wave", "'!host2'");
         }
         assertThat(counts("retry")).isEqualTo("010");
@@ -202,6 +208,6 @@ final class FleetCommandsIT {
 
         rappel(0, "run " + fleet("few") + " -y --cluster c2");
         assertThat(counts("few")).isEqualTo("111");
-        assertThat(rappel(64, "run site.yml -i hosts.yml --waves 1")).contains("--waves applies only to a fleet");
+        assertThat(rappel(USAGE, "run site.yml -i hosts.yml --waves 1")).contains("--waves applies only to a fleet");
     }
 }

@@ -1,5 +1,6 @@
 package dev.rappel.e2e.commands;
 
+import static dev.rappel.testkit.ExitCodes.ROLLED_BACK;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rappel.engine.platform.LocalCommand;
@@ -116,7 +117,7 @@ final class HostChangesIT {
 
         LocalCommand.Result failed = run(playbook + "    - command: \"false\"\n");
 
-        assertThat(failed.status()).as(failed.out()).isEqualTo(8);
+        assertThat(failed.status()).as(failed.out()).isEqualTo(ROLLED_BACK);
         assertThat(failed.out())
                 .contains("lab-library 1.0 (new)", "lab-tool 1.0 → 2.0")
                 .contains("< host1  rolled back");
@@ -159,7 +160,7 @@ final class HostChangesIT {
                 - shell: echo data > /opt/writer/db; exit 1
             """);
 
-        assertThat(failed.status()).as(failed.out()).isEqualTo(8);
+        assertThat(failed.status()).as(failed.out()).isEqualTo(ROLLED_BACK);
         assertThat(failed.out())
                 .contains("stays: /opt/writer", "stays: user writer")
                 .containsOnlyOnce("cannot restore it without");

@@ -1,5 +1,7 @@
 package dev.rappel.e2e.commands;
 
+import static dev.rappel.testkit.ExitCodes.INVALID;
+import static dev.rappel.testkit.ExitCodes.UNREACHABLE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rappel.engine.platform.LocalCommand;
@@ -124,7 +126,7 @@ final class HostTroubleIT {
 
         LocalCommand.Result result = touch();
 
-        assertThat(result.status()).as(result.err()).isEqualTo(7);
+        assertThat(result.status()).as(result.err()).isEqualTo(UNREACHABLE);
         assertThat(result.err())
                 .contains("cannot connect to host2 (ops@" + address + ":22)")
                 .contains("its host key has changed")
@@ -157,7 +159,7 @@ final class HostTroubleIT {
 
         LocalCommand.Result result = touch();
 
-        assertThat(result.status()).as(result.err()).isEqualTo(7);
+        assertThat(result.status()).as(result.err()).isEqualTo(UNREACHABLE);
         assertThat(result.err())
                 .contains("2 hosts: host2 host3")
                 .contains("ssh-keyscan -t ed25519 " + site.host("host3").address())
@@ -170,7 +172,7 @@ final class HostTroubleIT {
     void a_denied_login_is_reported_once_for_all_hosts() throws Exception {
         LocalCommand.Result result = touch("-e", "ansible_user=nobody2");
 
-        assertThat(result.status()).isEqualTo(7);
+        assertThat(result.status()).isEqualTo(UNREACHABLE);
         assertThat(result.err())
                 .contains("3 hosts: host1 host2 host3")
                 .contains("nobody2@" + site.host("host3").address() + ":22")
@@ -189,7 +191,7 @@ final class HostTroubleIT {
 
         LocalCommand.Result result = touch();
 
-        assertThat(result.status()).isEqualTo(7);
+        assertThat(result.status()).isEqualTo(UNREACHABLE);
         assertThat(result.err()).contains("user ops was denied with " + key);
         assertThat(count(result.err(), "was denied with")).isEqualTo(1);
         nothingWasTouched();
@@ -202,7 +204,7 @@ final class HostTroubleIT {
 
         LocalCommand.Result result = touch();
 
-        assertThat(result.status()).isEqualTo(7);
+        assertThat(result.status()).isEqualTo(UNREACHABLE);
         assertThat(result.err())
                 .contains("cannot connect to host3 (ops@" + site.host("host3").address() + ":2299)")
                 .contains("connection refused: nothing is listening on port 2299")
@@ -236,7 +238,7 @@ final class HostTroubleIT {
             HostFaults.undo(hung, new HostFault.Pause());
         }
 
-        assertThat(result.status()).isEqualTo(7);
+        assertThat(result.status()).isEqualTo(UNREACHABLE);
         assertThat(result.err())
                 .contains("cannot connect to host2 (ops@" + hung.address() + ":22)")
                 .contains("the port is open, but no SSH banner arrived within 10 s");
@@ -255,14 +257,14 @@ final class HostTroubleIT {
         LocalCommand.Result none = touch();
         LocalCommand.Result wrong = touch("-e", "ansible_become_password=falsch99");
 
-        assertThat(none.status()).as(none.err()).isEqualTo(7);
+        assertThat(none.status()).as(none.err()).isEqualTo(UNREACHABLE);
         assertThat(none.err())
                 .contains("3 hosts: host1 host2 host3")
                 .contains("host2: sudo needs a password")
                 .contains("-K or ansible_become_password")
                 .contains("rappel: 3 of 3 hosts cannot be used; nothing was changed");
         assertThat(count(none.err(), "none was given, and no rule")).isEqualTo(1);
-        assertThat(wrong.status()).as(wrong.err()).isEqualTo(7);
+        assertThat(wrong.status()).as(wrong.err()).isEqualTo(UNREACHABLE);
         assertThat(wrong.err()).contains("sudo rejected the password").doesNotContain("falsch99");
         nothingWasTouched();
 
@@ -277,7 +279,7 @@ final class HostTroubleIT {
 
         LocalCommand.Result result = touch();
 
-        assertThat(result.status()).as(result.err()).isEqualTo(7);
+        assertThat(result.status()).as(result.err()).isEqualTo(UNREACHABLE);
         assertThat(result.err())
                 .contains("host2: sudo needs a password")
                 .contains("rappel: 1 of 3 hosts cannot be used; nothing was changed");
@@ -399,7 +401,7 @@ final class HostTroubleIT {
             LocalCommand.Result wrong = site.rappel("run", "--yes", "wrong.yml", "-i", "recorded.yml")
                     .run();
 
-            assertThat(wrong.status()).as(wrong.err()).isEqualTo(65);
+            assertThat(wrong.status()).as(wrong.err()).isEqualTo(INVALID);
             assertThat(recorder.seen).hasValue(0);
             assertThat(wrong.err())
                     .contains("wrong.yml:8:", "`greting`", "`greeting`")
@@ -411,7 +413,7 @@ final class HostTroubleIT {
             // Verify that the recorder does count connections.
             LocalCommand.Result right = site.rappel("run", "--yes", "touch.yml", "-i", "recorded.yml")
                     .run();
-            assertThat(right.status()).as(right.err()).isEqualTo(7);
+            assertThat(right.status()).as(right.err()).isEqualTo(UNREACHABLE);
             assertThat(recorder.seen.get()).isPositive();
         }
     }

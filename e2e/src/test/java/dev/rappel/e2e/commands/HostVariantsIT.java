@@ -1,5 +1,8 @@
 package dev.rappel.e2e.commands;
 
+import static dev.rappel.testkit.ExitCodes.LOCKED;
+import static dev.rappel.testkit.ExitCodes.NEEDS_ATTENTION;
+import static dev.rappel.testkit.ExitCodes.ROLLED_BACK;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rappel.engine.platform.LocalCommand;
@@ -83,7 +86,7 @@ final class HostVariantsIT {
             """);
         String update = "package: {name: kernel, state: latest, update_cache: true}";
 
-        assertThat(run(8, update, FAILING_TASK)).contains("kernel 4-1 (new)", "kernel 1-1 → removed");
+        assertThat(run(ROLLED_BACK, update, FAILING_TASK)).contains("kernel 4-1 (new)", "kernel 1-1 → removed");
         assertThat(versions("kernel")).containsExactly("1", "2", "3");
 
         run(0, update);
@@ -104,13 +107,14 @@ final class HostVariantsIT {
             """);
         String install = "package: {name: ['app=2.*', extra], update_cache: true}";
 
-        assertThat(run(8, install, FAILING_TASK))
+        assertThat(run(ROLLED_BACK, install, FAILING_TASK))
                 .contains("app 1.0-1 → 2.10-1", "may restart app.service")
                 .doesNotContain("extra.service");
         assertThat(versions("app")).containsExactly("1.0");
         assertThat(versions("extra")).isEmpty();
 
-        assertThat(run(8, "package: {name: app, state: absent}", FAILING_TASK)).contains("stops app.service");
+        assertThat(run(ROLLED_BACK, "package: {name: app, state: absent}", FAILING_TASK))
+                .contains("stops app.service");
         assertThat(versions("app")).containsExactly("1.0");
     }
 
@@ -177,7 +181,7 @@ final class HostVariantsIT {
             systemctl start app
             """);
 
-        assertThat(run(8, "package: {name: successor, update_cache: true}", FAILING_TASK))
+        assertThat(run(ROLLED_BACK, "package: {name: successor, update_cache: true}", FAILING_TASK))
                 .contains("successor 2.0-1 (new)", "app 1.0-1 → removed", "stops app.service");
         assertThat(versions("app")).containsExactly("1.0");
         assertThat(versions("successor")).isEmpty();
@@ -188,7 +192,7 @@ final class HostVariantsIT {
         String task = "sysctl: {name: %s, value: 1, reload: false, sysctl_file: /srv/new/sysctl.d/50.conf}";
         String first = task.formatted("vm.swappiness");
 
-        run(8, first, task.formatted("vm.overcommit_memory"), FAILING_TASK);
+        run(ROLLED_BACK, first, task.formatted("vm.overcommit_memory"), FAILING_TASK);
         assertThat(exec("ls /srv").lines()).doesNotContain("new");
 
         run(0, first);
@@ -207,7 +211,7 @@ final class HostVariantsIT {
             zypper -n addrepo --refresh dir:/srv/missing missing
             """);
         try {
-            assertThat(run(8, "package: {name: extra}", FAILING_TASK)).contains("extra");
+            assertThat(run(ROLLED_BACK, "package: {name: extra}", FAILING_TASK)).contains("extra");
             assertThat(versions("extra")).isEmpty();
             run(0, "package: {name: extra}");
             assertThat(versions("extra")).containsExactly("1.0");
@@ -313,12 +317,12 @@ final class HostVariantsIT {
     void hidepid_and_a_command_that_cannot_be_killed_block_the_host_until_it_ends() throws Throwable {
         restricted(HIDEPID + "; echo 'ops ALL=(ALL) NOPASSWD: !/bin/sh' >/etc/sudoers.d/zz-work", () -> {
             String output = run(
-                    9,
+                    NEEDS_ATTENTION,
                     "{copy: {dest: /srv/work/config, content: new}, become: false}",
                     "{command: {cmd: sudo work, deadline: 3s}, become: false}");
             assertThat(output).contains("may still be running");
-            assertThat(expect(6, "resume", "--yes")).contains("is still running");
-            expect(6, "undo", "--yes");
+            assertThat(expect(LOCKED, "resume", "--yes")).contains("is still running");
+            expect(LOCKED, "undo", "--yes");
             assertThat(exec("ls /srv/work")).contains("config");
 
             finishWork();

@@ -1,6 +1,9 @@
 package dev.rappel.e2e.commands;
 
 import static dev.rappel.e2e.Launcher.run;
+import static dev.rappel.testkit.ExitCodes.REFUSED;
+import static dev.rappel.testkit.ExitCodes.UNREACHABLE;
+import static dev.rappel.testkit.ExitCodes.USAGE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rappel.e2e.Launcher;
@@ -138,7 +141,7 @@ final class LabCommandIT {
     void a_second_lab_of_that_name_is_refused_and_the_first_one_stays() throws Exception {
         LocalCommand.Result second = run("lab", "up", "--name", LAB);
 
-        assertThat(second.status()).isEqualTo(4);
+        assertThat(second.status()).isEqualTo(REFUSED);
         assertThat(second.err()).contains("rappel: a lab named " + LAB + " already exists");
         assertThat(run("lab", "ssh", "--name", LAB, "etcd1", "sudo systemctl is-active etcd")
                         .out())
@@ -178,7 +181,7 @@ final class LabCommandIT {
     void an_unknown_fault_is_a_usage_error_that_lists_the_valid_ones() throws Exception {
         LocalCommand.Result result = run("lab", "fault", "--name", LAB, "etcd3", "explode");
 
-        assertThat(result.status()).isEqualTo(64);
+        assertThat(result.status()).isEqualTo(USAGE);
         assertThat(result.err()).contains("unknown fault 'explode'").contains("cut-peers");
     }
 
@@ -191,7 +194,7 @@ final class LabCommandIT {
         try {
             LocalCommand.Result load = run("lab", "load", "--name", LAB, "--for", "2s");
 
-            assertThat(load.status()).isEqualTo(7);
+            assertThat(load.status()).isEqualTo(UNREACHABLE);
             assertThat(load.out()).isEmpty();
             assertThat(load.err())
                     .contains("no member of lab " + LAB + " responds")

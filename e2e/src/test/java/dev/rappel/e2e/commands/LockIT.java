@@ -1,5 +1,7 @@
 package dev.rappel.e2e.commands;
 
+import static dev.rappel.testkit.ExitCodes.LOCKED;
+import static dev.rappel.testkit.ExitCodes.REFUSED;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rappel.engine.event.Event;
@@ -91,7 +93,7 @@ final class LockIT {
         try {
             LocalCommand.Result second = quick();
 
-            assertThat(second.status()).as(second.out() + second.err()).isEqualTo(6);
+            assertThat(second.status()).as(second.out() + second.err()).isEqualTo(LOCKED);
             assertThat(second.out())
                     .contains("another run is in progress on host1")
                     .contains("run " + holder + ", process " + first.pid())
@@ -205,7 +207,7 @@ final class LockIT {
                 .contains("~ host1  started, not finished   1 changed", "now: host1  \"Wait\": sh")
                 .contains("process " + first.pid(), "Running.");
         LocalCommand.Result early = site.rappel("resume", "-y").run();
-        assertThat(early.status()).as(early.out() + early.err()).isEqualTo(6);
+        assertThat(early.status()).as(early.out() + early.err()).isEqualTo(LOCKED);
 
         first.destroyForcibly().waitFor();
 
@@ -220,7 +222,7 @@ final class LockIT {
         assertThat(site.rappel("status").run().out()).contains("Done. 1 host", "other runs:");
         LocalCommand.Result late = site.rappel("resume", "-y").run();
         assertThat(late.err()).contains("no run to resume");
-        assertThat(late.status()).isEqualTo(4);
+        assertThat(late.status()).isEqualTo(REFUSED);
     }
 
     @Test
@@ -245,7 +247,7 @@ final class LockIT {
             assertThat(both.isAlive()).as(Files.readString(output)).isTrue();
             TimeUnit.MILLISECONDS.sleep(30);
         }
-        assertThat(quick().status()).isEqualTo(6);
+        assertThat(quick().status()).isEqualTo(LOCKED);
         String _ = site.on("host1", "touch /srv/go");
         assertThat(both.waitFor()).as(Files.readString(output)).isZero();
         assertThat(site.on("host1", "ls /srv")).isEqualTo("again\ngo\nhost1\n");

@@ -1,5 +1,7 @@
 package dev.rappel.e2e.commands;
 
+import static dev.rappel.testkit.ExitCodes.REFUSED;
+import static dev.rappel.testkit.ExitCodes.ROLLED_BACK;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rappel.e2e.Launcher;
@@ -92,7 +94,7 @@ final class PluginIT {
     void a_failed_run_is_not_resumed_without_the_guard() throws Exception {
         write(site.resolve("node2/cachectl"), CACHECTL.replace("resize) ", "resize) [ $2 = 256 ] && "));
         assertThat(rappel("run", "resize.yml", "-i", "hosts.ini", "--yes").run().status())
-                .isEqualTo(8);
+                .isEqualTo(ROLLED_BACK);
         assertRefusedWithoutGuard("resume", "--yes");
     }
 
@@ -101,7 +103,7 @@ final class PluginIT {
         write(site.resolve("down"), "1\n");
         LocalCommand.Result refused =
                 rappel("run", "resize.yml", "-i", "hosts.ini", "--yes").run();
-        assertThat(refused.status()).isEqualTo(4);
+        assertThat(refused.status()).isEqualTo(REFUSED);
         assertThat(refused.out() + refused.err()).contains("another cache node is down");
         assertSizes("256");
     }
@@ -153,7 +155,7 @@ final class PluginIT {
         assertThat(refused.err())
                 .contains("the guard of cache is not installed")
                 .doesNotContain("run again");
-        assertThat(refused.status()).isEqualTo(4);
+        assertThat(refused.status()).isEqualTo(REFUSED);
     }
 
     private void assertSizes(String expected) {

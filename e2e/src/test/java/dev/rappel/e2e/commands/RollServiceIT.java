@@ -1,5 +1,7 @@
 package dev.rappel.e2e.commands;
 
+import static dev.rappel.testkit.ExitCodes.CHANGES_PRESENT;
+import static dev.rappel.testkit.ExitCodes.ROLLED_BACK;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rappel.engine.event.Event;
@@ -114,7 +116,7 @@ final class RollServiceIT {
     void a_roll_shows_the_same_in_every_view_and_leaves_nothing_to_do() throws Exception {
         LocalCommand.Result plan = site.rappel(words("plan", "2.0.0", "--detailed-exitcode", "--out", "plan.json"))
                 .run();
-        assertThat(plan.status()).as(plan.err()).isEqualTo(2);
+        assertThat(plan.status()).as(plan.err()).isEqualTo(CHANGES_PRESENT);
         golden("plan.txt", plan.out());
 
         LocalCommand.Result plain =
@@ -166,7 +168,7 @@ final class RollServiceIT {
             """);
         LocalCommand.Result run =
                 site.rappel("run", "--yes", "late.yml", "-i", "hosts.yml").run();
-        assertThat(run.status()).as(run.out() + run.err()).isEqualTo(8);
+        assertThat(run.status()).as(run.out() + run.err()).isEqualTo(ROLLED_BACK);
         assertThat(run.out()).contains("has stopped since it was started");
         for (String host : List.of("host1", "host2")) {
             assertThat(site.on(host, "find /etc/systemd/system -name late.service"))
@@ -224,7 +226,7 @@ final class RollServiceIT {
                         .toArray(String[]::new))
                 .run();
         site.on("host2", "rm /run/backup");
-        assertThat(result.status()).as(result.out() + result.err()).isEqualTo(8);
+        assertThat(result.status()).as(result.out() + result.err()).isEqualTo(ROLLED_BACK);
         assertThat(result.out()).contains("\"No backup is being made\" fails");
         assertThat(versions()).containsExactly("2.0.0", "1.0.0", "1.0.0");
         assertThat(site.on("host2", "systemctl show -p MainPID hello")).isEqualTo(before);
@@ -238,7 +240,7 @@ final class RollServiceIT {
 
         LocalCommand.Result result = run("2.0.0");
 
-        assertThat(result.status()).as(result.out() + result.err()).isEqualTo(8);
+        assertThat(result.status()).as(result.out() + result.err()).isEqualTo(ROLLED_BACK);
         assertThat(versions()).containsExactly("2.0.0", "1.0.0", "1.0.0");
         assertThat(rolled()).containsExactly("host1", "host2");
         assertThat(kept()).isEmpty();

@@ -1,5 +1,6 @@
 package dev.rappel.e2e.commands;
 
+import static dev.rappel.testkit.ExitCodes.NEEDS_ATTENTION;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.contentOf;
 
@@ -136,7 +137,7 @@ final class SecretsIT {
                 .run());
         results.add(site.rappel("run", "--yes", "--json", "-v", "fails.yml", "-i", "hosts.yml")
                 .run());
-        assertThat(results.getLast().status()).as(results.getLast().out()).isEqualTo(9);
+        assertThat(results.getLast().status()).as(results.getLast().out()).isEqualTo(NEEDS_ATTENTION);
         assertThat(results.getLast().out()).contains("\"run_ended\"", "•••");
         results.add(site.rappel("run", "--yes", "-v", "fails.yml", "-i", "hosts.yml")
                 .run());

@@ -1,5 +1,7 @@
 package dev.rappel.e2e.commands;
 
+import static dev.rappel.testkit.ExitCodes.NEEDS_ATTENTION;
+import static dev.rappel.testkit.ExitCodes.ROLLED_BACK;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rappel.engine.event.Event;
@@ -45,7 +47,7 @@ final class ServiceCrashIT {
         restartUntilSoak("hidden");
         crash("hidden");
 
-        resume(8, "hidden.service has stopped since it was started", "it has crashed", "status=9/KILL");
+        resume(ROLLED_BACK, "hidden.service has stopped since it was started", "it has crashed", "status=9/KILL");
         assertThat(site.on("host1", "find /etc -name hidden.conf")).isEmpty();
     }
 
@@ -66,7 +68,7 @@ final class ServiceCrashIT {
         killInSoak("run", "-y", "broken.yml", "-i", "hosts.yml");
         String _ = site.on("host1", "touch /run/broken; systemctl kill -s KILL broken");
 
-        resume(8, "rolled back");
+        resume(ROLLED_BACK, "rolled back");
 
         assertThat(site.on("host1", "find /etc -name broken.conf; systemctl is-active broken"))
                 .isEqualTo("active\n");
@@ -114,7 +116,7 @@ final class ServiceCrashIT {
         restartUntilSoak("group");
         String _ = site.on("host1", "systemctl kill -s KILL part");
 
-        resume(8, "a unit that depends on it has failed: part.service");
+        resume(ROLLED_BACK, "a unit that depends on it has failed: part.service");
     }
 
     @Test
@@ -125,7 +127,7 @@ final class ServiceCrashIT {
         restartUntilSoak("forked");
         String _ = site.on("host1", "systemctl kill -s KILL forked");
 
-        resume(8, "it has no process left");
+        resume(ROLLED_BACK, "it has no process left");
     }
 
     @Test
@@ -136,7 +138,7 @@ final class ServiceCrashIT {
         killInSoak("undo", "-y");
         crash("undone");
 
-        resume(9, "undone.service ran before the run", "it has crashed");
+        resume(NEEDS_ATTENTION, "undone.service ran before the run", "it has crashed");
     }
 
     private static void install(String name, String unit) throws Exception {

@@ -1,5 +1,9 @@
 package dev.rappel.e2e.fleet;
 
+import static dev.rappel.testkit.ExitCodes.FAILED;
+import static dev.rappel.testkit.ExitCodes.REFUSED;
+import static dev.rappel.testkit.ExitCodes.ROLLED_BACK;
+import static dev.rappel.testkit.ExitCodes.UNREACHABLE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rappel.e2e.etcd.Command;
@@ -55,7 +59,7 @@ final class FleetIT {
             theRacksOfOneClusterAreNotHealthyClusters(inventory);
 
             String plan = rappel(
-                    7,
+                    UNREACHABLE,
                     "plan",
                     "etcd-patch",
                     "-i",
@@ -86,13 +90,14 @@ final class FleetIT {
                     .containsEntry("c2", "interrupted 2")
                     .containsEntry("c4", "pending 0");
 
-            assertThat(rappel(8, "resume", "-y")).contains("1 cluster failed, and --max-failed is 0", "rappel resume ");
+            assertThat(rappel(ROLLED_BACK, "resume", "-y"))
+                    .contains("1 cluster failed, and --max-failed is 0", "rappel resume ");
             assertThat(states().values())
                     .containsExactly("done 1", "done 2", "done 2", "failed 3", "pending 0", "skipped 0");
             assertThat(fleet.versions("c5")).containsOnly(TestFleet.FROM.toString());
 
             String rollback = Operator.remedy(
-                            rappel(8, "resume", "-y", "--max-failed", "1"), "roll back: +rappel (run .*)")
+                            rappel(ROLLED_BACK, "resume", "-y", "--max-failed", "1"), "roll back: +rappel (run .*)")
                     .group(1);
             assertThat(states().values())
                     .containsExactly("done 1", "done 2", "done 2", "failed 3", "done 4", "skipped 0");
@@ -111,7 +116,7 @@ final class FleetIT {
             }
             fleet.assertNoWriteLost();
 
-            assertThat(rappel(7, "run", "etcd-health", "-i", "fleet.yml", "--each", "etcd"))
+            assertThat(rappel(UNREACHABLE, "run", "etcd-health", "-i", "fleet.yml", "--each", "etcd"))
                     .containsPattern("c4 +healthy +3/3 +3.6.14 ")
                     .containsPattern("c5 +healthy +3/3 +3.6.17 ")
                     .containsPattern("c6 +unreachable");
@@ -132,7 +137,7 @@ final class FleetIT {
                         .replace("c3-etcd1: {", "c3-etcd1: {cluster: c1, "));
         String archive = "etcd_archive=" + site.release(TestFleet.TO).archive();
         assertThat(rappel(
-                        4,
+                        REFUSED,
                         "run",
                         "etcd-patch",
                         "-y",
@@ -150,7 +155,7 @@ final class FleetIT {
     private void theRacksOfOneClusterAreNotHealthyClusters(String inventory) throws Exception {
         Files.writeString(directory.resolve("racks.yml"), inventory.replaceAll("c1-etcd(\\d): \\{", "$0rack: r$1, "));
 
-        assertThat(rappel(4, "run", "etcd-health", "-i", "racks.yml", "--each", "rack", "-l", "c1"))
+        assertThat(rappel(REFUSED, "run", "etcd-health", "-i", "racks.yml", "--each", "rack", "-l", "c1"))
                 .contains("--each rack divides one cluster", "3 blocked");
     }
 
@@ -166,7 +171,7 @@ final class FleetIT {
         host.putText("#!/bin/sh\nsleep 5; kill -STOP $(systemctl show -P MainPID $1)\n", "/opt/hang", "0755", "root");
 
         assertThat(rappel(
-                        3,
+                        FAILED,
                         "run",
                         "hang.yml",
                         "-y",
@@ -183,7 +188,7 @@ final class FleetIT {
 
         String archive = "etcd_archive=" + site.release(TestFleet.TO).archive();
         assertThat(rappel(
-                        3,
+                        FAILED,
                         "plan",
                         "etcd-patch",
                         "--no-save",

@@ -1,5 +1,7 @@
 package dev.rappel.e2e.guards;
 
+import static dev.rappel.testkit.ExitCodes.REFUSED;
+import static dev.rappel.testkit.ExitCodes.ROLLED_BACK;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -41,9 +43,6 @@ import org.junit.jupiter.api.TestMethodOrder;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 abstract class GuardScenario {
-    static final int FAILED = 3;
-    static final int REFUSED = 4;
-    static final int ROLLED_BACK = 8;
 
     private static final ObjectMapper JSON = new ObjectMapper();
 

@@ -1,5 +1,7 @@
 package dev.rappel.e2e.guards;
 
+import static dev.rappel.testkit.ExitCodes.FAILED;
+import static dev.rappel.testkit.ExitCodes.REFUSED;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rappel.lab.host.LabHost;

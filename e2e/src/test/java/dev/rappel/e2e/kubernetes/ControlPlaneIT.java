@@ -3,6 +3,8 @@ package dev.rappel.e2e.kubernetes;
 import static dev.rappel.e2e.etcd.Operator.exec;
 import static dev.rappel.e2e.etcd.Operator.remedy;
 import static dev.rappel.e2e.etcd.Operator.run;
+import static dev.rappel.testkit.ExitCodes.REFUSED;
+import static dev.rappel.testkit.ExitCodes.ROLLED_BACK;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rappel.e2e.etcd.Command;
@@ -32,8 +34,6 @@ import org.junit.jupiter.api.TestMethodOrder;
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @Tag("slow")
 final class ControlPlaneIT {
-    private static final int BLOCKED = 4;
-    private static final int ROLLED_BACK = 8;
     private static final String MANIFESTS = "/etc/kubernetes/manifests/";
     private static final Path DOWNGRADE = Command.PLAYBOOKS.resolve(TestRoll.DOWN);
     private static final Path RESTART = Command.PLAYBOOKS.resolve("etcd-rolling-restart.yml");
@@ -79,8 +79,8 @@ final class ControlPlaneIT {
         String archive = "-eetcd_image_archive="
                 + KubeadmEtcdHost.image(site.site().release(TestSite.NEW)).archive();
 
-        assertThat(run(roll, BLOCKED, DOWNGRADE, target)).contains("cannot pull registry.k8s.io/etcd:3.6.14-0");
-        assertThat(run(roll, BLOCKED, DOWNGRADE, "-eetcd_target=3.6.17", archive))
+        assertThat(run(roll, REFUSED, DOWNGRADE, target)).contains("cannot pull registry.k8s.io/etcd:3.6.14-0");
+        assertThat(run(roll, REFUSED, DOWNGRADE, "-eetcd_target=3.6.17", archive))
                 .contains("does not contain");
         try (KubernetesClient client = site.client()) {
             assertThat(run(roll, 0, DOWNGRADE, target, archive)).contains("guard for Kubernetes", "API servers of");
@@ -117,7 +117,7 @@ final class ControlPlaneIT {
         exec(roll, "etcd3", "mv " + MANIFESTS + "kube-apiserver.yaml /root/; pkill -KILL -x kube-apiserver || true");
         try {
             site.await("etcd3", "! pgrep -x kube-apiserver");
-            String refusal = run(roll, BLOCKED, restart, "-l", "etcd1");
+            String refusal = run(roll, REFUSED, restart, "-l", "etcd1");
             assertThat(refusal).contains("another Kubernetes API server is down");
             assertThat(exec(roll, "etcd1", "pgrep -x etcd")).isEqualTo(before);
             run(
@@ -219,7 +219,7 @@ final class ControlPlaneIT {
               -d '{"action": "ACTIVATE", "alarm": "NOSPACE", "memberID": "1"}'
             """);
         run(roll, 0, restart);
-        assertThat(run(roll, BLOCKED, RESTART, RESTART_ALL))
+        assertThat(run(roll, REFUSED, RESTART, RESTART_ALL))
                 .contains("startupProbe fails during the NOSPACE alarm", "etcd-defrag.yml");
         run(roll, 0, Command.PLAYBOOKS.resolve("etcd-defrag.yml"));
         assertThat(roll.rappel("plan", RESTART, RESTART_ALL).status()).isZero();
@@ -250,14 +250,14 @@ final class ControlPlaneIT {
             issue(ca, files.resolve(host), "server", roll.host(host).address());
             issue(ca, files.resolve(host), "peer", roll.host(host).address());
         }
-        assertThat(run(roll, BLOCKED, RENEW, directory)).contains("the API server would be cut off", "127.0.0.1");
+        assertThat(run(roll, REFUSED, RENEW, directory)).contains("the API server would be cut off", "127.0.0.1");
         for (String host : roll.hosts()) {
             issue(ca, files.resolve(host), "server", roll.host(host).address(), "127.0.0.1");
         }
         try (KubernetesClient client = site.client()) {
             assertThat(run(roll, 0, RENEW, directory)).contains("not used: ca.key", "kube-apiserver restart");
             run(roll, 0, RENEW, directory);
-            assertThat(run(roll, BLOCKED, RENEW, directory, drop))
+            assertThat(run(roll, REFUSED, RENEW, directory, drop))
                     .contains("apiserver-etcd-client.crt is still signed by the old CA");
             issue(ca, files, "apiserver-etcd-client");
             issue(ca, files, "healthcheck-client");

@@ -3,6 +3,7 @@ package dev.rappel.e2e.kubernetes;
 import static dev.rappel.e2e.etcd.Operator.exec;
 import static dev.rappel.e2e.etcd.Operator.remedy;
 import static dev.rappel.e2e.etcd.Operator.run;
+import static dev.rappel.testkit.ExitCodes.REFUSED;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rappel.e2e.etcd.Command;
@@ -36,7 +37,6 @@ final class StaticPodRepairIT {
     private static final String ETCDCTL =
             "cd /etc/kubernetes/pki/etcd; /proc/$(pgrep -x etcd)/root/usr/local/bin/etcdctl"
                     + " --cacert ca.crt --cert healthcheck-client.crt --key healthcheck-client.key ";
-    private static final int REFUSED = 4;
 
     private static KubernetesSite kubernetes;
     private static TestRoll roll;

@@ -1,5 +1,7 @@
 package dev.rappel.e2e.patroni;
 
+import static dev.rappel.testkit.ExitCodes.REFUSED;
+import static dev.rappel.testkit.ExitCodes.ROLLED_BACK;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rappel.e2e.etcd.Command;
@@ -32,8 +34,6 @@ import org.junit.jupiter.api.TestMethodOrder;
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @Tag("slow")
 final class PatroniIT {
-    private static final int REFUSED = 4;
-    private static final int PUT_BACK = 8;
     private static final Path HEALTH = Command.PLAYBOOKS.resolve("patroni-health.yml");
     private static final Path ROLLING_RESTART = Command.PLAYBOOKS.resolve("patroni-rolling-restart.yml");
     private static final Path REBOOT_HOSTS = Command.PLAYBOOKS.resolve("etcd-reboot-hosts.yml");
@@ -239,7 +239,7 @@ final class PatroniIT {
     void repair_a_failed_host_is_rolled_back_and_the_primary_stays() throws Exception {
         LabHost primary = patroni.primary();
 
-        patroni.run(PUT_BACK, patroni.roll().written("broken.yml", """
+        patroni.run(ROLLED_BACK, patroni.roll().written("broken.yml", """
             - hosts: patroni
               become: true
               serial: 1

@@ -1,5 +1,6 @@
 package dev.rappel.e2e.tiers;
 
+import static dev.rappel.testkit.ExitCodes.USAGE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rappel.engine.platform.LocalCommand;
@@ -87,7 +88,7 @@ final class ShardScriptTest {
         for (String arguments : List.of("", "three", "one 0", "one --continue", "one --resume")) {
             assertThat(run(".ci/slow " + arguments, "", 0).status())
                     .as(arguments)
-                    .isEqualTo(64);
+                    .isEqualTo(USAGE);
         }
         assertThat(checkout.resolve("arguments")).doesNotExist();
         assertThat(run(".ci/slow --list", "", 0).out()).isEqualTo("one\ntwo\n");

@@ -1,5 +1,6 @@
 package dev.rappel.e2e.etcd.advice;
 
+import static dev.rappel.testkit.ExitCodes.REFUSED;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rappel.e2e.etcd.Command;
@@ -133,7 +134,7 @@ final class FollowedAdviceIT {
                 "-e",
                 "etcd_ca_key=" + ca().resolveSibling("ca-key.pem"));
         lab.exec("etcd2", FUNCTIONS + "halt; systemctl disable etcd; rm $pki/peer.pem");
-        assertThat(Operator.run(roll, 4, renew)).contains("etcd2: missing on the host: /etc/etcd/pki/peer.pem");
+        assertThat(Operator.run(roll, REFUSED, renew)).contains("etcd2: missing on the host: /etc/etcd/pki/peer.pem");
 
         lab.exec("etcd2", "touch $pki/peer.pem");
         Operator.run(roll, 0, renew);

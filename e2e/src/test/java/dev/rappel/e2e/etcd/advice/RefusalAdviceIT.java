@@ -1,5 +1,6 @@
 package dev.rappel.e2e.etcd.advice;
 
+import static dev.rappel.testkit.ExitCodes.REFUSED;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rappel.e2e.etcd.Command;
@@ -27,7 +28,6 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @Tag("slow")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 final class RefusalAdviceIT {
-    private static final int BLOCKED = 4;
     private static final String DOWNGRADE = "etcd-downgrade-3.7-to-3.6";
     private static final String PLAYBOOK = "(etcd-[\\w.-]+)\\.yml";
 
@@ -56,15 +56,15 @@ final class RefusalAdviceIT {
 
     @Test
     void the_wrong_playbook_names_the_right_one_which_asks_for_its_archive() throws Exception {
-        String playbook = help(plan(BLOCKED, "etcd-downgrade-3.6-to-3.5"), PLAYBOOK);
-        String variable = help(plan(BLOCKED, playbook), "-e (\\w+=)");
+        String playbook = help(plan(REFUSED, "etcd-downgrade-3.6-to-3.5"), PLAYBOOK);
+        String variable = help(plan(REFUSED, playbook), "-e (\\w+=)");
 
         assertThat(plan(0, playbook, variable + archive)).contains("3.7.1 → 3.6.14");
     }
 
     @Test
     void a_wrong_unit_names_its_variable_and_no_repair() throws Exception {
-        String refusal = plan(BLOCKED, "etcd-rolling-restart", "etcd_unit=typo");
+        String refusal = plan(REFUSED, "etcd-rolling-restart", "etcd_unit=typo");
 
         assertThat(refusal).doesNotContain("etcd-restore", "etcd_remove");
         assertThat(plan(0, "etcd-rolling-restart", help(refusal, "(etcd_unit)") + "=etcd"))
@@ -73,7 +73,7 @@ final class RefusalAdviceIT {
 
     @Test
     void a_lack_of_space_names_its_variable() throws Exception {
-        String refusal = plan(BLOCKED, DOWNGRADE, "etcd_archive=" + archive, "etcd_free_space=1000000000");
+        String refusal = plan(REFUSED, DOWNGRADE, "etcd_archive=" + archive, "etcd_free_space=1000000000");
 
         assertThat(plan(0, DOWNGRADE, "etcd_archive=" + archive, help(refusal, "(etcd_free_space)") + "=1"))
                 .contains("0 blocked");
@@ -82,7 +82,7 @@ final class RefusalAdviceIT {
     @Test
     void the_health_check_names_the_playbook_that_cancels_a_forgotten_downgrade() throws Exception {
         Operator.exec(roll, "etcd1", "etcdctl put kept yes; etcdctl downgrade enable 3.6");
-        assertThat(plan(BLOCKED, "etcd-clean-up")).contains("a downgrade is enabled");
+        assertThat(plan(REFUSED, "etcd-clean-up")).contains("a downgrade is enabled");
 
         String cancel = Operator.remedy(
                         Operator.run(roll, 0, Command.PLAYBOOKS.resolve("etcd-health.yml")), "to cancel: " + PLAYBOOK)

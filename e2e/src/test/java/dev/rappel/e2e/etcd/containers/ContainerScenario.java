@@ -2,6 +2,7 @@ package dev.rappel.e2e.etcd.containers;
 
 import static dev.rappel.e2e.etcd.TestSite.NEW;
 import static dev.rappel.e2e.etcd.TestSite.OLD;
+import static dev.rappel.testkit.ExitCodes.ROLLED_BACK;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rappel.e2e.etcd.Command;
@@ -47,7 +48,6 @@ import org.junit.jupiter.api.TestMethodOrder;
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @Tag("slow")
 abstract class ContainerScenario {
-    private static final int ROLLED_BACK = 8;
 
     private final ClusterSpec cluster;
 

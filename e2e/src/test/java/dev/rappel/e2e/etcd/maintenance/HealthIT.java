@@ -1,5 +1,7 @@
 package dev.rappel.e2e.etcd.maintenance;
 
+import static dev.rappel.testkit.ExitCodes.REFUSED;
+import static dev.rappel.testkit.ExitCodes.UNREACHABLE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -39,8 +41,6 @@ import org.junit.jupiter.api.Test;
 @Tag("slow")
 final class HealthIT {
     private static final Path HEALTH = Command.PLAYBOOKS.resolve("etcd-health.yml");
-    private static final int REFUSED = 4;
-    private static final int UNREACHABLE = 7;
     private static final ObjectMapper JSON = new ObjectMapper();
 
     private static TestSite site;

@@ -1,5 +1,6 @@
 package dev.rappel.e2e.etcd.maintenance;
 
+import static dev.rappel.testkit.ExitCodes.REFUSED;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rappel.e2e.etcd.Command;
@@ -166,7 +167,7 @@ final class TuneIT {
             // The timers are changed by an earlier task.
             LocalCommand.Result plan =
                     tune("plan", "-e", "etcd_heartbeat=150", "-e", "{etcd_options: {" + cause.getKey() + "}}");
-            assertThat(plan.status()).as(plan.out() + plan.err()).isEqualTo(4);
+            assertThat(plan.status()).as(plan.out() + plan.err()).isEqualTo(REFUSED);
             assertThat(plan.out().replaceAll("\\s+", " ")).contains(cause.getValue());
         }
     }
@@ -189,7 +190,7 @@ final class TuneIT {
                         Command.PLAYBOOKS.resolve("etcd-upgrade-3.6-to-3.7.yml"),
                         "-e",
                         "etcd_archive=" + archive))) {
-            assertThat(plan.status()).as(plan.out() + plan.err()).isEqualTo(4);
+            assertThat(plan.status()).as(plan.out() + plan.err()).isEqualTo(REFUSED);
             assertThat(plan.out().replaceAll("\\s+", " ")).contains("new peer connections fail");
         }
     }
@@ -198,7 +199,7 @@ final class TuneIT {
     void members_that_a_limit_leaves_out_are_not_taken_for_a_lost_quorum() throws Exception {
         LocalCommand.Result plan = tune("plan", "-l", "etcd1", "-e", "etcd_heartbeat=150");
 
-        assertThat(plan.status()).as(plan.out() + plan.err()).isEqualTo(4);
+        assertThat(plan.status()).as(plan.out() + plan.err()).isEqualTo(REFUSED);
         assertThat(plan.out()).contains("only 1 of its 3 voters").doesNotContain("no quorum");
     }
 

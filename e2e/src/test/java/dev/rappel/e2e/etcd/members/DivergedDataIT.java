@@ -3,6 +3,7 @@ package dev.rappel.e2e.etcd.members;
 import static dev.rappel.e2e.etcd.Operator.exec;
 import static dev.rappel.e2e.etcd.Operator.remedy;
 import static dev.rappel.e2e.etcd.Operator.run;
+import static dev.rappel.testkit.ExitCodes.REFUSED;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rappel.e2e.etcd.Command;
@@ -40,7 +41,6 @@ final class DivergedDataIT {
     private static final String REMOVE = "-e (etcd_remove=[\\w,]*\\w)";
     private static final String ALL = "etcd_restart_all=true";
     private static final String HASHES = "etcd_compare_hashes=true";
-    private static final int REFUSED = 4;
 
     private static TestSite site;
 

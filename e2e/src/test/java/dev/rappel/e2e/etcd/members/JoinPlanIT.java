@@ -3,6 +3,7 @@ package dev.rappel.e2e.etcd.members;
 import static dev.rappel.e2e.etcd.Operator.exec;
 import static dev.rappel.e2e.etcd.Operator.remedy;
 import static dev.rappel.e2e.etcd.Operator.run;
+import static dev.rappel.testkit.ExitCodes.REFUSED;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rappel.e2e.etcd.Command;
@@ -26,7 +27,6 @@ import org.junit.jupiter.api.Test;
 @Tag("slow")
 final class JoinPlanIT {
     private static final Path REPLACE = Command.PLAYBOOKS.resolve("etcd-replace-member.yml");
-    private static final int REFUSED = 4;
 
     private TestSite site;
 

@@ -3,6 +3,7 @@ package dev.rappel.e2e.etcd.members;
 import static dev.rappel.e2e.etcd.Operator.exec;
 import static dev.rappel.e2e.etcd.Operator.remedy;
 import static dev.rappel.e2e.etcd.Operator.run;
+import static dev.rappel.testkit.ExitCodes.REFUSED;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rappel.e2e.etcd.Command;
@@ -34,7 +35,6 @@ final class JoinRemediesIT {
     private static final Path REPLACE = Command.PLAYBOOKS.resolve("etcd-replace-member.yml");
     private static final HostFault NO_SSH = new HostFault.BreakSshd(HostFault.Sshd.STOPPED);
     private static final String REMOVE = "-e (etcd_remove=[\\w,]*\\w)";
-    private static final int REFUSED = 4;
 
     private static TestSite site;
 

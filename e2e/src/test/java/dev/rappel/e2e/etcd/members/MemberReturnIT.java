@@ -1,5 +1,8 @@
 package dev.rappel.e2e.etcd.members;
 
+import static dev.rappel.testkit.ExitCodes.NEEDS_ATTENTION;
+import static dev.rappel.testkit.ExitCodes.REFUSED;
+import static dev.rappel.testkit.ExitCodes.ROLLED_BACK;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rappel.e2e.etcd.Command;
@@ -55,7 +58,7 @@ final class MemberReturnIT {
                 - systemd: {name: etcd, state: restarted}
             """);
 
-        assertThat(run(roll, 8, playbook, "-e", "etcd_quorum_timeout=2s", "-e", "etcd_waive_checks=crl"))
+        assertThat(run(roll, ROLLED_BACK, playbook, "-e", "etcd_quorum_timeout=2s", "-e", "etcd_waive_checks=crl"))
                 .contains("etcd2 → etcd1", "etcd3 → etcd1");
 
         assertThat(roll.processes())
@@ -74,7 +77,7 @@ final class MemberReturnIT {
         Path restart = play(roll, "systemd: {name: etcd, state: restarted}");
         Path health = play(roll, "etcd.health: {timeout: 1s}");
 
-        assertThat(run(roll, 4, restart, "-l", "etcd2,etcd3", "-e", "etcd_quorum_timeout=2s"))
+        assertThat(run(roll, REFUSED, restart, "-l", "etcd2,etcd3", "-e", "etcd_quorum_timeout=2s"))
                 .contains("etcd2 → etcd1", "-l etcd1");
         assertThat(roll.processes()).isEqualTo(before);
         LocalCommand.Result checked = roll.rappel("run", health, "-y");
@@ -89,16 +92,17 @@ final class MemberReturnIT {
     @Test
     void options_are_validated_in_the_plan_and_a_peer_port_changes_with_the_member_list() throws Exception {
         TestRoll roll = site.cluster(ClusterSpec.of(3, TestSite.NEW).style(ConfigStyle.ENV));
-        assertThat(run(roll, 4, TUNE, "-e", "{tune: options, etcd_options: {quota-backend-bytes: 8GB}}"))
+        assertThat(run(roll, REFUSED, TUNE, "-e", "{tune: options, etcd_options: {quota-backend-bytes: 8GB}}"))
                 .contains("8GB");
-        assertThat(run(roll, 4, TUNE, "-e", "{tune: options, etcd_options: {heartbeat-interval: 900}}"))
+        assertThat(run(roll, REFUSED, TUNE, "-e", "{tune: options, etcd_options: {heartbeat-interval: 900}}"))
                 .contains("five times");
 
         String url = "http://" + roll.cluster().members().getFirst().address() + ":2390";
         Path moved = roll.written(
                 "moved.yml", "etcd: {hosts: {etcd1: {etcd_options: {listen-peer-urls: '" + url + "'}}}}\n");
         String[] arguments = {"-i", moved.toString(), "-e", "tune=options"};
-        assertThat(run(roll, 4, TUNE, arguments)).contains("give etcd.options and etcd.start the new `peer_urls`");
+        assertThat(run(roll, REFUSED, TUNE, arguments))
+                .contains("give etcd.options and etcd.start the new `peer_urls`");
 
         Path remedy = roll.written("port.yml", """
             - hosts: etcd
@@ -110,7 +114,7 @@ final class MemberReturnIT {
                     - etcd.start: {peer_urls: "{{url}}"}
             """);
         String secondUrl = "http://" + roll.host("etcd2").address() + ":2390";
-        assertThat(run(roll, 4, remedy, "-e", "url=" + secondUrl, "-l", "etcd2"))
+        assertThat(run(roll, REFUSED, remedy, "-e", "url=" + secondUrl, "-l", "etcd2"))
                 .contains("the hosts of all members");
         run(roll, 0, remedy, "-e", "url=" + secondUrl);
         assertThat(roll.cluster().etcdctl("member", "list").out()).contains(secondUrl);
@@ -141,7 +145,7 @@ final class MemberReturnIT {
                     play(roll, "command: {cmd: systemctl reboot, disrupts: host}"),
                     roll.written(
                             "outage.yml", "[{hosts: etcd, become: true, allow_outage: true, tasks: [reboot: {}]}]"))) {
-                assertThat(run(roll, 4, playbook)).contains("/etc/fstab", "etcd_assume_mounted");
+                assertThat(run(roll, REFUSED, playbook)).contains("/etc/fstab", "etcd_assume_mounted");
                 assertThat(roll.rappel("plan", playbook, "-e", "etcd_assume_mounted=true")
                                 .status())
                         .isZero();
@@ -167,7 +171,7 @@ final class MemberReturnIT {
                 ClusterSpec.of(3, TestSite.NEW).style(ConfigStyle.ENV).tls(TlsMode.mutual(KeyFormat.PKCS8)));
         roll.lead("etcd2");
 
-        assertThat(run(roll, 4, play(roll, "command: {cmd: 'true', disrupts: ectd}")))
+        assertThat(run(roll, REFUSED, play(roll, "command: {cmd: 'true', disrupts: ectd}")))
                 .contains("ectd.service");
         peersAreListedByThePeerPort(roll);
         anIsolatedMemberIsNotBack(roll);
@@ -189,7 +193,7 @@ final class MemberReturnIT {
 
         assertThat(run(roll, 0, restart, blind)).contains("cannot query etcd");
         roll.host("etcd3").exec("systemctl stop etcd");
-        assertThat(run(roll, 4, restart, blind)).contains("not running: etcd3");
+        assertThat(run(roll, REFUSED, restart, blind)).contains("not running: etcd3");
         roll.host("etcd3").exec("systemctl start etcd");
     }
 
@@ -201,7 +205,7 @@ final class MemberReturnIT {
         on(roll, refusePeers + " && systemctl restart etcd");
 
         // The cause precedes the run, so the member is still isolated after its rollback.
-        assertThat(run(roll, 9, restart, "-e", "etcd_quorum_timeout=2s", "-e", "etcd_waive_checks=crl"))
+        assertThat(run(roll, NEEDS_ATTENTION, restart, "-e", "etcd_quorum_timeout=2s", "-e", "etcd_waive_checks=crl"))
                 .contains("cannot establish new connections");
         // The plan must not see the option, or it would block the start.
         on(roll, """
@@ -209,7 +213,8 @@ final class MemberReturnIT {
             printf '[Service]\\nExecStartPre=+/bin/sh -c "%s"\\n' > /etc/systemd/system/etcd.service.d/zz-test.conf
             systemctl daemon-reload
             """.formatted(refusePeers));
-        assertThat(run(roll, 8, start, "-e", "etcd_quorum_timeout=2s")).contains("cannot establish new connections");
+        assertThat(run(roll, ROLLED_BACK, start, "-e", "etcd_quorum_timeout=2s"))
+                .contains("cannot establish new connections");
 
         on(
                 roll,
@@ -240,11 +245,11 @@ final class MemberReturnIT {
             Path parallel = roll.written(
                     "parallel.yml",
                     "[{hosts: etcd, become: true, tasks: [systemd: {name: " + unit + ", state: restarted}]}]");
-            assertThat(run(roll, 4, parallel)).contains("cannot protect the quorum");
+            assertThat(run(roll, REFUSED, parallel)).contains("cannot protect the quorum");
         }
         Path serial = play(roll, "systemd: {name: docker, state: restarted}");
         run(roll, 0, serial);
-        assertThat(run(roll, 4, serial, "-l", "etcd1")).contains("cannot identify the other members");
+        assertThat(run(roll, REFUSED, serial, "-l", "etcd1")).contains("cannot identify the other members");
         roll.host("etcd2").exec("systemctl stop etcd-member");
         roll.host("etcd3").exec("systemctl stop etcd-member");
         assertThat(run(roll, 0, serial, "-l", "etcd1")).contains("has no peers");

@@ -1,5 +1,6 @@
 package dev.rappel.e2e.etcd.members;
 
+import static dev.rappel.testkit.ExitCodes.REFUSED;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rappel.e2e.etcd.Command;
@@ -31,7 +32,6 @@ final class MembershipFaultsIT {
     private static final Path PLAYBOOK = Command.PLAYBOOKS.resolve("etcd-replace-member.yml");
     private static final HostFault NO_SSH = new HostFault.BreakSshd(HostFault.Sshd.STOPPED);
     private static final String LEARNER_ADDED = "\"act_ended\".*added as a learner";
-    private static final int REFUSED = 4;
 
     private static TestSite site;
 

@@ -1,5 +1,6 @@
 package dev.rappel.e2e.etcd.members;
 
+import static dev.rappel.testkit.ExitCodes.REFUSED;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rappel.e2e.etcd.Command;
@@ -138,7 +139,7 @@ final class PrintedRemediesIT {
         LocalCommand.Result plan =
                 roll.rappel("plan", CHANGE_VERSION, "-e", "etcd_archives=" + releases, "-e", "etcd_target=3.6");
 
-        assertThat(plan.status()).as(plan.out() + plan.err()).isEqualTo(4);
+        assertThat(plan.status()).as(plan.out() + plan.err()).isEqualTo(REFUSED);
         assertThat((plan.out() + plan.err()).replaceAll("\\s+", " ")).contains("data contains v2 keys");
     }
 

@@ -1,5 +1,6 @@
 package dev.rappel.e2e.etcd.members;
 
+import static dev.rappel.testkit.ExitCodes.REFUSED;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rappel.e2e.etcd.Command;
@@ -84,7 +85,7 @@ final class ReplaceMemberIT {
             assertThat(roll.cluster().etcdctl("put", "k", "kept").ok()).isTrue();
             TestRoll alone = roll.withInventoryOf("etcd1");
             LocalCommand.Result last = rappel("plan", alone, roll.directory(), "etcd1", "--detailed-exitcode");
-            assertThat(last.status()).as(last.out() + last.err()).isEqualTo(4);
+            assertThat(last.status()).as(last.out() + last.err()).isEqualTo(REFUSED);
             assertThat(last.out()).contains("the only voter");
 
             run(roll.withInventoryOf("etcd1", "etcd2"), roll.directory(), "etcd1");

@@ -1,5 +1,6 @@
 package dev.rappel.e2e.etcd.members;
 
+import static dev.rappel.testkit.ExitCodes.REFUSED;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rappel.e2e.etcd.Operator;
@@ -36,7 +37,7 @@ final class StaleInitialClusterIT {
             nft add rule inet no_local output oif lo tcp dport 2379-2380 reject with tcp reset
             """);
         try {
-            assertThat(Operator.run(roll, 4, restart))
+            assertThat(Operator.run(roll, REFUSED, restart))
                     .contains("the quorum may depend on this member; not running: etcd2");
         } finally {
             Operator.exec(roll, "etcd1", "nft delete table inet no_local");

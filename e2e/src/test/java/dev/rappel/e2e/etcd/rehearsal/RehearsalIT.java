@@ -2,6 +2,9 @@ package dev.rappel.e2e.etcd.rehearsal;
 
 import static dev.rappel.e2e.etcd.TestSite.NEW;
 import static dev.rappel.e2e.etcd.TestSite.OLD;
+import static dev.rappel.testkit.ExitCodes.FAILED;
+import static dev.rappel.testkit.ExitCodes.INCOMPLETE;
+import static dev.rappel.testkit.ExitCodes.REFUSED;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -44,7 +47,6 @@ final class RehearsalIT {
     private static final String TWIN = LabName.of("rehearsal-twin");
     private static final String PASSWORD = "correct-horse-7";
     private static final int KEYS = 20;
-    private static final int INCOMPLETE = 10;
 
     /** Counts what arrives from anywhere but the members: SSH from the gateway, and everything else. */
     private static final String COUNT_PACKETS = """
@@ -293,11 +295,11 @@ final class RehearsalIT {
         LocalCommand.Result result = rehearse(
                 roll, "etcd-downgrade-3.7-to-3.6", "-i", roll.inventory().toString(), "-e", archive(NEW));
 
-        assertThat(result.status()).isEqualTo(3);
+        assertThat(result.status()).isEqualTo(FAILED);
         assertThat(result.out().substring(result.out().indexOf("Rehearsal failed")))
                 .contains("KILL", "MemoryMax=200M", "etcd-downgrade-cancel: done");
         assertThat(result.out() + result.err()).doesNotContain("rappel resume");
-        assertThat(rappel(roll, "resume", "-y").status()).isEqualTo(4);
+        assertThat(rappel(roll, "resume", "-y").status()).isEqualTo(REFUSED);
         assertThat(packets("logins")).isPositive();
         assertThat(packets("others")).isZero();
         assertThat(fingerprint(roll)).isEqualTo(before);
@@ -307,7 +309,7 @@ final class RehearsalIT {
         Operator.exec(roll, "etcd3", "echo '# -----BEGIN EC PRIVATE KEY-----' >> /usr/local/bin/warm-up");
         LocalCommand.Result refused =
                 rehearse(roll, "--capture", "bundle", "-i", roll.inventory().toString());
-        assertThat(refused.status()).isEqualTo(4);
+        assertThat(refused.status()).isEqualTo(REFUSED);
         assertThat(refused.err())
                 .contains(
                         "etcd2: /usr/local/bin/warm-up does not exist",
@@ -332,7 +334,7 @@ final class RehearsalIT {
         LocalCommand.Result result =
                 rehearse(roll, playbook.toString(), "-i", roll.inventory().toString());
 
-        assertThat(result.status()).isEqualTo(3);
+        assertThat(result.status()).isEqualTo(FAILED);
         assertThat(result.out()).contains("Rehearsal failed", "lost its quorum");
     }
 
@@ -349,9 +351,9 @@ final class RehearsalIT {
         LocalCommand.Result compared = rehearse(roll, live, "etcd-rolling-restart");
         LocalCommand.Result recorded = rehearse(roll, from, "etcd-rolling-restart");
 
-        assertThat(compared.status()).isEqualTo(10);
+        assertThat(compared.status()).isEqualTo(INCOMPLETE);
         assertThat(compared.out()).contains("Rehearsal incomplete", "\"Restart the member\" on etcd1");
-        assertThat(recorded.status()).isEqualTo(10);
+        assertThat(recorded.status()).isEqualTo(INCOMPLETE);
         assertThat(recorded.out()).contains("the pending restart of etcd1 was not rehearsed");
         assertThat(rehearse(roll, from, "etcd-rolling-restart", "-e", "etcd_restart_all=true")
                         .status())
@@ -361,7 +363,7 @@ final class RehearsalIT {
         String restarted = started + "    - systemd: {name: etcd, state: restarted}\n";
         assertThat(rehearse(roll, from, roll.written("started.yml", started).toString())
                         .status())
-                .isEqualTo(10);
+                .isEqualTo(INCOMPLETE);
         assertThat(rehearse(roll, from, roll.written("restarted.yml", restarted).toString())
                         .status())
                 .isZero();

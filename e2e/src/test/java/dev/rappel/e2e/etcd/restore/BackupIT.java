@@ -1,5 +1,6 @@
 package dev.rappel.e2e.etcd.restore;
 
+import static dev.rappel.testkit.ExitCodes.REFUSED;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -166,7 +167,7 @@ public final class BackupIT {
             roll.host(host).exec(RecoveryIT.DESTROY);
         }
         LocalCommand.Result refused = roll.rappel("run", BACKUP, "-y");
-        assertThat(refused.status()).isEqualTo(4);
+        assertThat(refused.status()).isEqualTo(REFUSED);
         assertThat(refused.out() + refused.err()).contains("no member serves", "member/snap/db");
 
         String copy = succeeds(roll.host("etcd1").exec("systemctl stop etcd && base64 /var/lib/etcd/member/snap/db"));

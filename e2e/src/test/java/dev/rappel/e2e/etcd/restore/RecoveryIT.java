@@ -1,5 +1,7 @@
 package dev.rappel.e2e.etcd.restore;
 
+import static dev.rappel.testkit.ExitCodes.REFUSED;
+import static dev.rappel.testkit.ExitCodes.STALE_PLAN;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rappel.e2e.etcd.Command;
@@ -65,7 +67,7 @@ public final class RecoveryIT {
         String snapshot = "etcd_snapshot=" + snapshot(roll.directory());
 
         LocalCommand.Result early = roll.rappel("plan", playbook, "-e", snapshot);
-        assertThat(early.status()).isEqualTo(4);
+        assertThat(early.status()).isEqualTo(REFUSED);
         assertThat(early.out()).contains("the cluster is serving");
         for (String step : List.of("user add root:r", "user grant-role root root", "auth enable")) {
             assertThat(roll.cluster().etcdctl(step.split(" ", -1)).ok())
@@ -73,7 +75,7 @@ public final class RecoveryIT {
                     .isTrue();
         }
         LocalCommand.Result withoutCredentials = roll.rappel("plan", playbook, "-e", snapshot);
-        assertThat(withoutCredentials.status()).isEqualTo(4);
+        assertThat(withoutCredentials.status()).isEqualTo(REFUSED);
         assertThat(withoutCredentials.out()).contains("the cluster is serving");
         assertThat(roll.cluster().etcdctl("--user", "root:r", "auth", "disable").ok())
                 .isTrue();
@@ -110,7 +112,7 @@ public final class RecoveryIT {
                         .strip())
                 .isEqualTo("after");
         LocalCommand.Result stale = roll.runSaved("before.json");
-        assertThat(stale.status()).isEqualTo(5);
+        assertThat(stale.status()).isEqualTo(STALE_PLAN);
         assertThat(stale.err()).contains("but the host is now in cluster");
     }
 

@@ -1,5 +1,7 @@
 package dev.rappel.e2e.etcd.restore;
 
+import static dev.rappel.testkit.ExitCodes.FAILED;
+import static dev.rappel.testkit.ExitCodes.REFUSED;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rappel.e2e.etcd.Command;
@@ -71,7 +73,7 @@ final class RemoteBackupIT {
         assertThat(snapshots()).hasSize(2).contains(good);
         assertThat(metrics()).containsPattern("before_data_loss\\{.*} 1").containsPattern("uploaded\\{.*} 1");
 
-        assertThat(rappel(4, "etcd-restore", "-e", "etcd_snapshot=vault:prod/none.db"))
+        assertThat(rappel(REFUSED, "etcd-restore", "-e", "etcd_snapshot=vault:prod/none.db"))
                 .contains("rclone lsl vault:prod/");
         rappel(0, "etcd-restore", "-e", "etcd_snapshot=vault:prod/" + good, "-e", "etcd_restore_while_serving=true");
         assertThat(roll.cluster()
@@ -90,7 +92,7 @@ final class RemoteBackupIT {
                 List.of("exit 7", "kill -KILL $$", "for last do :; done; echo garbage | $rclone rcat \"$last\"; exit");
         for (String fault : faults) {
             replaceRclone("copyto", fault);
-            assertThat(backUp(3)).contains("nothing was pruned").doesNotContain("rolled back");
+            assertThat(backUp(FAILED)).contains("nothing was pruned").doesNotContain("rolled back");
             assertThat(metrics()).containsPattern("uploaded\\{.*} 0").containsPattern("rappel_run_success\\S* 0");
         }
         assertThat(BackupIT.files(roll, ".db")).hasSize(4);
@@ -101,7 +103,7 @@ final class RemoteBackupIT {
     void an_s3_key_needs_no_permission_to_create_buckets() throws Exception {
         try (S3Server server = S3Server.start(storage)) {
             useBucket(server, S3Server.LIMITED_KEY);
-            assertThat(backUp(3)).contains("nothing was pruned").containsPattern("NoSuchBucket|AccessDenied");
+            assertThat(backUp(FAILED)).contains("nothing was pruned").containsPattern("NoSuchBucket|AccessDenied");
             useBucket(server, S3Server.ADMIN_KEY);
             backUp(0);
             String first = snapshots().getFirst();
@@ -118,7 +120,7 @@ final class RemoteBackupIT {
         backUp(0);
         replaceRclone("deletefile", "exit 1");
 
-        assertThat(backUp(3)).containsPattern("(?s)help:.*etcd_backup_prune_remote=false");
+        assertThat(backUp(FAILED)).containsPattern("(?s)help:.*etcd_backup_prune_remote=false");
         assertThat(metrics()).containsPattern("uploaded\\{.*} 1").containsPattern("rappel_run_success\\S* 0");
         rappel(0, "etcd-backup", "-e", REMOTE, "-e", "etcd_backup_keep=1", "-e", "etcd_backup_prune_remote=false");
         assertThat(snapshots()).hasSize(3);

@@ -1,5 +1,6 @@
 package dev.rappel.e2e.etcd.restore;
 
+import static dev.rappel.testkit.ExitCodes.REFUSED;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rappel.e2e.etcd.Command;
@@ -69,7 +70,7 @@ final class RestoreEvidenceIT {
             roll.host(host).exec("nft delete table inet local_clients");
         }
         LocalCommand.Result learner = plan(roll, "-l", "etcd4");
-        assertThat(learner.status()).as(learner.out() + learner.err()).isEqualTo(4);
+        assertThat(learner.status()).as(learner.out() + learner.err()).isEqualTo(REFUSED);
         assertThat(learner.out()).contains("the cluster is still serving");
 
         // One voter restarts without a quorum, one is stopped, one fails to start.
@@ -84,7 +85,7 @@ final class RestoreEvidenceIT {
     }
 
     private static void assertBlocked(LocalCommand.Result plan) {
-        assertThat(plan.status()).as(plan.out() + plan.err()).isEqualTo(4);
+        assertThat(plan.status()).as(plan.out() + plan.err()).isEqualTo(REFUSED);
         assertThat(plan.out()).contains("the cluster may still be serving");
     }
 

@@ -1,5 +1,6 @@
 package dev.rappel.e2e.etcd.restore;
 
+import static dev.rappel.testkit.ExitCodes.REFUSED;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rappel.e2e.etcd.Command;
@@ -49,20 +50,22 @@ final class RestoreSafetyIT {
         TestRoll roll = site.cluster(ClusterSpec.of(3, TestSite.NEW).tls(TlsMode.mutual(KeyFormat.PKCS8)));
         Path snapshot = takeSnapshot(roll);
         roll.host("etcd1").exec("systemctl stop etcd");
-        assertThat(restore(roll, 4, "plan", snapshot, "-l", "etcd1", "-e", WHILE_SERVING))
+        assertThat(restore(roll, REFUSED, "plan", snapshot, "-l", "etcd1", "-e", WHILE_SERVING))
                 .contains("etcd2 (https:", "etcd3 (https:", "two clusters");
 
         // Only the inventory names the others now.
         roll.host("etcd1")
                 .exec("rm -rf /var/lib/etcd/member; sed -i -E 's/,etcd[23]=[^, ]*//g'"
                         + " /etc/systemd/system/etcd.service; systemctl daemon-reload");
-        assertThat(restore(roll, 4, "plan", snapshot, "-l", "etcd1")).contains("two clusters");
+        assertThat(restore(roll, REFUSED, "plan", snapshot, "-l", "etcd1")).contains("two clusters");
 
         roll.host("etcd2").exec("systemctl kill -s KILL etcd; systemctl stop etcd");
         assertThat(restore(roll, 0, "run", snapshot, "-y", "-l", "etcd1"))
                 .contains("etcd is not running", "running without a quorum", "following the clock");
-        assertThat(restore(roll, 4, "plan", snapshot, "-e", WHILE_SERVING)).contains("split by a restore");
-        assertThat(restore(roll, 4, "plan", snapshot, "-l", "etcd2,etcd3")).contains("two clusters");
+        assertThat(restore(roll, REFUSED, "plan", snapshot, "-e", WHILE_SERVING))
+                .contains("split by a restore");
+        assertThat(restore(roll, REFUSED, "plan", snapshot, "-l", "etcd2,etcd3"))
+                .contains("two clusters");
     }
 
     @Test
@@ -74,7 +77,8 @@ final class RestoreSafetyIT {
         Files.writeString(
                 metadata, Files.readString(metadata).replaceFirst("\"cluster\" : \"\\w+\"", "\"cluster\" : \"f00\""));
         String accept = "etcd_restore_from_cluster=f00";
-        assertThat(restore(roll, 4, "plan", snapshot, "-e", WHILE_SERVING)).contains(accept);
+        assertThat(restore(roll, REFUSED, "plan", snapshot, "-e", WHILE_SERVING))
+                .contains(accept);
         assertThat(restore(roll, 0, "run", snapshot, "-y", "-e", WHILE_SERVING, "-e", accept))
                 .contains("all of the hosts' data is replaced")
                 .doesNotContain("already restored");
@@ -112,7 +116,7 @@ final class RestoreSafetyIT {
             for (String verdict : List.of("drop", "reject with tcp reset")) {
                 LocalCommand.Result rule = roll.host("etcd1").exec(CUT_OFF + verdict);
                 assertThat(rule.ok()).as(rule.err()).isTrue();
-                assertThat(restore(roll, 4, "plan", snapshot, "-l", "etcd1"))
+                assertThat(restore(roll, REFUSED, "plan", snapshot, "-l", "etcd1"))
                         .contains("etcd2 (https:", "etcd3 (https:", "the cluster is still serving");
             }
             for (String host : List.of("etcd2", "etcd3")) {
@@ -178,7 +182,7 @@ final class RestoreSafetyIT {
         restore(roll, 0, "run", snapshot, "-y");
 
         LocalCommand.Result undone = new Command(roll.directory()).run(List.of("undo", "-y"));
-        assertThat(undone.status()).as(undone.out() + undone.err()).isEqualTo(4);
+        assertThat(undone.status()).as(undone.out() + undone.err()).isEqualTo(REFUSED);
         assertOvertaken(roll, other, 5);
     }
 

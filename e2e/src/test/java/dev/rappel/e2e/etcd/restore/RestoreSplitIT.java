@@ -1,5 +1,6 @@
 package dev.rappel.e2e.etcd.restore;
 
+import static dev.rappel.testkit.ExitCodes.REFUSED;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rappel.e2e.etcd.Command;
@@ -26,7 +27,6 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @Tag("maintenance")
 @Tag("slow")
 final class RestoreSplitIT {
-    private static final int REFUSED = 4;
     private static final String SPLIT = "split by a restore";
     private static final String FROM_OLD = " was restored from cluster \\w+ on etcd1, etcd2 \\(takes writes\\)";
     private static final String RESTART =

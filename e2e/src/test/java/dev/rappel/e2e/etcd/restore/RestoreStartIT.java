@@ -1,5 +1,6 @@
 package dev.rappel.e2e.etcd.restore;
 
+import static dev.rappel.testkit.ExitCodes.REFUSED;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rappel.e2e.etcd.Command;
@@ -124,7 +125,7 @@ final class RestoreStartIT {
                 for (Obstacle obstacle : round) {
                     var _ = Operator.exec(roll, obstacle.host, obstacle.create);
                 }
-                assertThat(Operator.run(roll, 4, RESTORE, "-e", snapshot, "-e", WHILE_SERVING))
+                assertThat(Operator.run(roll, REFUSED, RESTORE, "-e", snapshot, "-e", WHILE_SERVING))
                         .contains(round.stream().map(Obstacle::blocker).toList());
                 for (Obstacle obstacle : round) {
                     var _ = Operator.exec(roll, obstacle.host, obstacle.remove);

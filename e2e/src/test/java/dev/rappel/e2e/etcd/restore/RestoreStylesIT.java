@@ -1,5 +1,6 @@
 package dev.rappel.e2e.etcd.restore;
 
+import static dev.rappel.testkit.ExitCodes.REFUSED;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rappel.e2e.etcd.Command;
@@ -38,7 +39,7 @@ final class RestoreStylesIT {
             assertThat(roll.cluster().etcdctl("put", "k", "after").ok()).isTrue();
             onEachHost(roll, "systemctl stop etcd");
 
-            assertThat(expect(4, roll.rappel("plan", RESTORE, "-e", snapshot)))
+            assertThat(expect(REFUSED, roll.rappel("plan", RESTORE, "-e", snapshot)))
                     .contains("-e etcd_restore_binaries=true");
             roll.killAt(
                     event("act_ended", "Stage the restored data"),

@@ -1,5 +1,7 @@
 package dev.rappel.e2e.etcd.restore;
 
+import static dev.rappel.testkit.ExitCodes.REFUSED;
+import static dev.rappel.testkit.ExitCodes.STALE_PLAN;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rappel.e2e.etcd.Command;
@@ -59,7 +61,7 @@ final class SameClusterIdIT {
     @Test
     void each_site_keeps_its_own_snapshots_and_plans() throws Exception {
         startSites("1");
-        assertThat(rappel(4, "run etcd-backup -y -i sites.yml")).contains("several clusters");
+        assertThat(rappel(REFUSED, "run etcd-backup -y -i sites.yml")).contains("several clusters");
 
         String backup = "run etcd-backup -y -i sites.yml --each site -e etcd_backup_keep=1 --metrics backup.prom";
         rappel(0, backup);
@@ -87,7 +89,7 @@ final class SameClusterIdIT {
         rappel(0, "plan etcd-backup -i sites.yml --each site --cluster north --out north.json");
         LabHost north = site.host("etcd1");
         assertThat(north.exec("printf '%032d\\n' 7 >/etc/machine-id").ok()).isTrue();
-        assertThat(rappel(5, "run north.json -y")).contains("the machine ID differs");
+        assertThat(rappel(STALE_PLAN, "run north.json -y")).contains("the machine ID differs");
 
         start(north, "1", "empty", 1);
         assertThat(rappel(0, backup + " --cluster north")).contains("has lost data");

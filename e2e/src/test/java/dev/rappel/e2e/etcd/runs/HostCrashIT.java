@@ -1,6 +1,8 @@
 package dev.rappel.e2e.etcd.runs;
 
 import static dev.rappel.e2e.etcd.Operator.exec;
+import static dev.rappel.testkit.ExitCodes.NEEDS_ATTENTION;
+import static dev.rappel.testkit.ExitCodes.ROLLED_BACK;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rappel.e2e.etcd.Command;
@@ -31,8 +33,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("slow")
 final class HostCrashIT {
     private static final String HOST = "etcd1";
-    private static final int ROLLED_BACK = 8;
-    private static final int NEEDS_ATTENTION = 9;
 
     /** Each service copies its configuration to {@code /run} when it starts. Only the command of one names the file. */
     private static final String SERVICES = """

@@ -1,5 +1,6 @@
 package dev.rappel.e2e.etcd.runs;
 
+import static dev.rappel.testkit.ExitCodes.NEEDS_ATTENTION;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rappel.e2e.etcd.Command;
@@ -77,7 +78,7 @@ final class OwnPlaybookIT {
     @Test
     void a_rollback_says_what_serves_and_what_stays_and_prints_how_to_cancel_the_downgrade() throws Exception {
         roll.lead("etcd3");
-        String result = Operator.run(roll, 9, roll.written("failing.yml", ROLL + """
+        String result = Operator.run(roll, NEEDS_ATTENTION, roll.written("failing.yml", ROLL + """
       - {name: Enable, etcd.downgrade: {target: "3.6", state: enabled}}
       - {name: Drain, command: {cmd: touch /run/drained, disrupts: none}}
       - file: {path: /etc/systemd/system/etcd.service.d, state: directory}

@@ -1,5 +1,7 @@
 package dev.rappel.e2e.etcd.runs;
 
+import static dev.rappel.testkit.ExitCodes.PAUSED;
+import static dev.rappel.testkit.ExitCodes.REFUSED;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rappel.e2e.Launcher;
@@ -128,7 +130,7 @@ final class PaceIT {
                 - {name: Restart, systemd: {name: etcd, state: restarted}}
             """);
         String pause = rappel(
-                        11,
+                        PAUSED,
                         "run",
                         playbook.toString(),
                         "-y",
@@ -153,10 +155,10 @@ final class PaceIT {
         String all = "--extra-vars=etcd_restart_all=true";
         Map<String, String> before = roll.processes();
 
-        String refusal = Operator.run(roll, 4, restart, all, "-l", "etcd2");
+        String refusal = Operator.run(roll, REFUSED, restart, all, "-l", "etcd2");
         Operator.run(
                 roll,
-                11,
+                PAUSED,
                 restart,
                 all,
                 "--stop-after",

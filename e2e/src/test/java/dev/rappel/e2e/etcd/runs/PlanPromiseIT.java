@@ -1,5 +1,6 @@
 package dev.rappel.e2e.etcd.runs;
 
+import static dev.rappel.testkit.ExitCodes.REFUSED;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rappel.e2e.etcd.Command;
@@ -32,7 +33,6 @@ import org.junit.jupiter.params.provider.MethodSource;
 @Tag("slow")
 final class PlanPromiseIT {
     private static final int SAMPLE = 12;
-    private static final int BLOCKED = 4;
 
     static LongStream seeds() {
         long first = Seed.value() * SAMPLE;
@@ -167,7 +167,7 @@ final class PlanPromiseIT {
         assertThat(fingerprint(cluster, scenario))
                 .as("%s: after the plan", scenario)
                 .isEqualTo(before);
-        if (plan.status() == BLOCKED && scenario.mayBeBlocked()) {
+        if (plan.status() == REFUSED && scenario.mayBeBlocked()) {
             return false;
         }
         assertThat(plan.status())

@@ -1,5 +1,6 @@
 package dev.rappel.e2e.etcd.runs;
 
+import static dev.rappel.testkit.ExitCodes.REFUSED;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rappel.e2e.etcd.TestRoll;
@@ -111,7 +112,7 @@ final class ResumeIT {
         // In case the kill came before the host had the command.
         roll.host("etcd1").exec("systemctl restart --no-block etcd");
         LocalCommand.Result impatient = roll.resume("-e", "etcd_start_deadline=1s");
-        assertThat(impatient.status()).as(impatient.out()).isEqualTo(4);
+        assertThat(impatient.status()).as(impatient.out()).isEqualTo(REFUSED);
         assertThat(impatient.out()).contains("has not recovered after 1s");
         roll.host("etcd1").exec("systemd-run /bin/sh -c 'sleep 15; rm /run/hold'");
 

@@ -1,5 +1,8 @@
 package dev.rappel.e2e.etcd.runs;
 
+import static dev.rappel.testkit.ExitCodes.NEEDS_ATTENTION;
+import static dev.rappel.testkit.ExitCodes.REFUSED;
+import static dev.rappel.testkit.ExitCodes.ROLLED_BACK;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rappel.e2e.etcd.Outage;
@@ -105,12 +108,13 @@ final class ServiceGuardIT {
         TestRoll roll = cluster();
         Map<String, String> processes = roll.processes();
 
-        assertThat(run(roll, 4, play(roll, "serial: 1", STOP))).contains("quorum", "allow_outage");
+        assertThat(run(roll, REFUSED, play(roll, "serial: 1", STOP))).contains("quorum", "allow_outage");
         assertThat(roll.processes()).isEqualTo(processes);
 
         // The others are outside the limit, and are queried through this host.
         run(roll, 0, play(roll, "name: One", STOP), "-l", "etcd1");
-        assertThat(run(roll, 4, play(roll, "name: Two", STOP), "-l", "etcd2")).contains("unhealthy: etcd1");
+        assertThat(run(roll, REFUSED, play(roll, "name: Two", STOP), "-l", "etcd2"))
+                .contains("unhealthy: etcd1");
 
         assertThat(run(roll, 0, play(roll, "allow_outage: true", STOP))).contains("OUTAGE ALLOWED");
         run(roll, 0, play(roll, "name: Cold start", START));
@@ -164,7 +168,7 @@ final class ServiceGuardIT {
                 """).ok()).isTrue();
         }
 
-        run(roll, 4, play(roll, "name: Stop", "systemd: {name: storage, state: stopped}"));
+        run(roll, REFUSED, play(roll, "name: Stop", "systemd: {name: storage, state: stopped}"));
         rolls(
                 roll,
                 play(roll, "name: Restart", "systemd: {name: storage, state: restarted}"),
@@ -181,7 +185,7 @@ final class ServiceGuardIT {
             assertThat(roll.cluster().etcdctl(step.split(" ")).ok()).isTrue();
         }
 
-        assertThat(run(roll, 4, play(roll, "name: All", RESTART))).contains("etcd_auth_user");
+        assertThat(run(roll, REFUSED, play(roll, "name: All", RESTART))).contains("etcd_auth_user");
         assertThat(run(roll, 0, play(roll, "serial: 1", RESTART))).contains("warning", "etcd_auth_user");
         assertThat(run(
                         roll,
@@ -195,7 +199,7 @@ final class ServiceGuardIT {
                 .doesNotContain("warning", "s3cret-pw");
 
         roll.host("etcd3").exec("systemctl stop etcd");
-        assertThat(run(roll, 4, play(roll, "serial: 1", RESTART), "-l", "etcd1"))
+        assertThat(run(roll, REFUSED, play(roll, "serial: 1", RESTART), "-l", "etcd1"))
                 .contains("not running");
     }
 
@@ -206,7 +210,7 @@ final class ServiceGuardIT {
         String edit =
                 "systemd: {name: etcd, state: started, drop_ins: {zz-test.conf: \"[Service]\\nLimitNOFILE=70000\\n\"}}";
 
-        run(roll, 8, play(roll, "serial: 1", edit, "wait_for: {path: /run/go, timeout: 1}"));
+        run(roll, ROLLED_BACK, play(roll, "serial: 1", edit, "wait_for: {path: /run/go, timeout: 1}"));
         assertThat(Outage.of(roll)).extracting(Outage::host).containsExactly("etcd2", "etcd2");
 
         FutureTask<LocalCommand.Result> second = roll.begin(
@@ -216,7 +220,7 @@ final class ServiceGuardIT {
         roll.until(second, () -> roll.host("etcd2").exec("test -e /run/go").ok());
         roll.host("etcd3").exec("systemctl stop etcd");
 
-        assertThat(second.get().status()).isEqualTo(9);
+        assertThat(second.get().status()).isEqualTo(NEEDS_ATTENTION);
         assertThat(roll.cluster().etcdctl("put", "still", "serving").ok()).isTrue();
     }
 
@@ -249,6 +253,11 @@ final class ServiceGuardIT {
         assertThat(roll.leader()).isNotEqualTo("etcd1");
 
         roll.host("etcd3").exec("systemctl stop etcd");
-        run(roll, 4, play(roll, "allow_outage: true", "etcd.start: {always: true, quorum_timeout: 1s}"), "-l", "etcd1");
+        run(
+                roll,
+                REFUSED,
+                play(roll, "allow_outage: true", "etcd.start: {always: true, quorum_timeout: 1s}"),
+                "-l",
+                "etcd1");
     }
 }

@@ -1,6 +1,7 @@
 package dev.rappel.e2e.etcd.runs;
 
 import static dev.rappel.e2e.etcd.ChangeWindowServices.AUTHOR;
+import static dev.rappel.testkit.ExitCodes.PAUSED;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
@@ -134,7 +135,7 @@ final class WholeNightIT {
             assertThat(plan.status()).as(plan.out() + plan.err()).isZero();
             assertThat(plan.out()).contains("Drain the server", "Enable the server");
 
-            String pause = run(11, "rappel run plan.json -y --stop-after 1 --soak 2s");
+            String pause = run(PAUSED, "rappel run plan.json -y --stop-after 1 --soak 2s");
 
             assertThat(versions())
                     .isEqualTo(Map.of("etcd1", target.version().toString(), "etcd2", from, "etcd3", from));

@@ -1,5 +1,7 @@
 package dev.rappel.e2e.etcd.setup;
 
+import static dev.rappel.testkit.ExitCodes.INVALID;
+import static dev.rappel.testkit.ExitCodes.REFUSED;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rappel.e2e.etcd.Command;
@@ -30,7 +32,6 @@ import org.junit.jupiter.params.provider.MethodSource;
 @Tag("slow")
 final class AuthIT {
     private static final Path AUTH = Command.PLAYBOOKS.resolve("etcd-auth.yml");
-    private static final int BLOCKED = 4;
     private static final String LOGIN = "--extra-vars={etcd_auth_user: root, etcd_auth_password: root-word}";
     private static final String USERS = """
     etcd_auth_enabled: true
@@ -117,7 +118,7 @@ final class AuthIT {
             echo 'sleep 600' > /run/patroni; systemd-run --unit client sh /run/patroni /run/db.yml
             """);
         try {
-            assertThat(apply(roll, BLOCKED, USERS.replace("root-word", "other")))
+            assertThat(apply(roll, REFUSED, USERS.replace("root-word", "other")))
                     .contains(
                             "Rappel: it would be locked out",
                             "the API server on etcd3: it would be locked out",
@@ -125,20 +126,20 @@ final class AuthIT {
             Operator.exec(roll, "etcd3", "rm /etc/kubernetes/manifests/kube-apiserver.yaml");
             String enough = USERS.replace("prefix: /app/", "prefix: /service/");
             Operator.exec(roll, "etcd3", "sleep 2; touch /run/db.yml");
-            assertThat(apply(roll, BLOCKED, enough))
+            assertThat(apply(roll, REFUSED, enough))
                     .contains("/run/db.yml has changed since its start", "restart Patroni");
             Operator.exec(roll, "etcd3", "systemctl restart client");
             roll.killAt("\"act_started\".*user robot", AUTH, LOGIN, "-e", "@" + roll.written("users.yml", enough));
             assertThat(roll.resume(LOGIN).status()).isZero();
 
-            assertThat(Operator.run(roll, BLOCKED, AUTH, LOGIN.replace("-word", "-next")))
+            assertThat(Operator.run(roll, REFUSED, AUTH, LOGIN.replace("-word", "-next")))
                     .contains("rejects Rappel's login");
-            assertThat(apply(roll, 65, "etcd_users: {app: {pasword: misspelled}}"))
+            assertThat(apply(roll, INVALID, "etcd_users: {app: {pasword: misspelled}}"))
                     .contains("at `app.pasword`")
                     .doesNotContain("misspelled");
-            assertThat(apply(roll, BLOCKED, enough.replace("app-word", "new-word")))
+            assertThat(apply(roll, REFUSED, enough.replace("app-word", "new-word")))
                     .contains("Patroni on etcd3");
-            Operator.run(roll, BLOCKED, AUTH, LOGIN, "-e", "@users.yml", "-l", "etcd1");
+            Operator.run(roll, REFUSED, AUTH, LOGIN, "-e", "@users.yml", "-l", "etcd1");
             assertThat(writes(roll, "app:app-word", "/service/db/leader")).isTrue();
             assertThat(writes(roll, "app:app-word", "a")).isFalse();
         } finally {

@@ -7,6 +7,7 @@ import static dev.rappel.e2e.etcd.setup.ClusterUrls.ENABLE_TLS;
 import static dev.rappel.e2e.etcd.setup.ClusterUrls.ISSUE;
 import static dev.rappel.e2e.etcd.setup.ClusterUrls.RENEW;
 import static dev.rappel.e2e.etcd.setup.ClusterUrls.REQUIRE_TLS;
+import static dev.rappel.testkit.ExitCodes.REFUSED;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
@@ -87,7 +88,8 @@ final class ClusterUrlsIT {
         assertThat(urls.etcdctl("etcd1", "member list")).doesNotContain("http://");
 
         urls.assign(1, roll.hosts());
-        assertThat(run(roll, 4, CHANGE_ADDRESS)).contains("etcd-issue-certificates.yml", "etcd-renew-certificates.yml");
+        assertThat(run(roll, REFUSED, CHANGE_ADDRESS))
+                .contains("etcd-issue-certificates.yml", "etcd-renew-certificates.yml");
         run(roll, 0, ISSUE);
         urls.assertIssuedFor(1);
         run(roll, 0, RENEW);
@@ -115,7 +117,7 @@ final class ClusterUrlsIT {
         TestRoll roll = site.cluster(ClusterSpec.of(3, Playbook34.TOO_OLD).style(ConfigStyle.DEBIAN));
         ClusterUrls urls = new ClusterUrls(roll);
         run(roll, 0, ISSUE);
-        assertThat(run(roll, 4, ENABLE_TLS)).contains("may lock plain clients out", "etcd-patch.yml");
+        assertThat(run(roll, REFUSED, ENABLE_TLS)).contains("may lock plain clients out", "etcd-patch.yml");
 
         urls.assign(1, roll.hosts());
         runUnder(urls.load("moved/", "http", 0, 1), roll, CHANGE_ADDRESS);

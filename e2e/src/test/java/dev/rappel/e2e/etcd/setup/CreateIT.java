@@ -5,6 +5,7 @@ import static dev.rappel.e2e.etcd.Operator.run;
 import static dev.rappel.e2e.etcd.setup.ClusterUrls.CREATE;
 import static dev.rappel.e2e.etcd.setup.ClusterUrls.ISSUE;
 import static dev.rappel.e2e.etcd.setup.ClusterUrls.RENEW;
+import static dev.rappel.testkit.ExitCodes.REFUSED;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rappel.e2e.etcd.Command;
@@ -38,7 +39,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("maintenance")
 @Tag("slow")
 final class CreateIT {
-    private static final int BLOCKED = 4;
 
     private static TestSite site;
 
@@ -150,7 +150,7 @@ final class CreateIT {
 
     private static void replaceWipedMember(TestRoll roll, ClusterUrls urls) throws Exception {
         exec(roll, "etcd3", RecoveryIT.DESTROY);
-        assertThat(run(roll, BLOCKED, CREATE)).contains("etcd-replace-member.yml");
+        assertThat(run(roll, REFUSED, CREATE)).contains("etcd-replace-member.yml");
         run(roll, 0, shipped("etcd-replace-member"), "-e", "etcd_remove=etcd3");
         run(roll, 0, shipped("etcd-replace-member"));
         urls.assertPeersAt("https", 0);
@@ -166,7 +166,7 @@ final class CreateIT {
                     .as("what a wiped member has bootstrapped")
                     .isEmpty();
         }
-        assertThat(run(roll, BLOCKED, CREATE)).contains("etcd-restore.yml");
+        assertThat(run(roll, REFUSED, CREATE)).contains("etcd-restore.yml");
         try (Stream<Path> files = Files.list(roll.directory().resolve("hourly"))) {
             Path snapshot = files.filter(file -> file.toString().endsWith(".db"))
                     .findFirst()
@@ -179,7 +179,7 @@ final class CreateIT {
     private static void moveMemberToNewHost(TestRoll roll, ClusterUrls urls) throws Exception {
         TestRoll moved = roll.withInventoryOf("etcd1", "etcd2", "etcd3", "etcd4");
         run(moved, 0, ISSUE);
-        assertThat(run(moved, BLOCKED, CREATE)).contains("etcd-replace-member.yml");
+        assertThat(run(moved, REFUSED, CREATE)).contains("etcd-replace-member.yml");
         run(
                 moved,
                 0,
@@ -243,7 +243,7 @@ final class CreateIT {
         urls.etcdctl("etcd1", "put k kept");
         assertThat(run(
                         roll,
-                        BLOCKED,
+                        REFUSED,
                         CREATE,
                         "-e",
                         "etcd_archive=" + site.release(TestSite.OLD).archive()))
@@ -255,23 +255,23 @@ final class CreateIT {
     void a_plan_that_could_not_form_a_cluster_is_blocked() throws Exception {
         TestRoll roll = withCertificates(3);
         ClusterUrls urls = new ClusterUrls(roll);
-        assertThat(run(roll, BLOCKED, CREATE, "-l", "etcd1")).contains("without -l");
-        assertThat(run(roll, BLOCKED, CREATE, "-e", "{etcd_options: {no-such-option: 1}}"))
+        assertThat(run(roll, REFUSED, CREATE, "-l", "etcd1")).contains("without -l");
+        assertThat(run(roll, REFUSED, CREATE, "-e", "{etcd_options: {no-such-option: 1}}"))
                 .contains("no-such-option");
         HostFault closed = new HostFault.CutPorts(List.of(2380));
         HostFaults.inject(site.host("etcd3"), closed);
         try {
-            assertThat(run(roll, BLOCKED, CREATE)).contains("cannot reach etcd3");
+            assertThat(run(roll, REFUSED, CREATE)).contains("cannot reach etcd3");
         } finally {
             HostFaults.undo(site.host("etcd3"), closed);
         }
         urls.assign(1, List.of("etcd2"));
-        assertThat(run(roll, BLOCKED, CREATE)).contains("etcd-issue-certificates.yml", urls.address("etcd2", 1));
+        assertThat(run(roll, REFUSED, CREATE)).contains("etcd-issue-certificates.yml", urls.address("etcd2", 1));
         for (String host : roll.hosts()) {
             exec(roll, host, "test ! -e /etc/etcd && test ! -e /usr/local/bin/etcd");
         }
 
         exec(roll, "etcd3", "mkdir -p /var/lib/etcd/member/snap");
-        assertThat(run(roll, BLOCKED, CREATE)).contains("etcd data in /var/lib/etcd");
+        assertThat(run(roll, REFUSED, CREATE)).contains("etcd data in /var/lib/etcd");
     }
 }

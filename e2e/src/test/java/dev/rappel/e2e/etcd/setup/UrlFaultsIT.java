@@ -6,6 +6,9 @@ import static dev.rappel.e2e.etcd.setup.ClusterUrls.CHANGE_ADDRESS;
 import static dev.rappel.e2e.etcd.setup.ClusterUrls.ENABLE_TLS;
 import static dev.rappel.e2e.etcd.setup.ClusterUrls.ISSUE;
 import static dev.rappel.e2e.etcd.setup.ClusterUrls.REQUIRE_TLS;
+import static dev.rappel.testkit.ExitCodes.LOCKED;
+import static dev.rappel.testkit.ExitCodes.REFUSED;
+import static dev.rappel.testkit.ExitCodes.ROLLED_BACK;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rappel.e2e.etcd.Command;
@@ -36,9 +39,6 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @Tag("maintenance")
 @Tag("slow")
 final class UrlFaultsIT {
-    private static final int BLOCKED = 4;
-    private static final int LOCKED = 6;
-    private static final int ROLLED_BACK = 8;
     private static final List<String> SECOND = List.of("etcd2");
 
     private static TestSite site;
@@ -58,24 +58,24 @@ final class UrlFaultsIT {
         ClusterUrls urls = new ClusterUrls(roll);
         run(roll, 0, ISSUE);
         String before = roll.untouched();
-        assertThat(run(roll, BLOCKED, ENABLE_TLS, "-e", REQUIRE_TLS)).contains("without etcd_require_tls first");
-        assertThat(run(roll, BLOCKED, ENABLE_TLS, "-l", "etcd1,etcd2")).contains("without -l");
+        assertThat(run(roll, REFUSED, ENABLE_TLS, "-e", REQUIRE_TLS)).contains("without etcd_require_tls first");
+        assertThat(run(roll, REFUSED, ENABLE_TLS, "-l", "etcd1,etcd2")).contains("without -l");
         for (String name : List.of("peer.pem", "peer-key.pem")) {
             Files.copy(
                     urls.certificates().resolve("etcd1/" + name),
                     urls.certificates().resolve("etcd2/" + name),
                     StandardCopyOption.REPLACE_EXISTING);
         }
-        assertThat(run(roll, BLOCKED, ENABLE_TLS)).contains("etcd2/peer.pem", urls.address("etcd2", 0));
+        assertThat(run(roll, REFUSED, ENABLE_TLS)).contains("etcd2/peer.pem", urls.address("etcd2", 0));
 
         urls.want("etcd2", urls.address("etcd2", 3));
-        assertThat(run(roll, BLOCKED, CHANGE_ADDRESS)).contains(urls.address("etcd2", 3));
+        assertThat(run(roll, REFUSED, CHANGE_ADDRESS)).contains(urls.address("etcd2", 3));
         urls.assign(1, SECOND);
-        assertThat(run(roll, BLOCKED, CHANGE_ADDRESS, "-l", "etcd2")).contains("without -l");
+        assertThat(run(roll, REFUSED, CHANGE_ADDRESS, "-l", "etcd2")).contains("without -l");
         String rule = "to %s ipproto 6 dport 2380 prohibit".formatted(urls.address("etcd2", 1));
         exec(roll, "etcd3", "ip rule add " + rule);
         try {
-            assertThat(run(roll, BLOCKED, CHANGE_ADDRESS)).contains("etcd3 cannot reach");
+            assertThat(run(roll, REFUSED, CHANGE_ADDRESS)).contains("etcd3 cannot reach");
         } finally {
             exec(roll, "etcd3", "ip rule del " + rule);
         }
@@ -86,7 +86,7 @@ final class UrlFaultsIT {
     void auto_tls_is_refused() throws Exception {
         TestRoll roll = site.cluster(ClusterSpec.of(3, TestSite.NEW).flag("peer-auto-tls", "true"));
         Files.createDirectory(new ClusterUrls(roll).certificates());
-        assertThat(run(roll, BLOCKED, ENABLE_TLS)).contains("peer-auto-tls");
+        assertThat(run(roll, REFUSED, ENABLE_TLS)).contains("peer-auto-tls");
     }
 
     @Test
@@ -107,10 +107,10 @@ final class UrlFaultsIT {
                   sh --etcd-servers=http://%s:2379
                 """.formatted(urls.address("etcd2", 0)));
         try {
-            assertThat(run(roll, BLOCKED, ENABLE_TLS, "-e", REQUIRE_TLS))
+            assertThat(run(roll, REFUSED, ENABLE_TLS, "-e", REQUIRE_TLS))
                     .contains("the API server on etcd3", "would be locked out");
             urls.assign(1, SECOND);
-            assertThat(run(roll, BLOCKED, CHANGE_ADDRESS)).contains("would lose all its endpoints");
+            assertThat(run(roll, REFUSED, CHANGE_ADDRESS)).contains("would lose all its endpoints");
         } finally {
             exec(roll, "etcd3", "systemctl stop stand-in; rm /usr/local/sbin/kube-apiserver");
         }
@@ -214,12 +214,12 @@ final class UrlFaultsIT {
         ClusterUrls urls = new ClusterUrls(roll);
         urls.assign(1, SECOND);
         exec(roll, "etcd2", "systemctl stop etcd");
-        assertThat(run(roll, BLOCKED, CHANGE_ADDRESS, "-l", "etcd2", "-e", "etcd_before_restore=true"))
+        assertThat(run(roll, REFUSED, CHANGE_ADDRESS, "-l", "etcd2", "-e", "etcd_before_restore=true"))
                 .contains("without -l")
                 .doesNotContain("etcd-restore");
 
         urls.etcdctl("etcd1", "user add root:lab; ctl user grant-role root root; ctl auth enable");
-        assertThat(run(roll, BLOCKED, CHANGE_ADDRESS, "-e", "etcd_before_restore=true"))
+        assertThat(run(roll, REFUSED, CHANGE_ADDRESS, "-e", "etcd_before_restore=true"))
                 .contains("etcd_auth_user")
                 .doesNotContain("etcd-restore");
     }
@@ -255,7 +255,7 @@ final class UrlFaultsIT {
         urls.etcdctl("etcd1", "put k kept");
         renumber(urls, 1, 2, roll.hosts());
 
-        String remedy = Operator.remedy(run(roll, BLOCKED, CHANGE_ADDRESS), "etcd-change-address.yml -e ([\\w=]+)")
+        String remedy = Operator.remedy(run(roll, REFUSED, CHANGE_ADDRESS), "etcd-change-address.yml -e ([\\w=]+)")
                 .group(1);
         assertThat(run(roll, 0, CHANGE_ADDRESS, "-e", remedy)).contains("start it, and run this playbook again");
         exec(roll, "etcd1", "systemctl start etcd");
@@ -280,7 +280,7 @@ final class UrlFaultsIT {
         run(roll, 0, roll.written("take.yml", RecoveryIT.TAKE));
         renumber(urls, 2, 3, SECOND);
         renumber(urls, 1, 3, List.of("etcd1", "etcd3"));
-        String blocked = run(roll, BLOCKED, CHANGE_ADDRESS);
+        String blocked = run(roll, REFUSED, CHANGE_ADDRESS);
         run(
                 roll,
                 0,
@@ -322,7 +322,7 @@ final class UrlFaultsIT {
             exec(roll, host, "systemctl start --no-block etcd");
         }
         String _ = roll.leader();
-        assertThat(run(roll, BLOCKED, ISSUE)).contains("does not trust a new CA", "etcd_ca_cert");
+        assertThat(run(roll, REFUSED, ISSUE)).contains("does not trust a new CA", "etcd_ca_cert");
         Path ca = roll.cluster().pki().orElseThrow().ca();
         run(roll, 0, ISSUE, "-e", "etcd_ca_cert=" + ca, "-e", "etcd_ca_key=" + ca.resolveSibling("ca-key.pem"));
         run(roll, 0, ENABLE_TLS);

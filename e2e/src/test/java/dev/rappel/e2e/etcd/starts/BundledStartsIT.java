@@ -1,6 +1,6 @@
 package dev.rappel.e2e.etcd.starts;
 
-import static dev.rappel.e2e.etcd.starts.StartLab.BLOCKED;
+import static dev.rappel.testkit.ExitCodes.REFUSED;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rappel.e2e.etcd.OddCluster;
@@ -34,10 +34,10 @@ final class BundledStartsIT {
         lab.exec(host, "mark_log; take_port 2379");
         try {
             StartLab.Outcome blocked = lab.runBundled(playbook, "-e", variables);
-            blocked.expect(BLOCKED);
+            blocked.expect(REFUSED);
 
             StartLab.Outcome waived = lab.runBundled(playbook, "-e", variables, "-e", blocked.waiver("listen-urls"));
-            assertThat(waived.status()).as(waived.output()).isNotIn(0, BLOCKED);
+            assertThat(waived.status()).as(waived.output()).isNotIn(0, REFUSED);
             lab.exec(host, "exits_with 'address already in use'");
         } finally {
             lab.exec(host, "release_port");

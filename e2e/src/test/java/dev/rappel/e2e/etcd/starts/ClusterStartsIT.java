@@ -4,7 +4,7 @@ import static dev.rappel.e2e.etcd.starts.Play.RESTART;
 import static dev.rappel.e2e.etcd.starts.Play.START;
 import static dev.rappel.e2e.etcd.starts.Play.STOP;
 import static dev.rappel.e2e.etcd.starts.Play.setOption;
-import static dev.rappel.e2e.etcd.starts.StartLab.NEEDS_ATTENTION;
+import static dev.rappel.testkit.ExitCodes.NEEDS_ATTENTION;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rappel.e2e.etcd.SharedLab;

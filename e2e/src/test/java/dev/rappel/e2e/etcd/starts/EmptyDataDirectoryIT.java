@@ -2,7 +2,7 @@ package dev.rappel.e2e.etcd.starts;
 
 import static dev.rappel.e2e.etcd.starts.Play.RESTART;
 import static dev.rappel.e2e.etcd.starts.Play.setOption;
-import static dev.rappel.e2e.etcd.starts.StartLab.ROLLED_BACK;
+import static dev.rappel.testkit.ExitCodes.ROLLED_BACK;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rappel.e2e.etcd.SharedLab;

@@ -4,8 +4,8 @@ import static dev.rappel.e2e.etcd.starts.Play.RESTART;
 import static dev.rappel.e2e.etcd.starts.Play.START;
 import static dev.rappel.e2e.etcd.starts.Play.STOP;
 import static dev.rappel.e2e.etcd.starts.Play.setOption;
-import static dev.rappel.e2e.etcd.starts.StartLab.BLOCKED;
-import static dev.rappel.e2e.etcd.starts.StartLab.NEEDS_ATTENTION;
+import static dev.rappel.testkit.ExitCodes.NEEDS_ATTENTION;
+import static dev.rappel.testkit.ExitCodes.REFUSED;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rappel.e2e.etcd.SharedLab;
@@ -232,7 +232,7 @@ final class SingleMemberStartsIT {
         String process = lab.exec("take_port 2381; pgrep -x etcd");
 
         StartLab.Outcome refused = lab.rappel("undo", "-y");
-        assertThat(refused.status()).isIn(BLOCKED, NEEDS_ATTENTION);
+        assertThat(refused.status()).isIn(REFUSED, NEEDS_ATTENTION);
         assertThat(lab.exec("pgrep -x etcd")).isEqualTo(process);
 
         lab.rappel("undo", "-y", "-e", refused.waiver("listen-urls")).expect(NEEDS_ATTENTION);

@@ -1,5 +1,6 @@
 package dev.rappel.e2e.etcd.starts;
 
+import static dev.rappel.testkit.ExitCodes.REFUSED;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
@@ -26,9 +27,6 @@ import java.util.Optional;
 
 /** A cluster that has the key {@code kept}, and whose member etcd1 the tests break and start. */
 public final class StartLab {
-    static final int BLOCKED = 4;
-    static final int ROLLED_BACK = 8;
-    static final int NEEDS_ATTENTION = 9;
 
     private static final String SCRIPT = ShellResource.text(StartLab.class, "member.sh");
 
@@ -131,7 +129,7 @@ public final class StartLab {
     Outcome assertBlocked(Play play) throws Exception {
         String before = fingerprint();
         Outcome outcome = run(play);
-        outcome.expect(BLOCKED);
+        outcome.expect(REFUSED);
         assertThat(fingerprint()).isEqualTo(before);
         return outcome;
     }
@@ -144,7 +142,7 @@ public final class StartLab {
 
         exec("mark_log");
         Outcome waived = run(play.with("-e", blocked.waiver(start.check()), "--no-rollback"));
-        assertThat(waived.status()).as(waived.output()).isNotEqualTo(BLOCKED);
+        assertThat(waived.status()).as(waived.output()).isNotEqualTo(REFUSED);
         exec(start.harm());
         return blocked.output();
     }

@@ -1,5 +1,7 @@
 package dev.rappel.e2e.etcd.sweep;
 
+import static dev.rappel.testkit.ExitCodes.INTERNAL_ERROR;
+import static dev.rappel.testkit.ExitCodes.ROLLED_BACK;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rappel.e2e.etcd.FaultedRun;
@@ -19,8 +21,6 @@ import java.util.Set;
 /** Takes a playbook to its end on a new cluster, under the counting client, while its hosts lose power. */
 final class PowerCutTrial {
     private static final int WRITES_PER_SECOND = 5;
-    private static final int INTERNAL_ERROR = 1;
-    private static final int ROLLED_BACK = 8;
 
     private final TestSite site;
     private final SweepScenario scenario;

@@ -1,5 +1,8 @@
 package dev.rappel.e2e.etcd.sweep;
 
+import static dev.rappel.testkit.ExitCodes.REFUSED;
+import static dev.rappel.testkit.ExitCodes.ROLLED_BACK;
+import static dev.rappel.testkit.ExitCodes.STALE_PLAN;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -33,9 +36,6 @@ final class SweepTrial {
 
     private static final int WRITES_PER_SECOND = 10;
     private static final Duration FIRST_WRITE_TIMEOUT = Duration.ofSeconds(30);
-    private static final int REFUSED = 4;
-    private static final int STALE = 5;
-    private static final int ROLLED_BACK = 8;
 
     private final TestSite site;
     private final SweepScenario scenario;
@@ -251,7 +251,7 @@ final class SweepTrial {
         List<String> saved = List.of("run", "saved.json");
         lastRunEvents = succeed(saved).events();
         Outcome second = operator.run(saved);
-        assertThat(second.exit()).as(second.toString()).isIn(0, STALE);
+        assertThat(second.exit()).as(second.toString()).isIn(0, STALE_PLAN);
         assertThat(second.changedHosts() && !scenario.has(Trait.REPEATS))
                 .as("the second run changed hosts")
                 .isFalse();

@@ -4,6 +4,8 @@ import static dev.rappel.e2e.etcd.TestRoll.CANCEL;
 import static dev.rappel.e2e.etcd.TestRoll.DOWN;
 import static dev.rappel.e2e.etcd.TestSite.NEW;
 import static dev.rappel.e2e.etcd.TestSite.OLD;
+import static dev.rappel.testkit.ExitCodes.REFUSED;
+import static dev.rappel.testkit.ExitCodes.STALE_PLAN;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -136,11 +138,12 @@ final class ArchiveUrlIT {
         expect(0, arguments("check", DOWN, archive));
         assertThat(server.requests()).isEmpty();
 
-        assertThat(expect(4, arguments("plan", DOWN, archive, wrongDigest))).contains("has the wrong SHA-256");
+        assertThat(expect(REFUSED, arguments("plan", DOWN, archive, wrongDigest)))
+                .contains("has the wrong SHA-256");
         server.cutOff("/blob", release);
         List<String> run = arguments("run", DOWN, archive);
         run.add("-y");
-        assertThat(expect(4, run)).contains("closed the connection");
+        assertThat(expect(REFUSED, run)).contains("closed the connection");
         assertThat(files(downloads)).isEmpty();
 
         publish(release);
@@ -155,7 +158,7 @@ final class ArchiveUrlIT {
         repacked[GZIP_TIMESTAMP_OFFSET]++;
         publish(repacked);
         DirectoryDeleter.delete(downloads);
-        assertThat(expect(5, List.of("run", "-y", "plan.json"))).contains(name + " has changed");
+        assertThat(expect(STALE_PLAN, List.of("run", "-y", "plan.json"))).contains(name + " has changed");
         assertThat(roll.untouched()).isEqualTo(before);
 
         publish(release);

@@ -1,5 +1,7 @@
 package dev.rappel.e2e.etcd.versions;
 
+import static dev.rappel.testkit.ExitCodes.FAILED;
+import static dev.rappel.testkit.ExitCodes.REFUSED;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
@@ -143,11 +145,11 @@ final class KeptAuthenticationIT {
     @Test
     void a_password_that_is_set_during_the_roll_stops_it_and_the_printed_repair_works() throws Exception {
         TestRoll roll = cluster(3);
-        assertThat(Operator.run(roll, 4, Playbook34.SHIPPED, Playbook34.to(last)))
+        assertThat(Operator.run(roll, REFUSED, Playbook34.SHIPPED, Playbook34.to(last)))
                 .contains("etcdctl auth disable", "etcd_keep_authentication=true");
         setPasswordAtFirstStop(roll, "app");
 
-        String output = Operator.run(roll, 3, Playbook34.SHIPPED, Playbook34.to(last, KEEP));
+        String output = Operator.run(roll, FAILED, Playbook34.SHIPPED, Playbook34.to(last, KEEP));
         assertThat(output)
                 .contains("which etcd does not support", "etcd1: it accepts an empty password for app")
                 .contains("? only on failure !? may interrupt")
@@ -162,7 +164,7 @@ final class KeptAuthenticationIT {
         assertThat(roll.resume(KEEP).out()).contains("empty password for app");
         assertThat(Operator.run(
                         roll,
-                        4,
+                        REFUSED,
                         Command.PLAYBOOKS.resolve("etcd-auth.yml"),
                         KEEP,
                         "-e",
@@ -189,7 +191,7 @@ final class KeptAuthenticationIT {
     void the_manuals_commands_delete_the_users_and_create_them_again() throws Exception {
         TestRoll roll = cluster(3);
         assertThat(Operator.run(
-                        roll, 4, Playbook34.SHIPPED, Playbook34.to(Playbook34.release(Playbook34.TOO_OLD), KEEP)))
+                        roll, REFUSED, Playbook34.SHIPPED, Playbook34.to(Playbook34.release(Playbook34.TOO_OLD), KEEP)))
                 .contains("authentication cannot stay on with 3.4.23");
         String script = Operator.remedy(
                         Files.readString(Command.PLAYBOOKS.resolveSibling("docs/reference/etcd-versions.md")),
@@ -247,7 +249,7 @@ final class KeptAuthenticationIT {
     void an_exposed_member_that_the_quorum_needs_keeps_running() throws Exception {
         TestRoll roll = cluster(3);
         setPasswordAtFirstStop(roll, "app");
-        String output = Operator.run(roll, 3, Playbook34.SHIPPED, Playbook34.to(last, KEEP));
+        String output = Operator.run(roll, FAILED, Playbook34.SHIPPED, Playbook34.to(last, KEEP));
         Operator.exec(
                 roll,
                 "etcd1",
@@ -255,7 +257,7 @@ final class KeptAuthenticationIT {
         Operator.exec(roll, "etcd2", "systemctl stop etcd");
         Path stop = roll.written("stop.yml", "[{hosts: etcd, become: true, tasks: [etcd.stop_exposed: ]}]");
 
-        assertThat(Operator.run(roll, 4, stop, KEEP)).contains("quorum");
+        assertThat(Operator.run(roll, REFUSED, stop, KEEP)).contains("quorum");
         assertThat(Operator.exec(roll, "etcd1", "pgrep -x etcd")).isNotEmpty();
     }
 }

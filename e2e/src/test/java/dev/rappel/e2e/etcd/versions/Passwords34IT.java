@@ -1,5 +1,7 @@
 package dev.rappel.e2e.etcd.versions;
 
+import static dev.rappel.testkit.ExitCodes.FAILED;
+import static dev.rappel.testkit.ExitCodes.REFUSED;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
@@ -33,8 +35,6 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @Tag("versions")
 @Tag("slow")
 final class Passwords34IT {
-    private static final int FAILED = 3;
-    private static final int BLOCKED = 4;
     private static final String PASSWORD = "root-word";
     private static final String LOGIN = "--extra-vars={etcd_auth_user: root, etcd_auth_password: " + PASSWORD + "}";
     private static final Path REPLACE = Command.PLAYBOOKS.resolve("etcd-replace-member.yml");
@@ -126,7 +126,7 @@ final class Passwords34IT {
     void an_own_playbook_is_blocked_until_the_printed_task_has_run() throws Exception {
         TestRoll roll = downgradedWithoutEtcd3(false);
         Path start = addByHand(roll);
-        String task = Operator.remedy(Operator.run(roll, BLOCKED, start, LOGIN), "run the task `(.*?)`")
+        String task = Operator.remedy(Operator.run(roll, REFUSED, start, LOGIN), "run the task `(.*?)`")
                 .group(1);
         Operator.run(
                 roll,
@@ -144,7 +144,7 @@ final class Passwords34IT {
         Operator.exec(roll, "etcd3", "systemctl start etcd");
         assertThat(accepts(roll, "")).isTrue();
 
-        String output = Operator.run(roll, BLOCKED, HEALTH, LOGIN);
+        String output = Operator.run(roll, REFUSED, HEALTH, LOGIN);
         assertThat(output)
                 .contains("etcd3: it accepts an empty password for root")
                 .doesNotContain("etcd1: it accepts", "$2a$");
@@ -174,6 +174,6 @@ final class Passwords34IT {
         }
         assertThat(roll.rappel("plan", upgrade, target).status()).isZero();
         assertThat(roll.cluster().etcdctl("auth", "enable").ok()).isTrue();
-        assertThat(Operator.run(roll, BLOCKED, upgrade, target)).contains("authentication is enabled, and a password");
+        assertThat(Operator.run(roll, REFUSED, upgrade, target)).contains("authentication is enabled, and a password");
     }
 }

@@ -1,5 +1,8 @@
 package dev.rappel.e2e.etcd.versions;
 
+import static dev.rappel.testkit.ExitCodes.FAILED;
+import static dev.rappel.testkit.ExitCodes.REFUSED;
+import static dev.rappel.testkit.ExitCodes.ROLLED_BACK;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rappel.e2e.etcd.Playbook34;
@@ -31,9 +34,6 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @Tag("versions")
 @Tag("slow")
 final class Refused34IT {
-    private static final int ROLLED_BACK = 8;
-    private static final int BLOCKED = 4;
-    private static final int FAILED = 3;
 
     private static TestSite site;
     private static TestRoll roll;
@@ -67,7 +67,7 @@ final class Refused34IT {
         try {
             String before = roll.untouched();
             LocalCommand.Result run = run(Playbook34.SHIPPED, "3.4.31");
-            assertThat(run.status()).isEqualTo(BLOCKED);
+            assertThat(run.status()).isEqualTo(REFUSED);
             assertThat(run.out() + run.err())
                     .contains("the target: 3.4.31 is too old a patch of 3.4")
                     .contains("use 3.4.32 or newer")
@@ -103,7 +103,7 @@ final class Refused34IT {
             assertThat(refused.out() + refused.err())
                     .contains("the cluster: a downgrade is enabled")
                     .contains("etcdctl downgrade cancel");
-            assertThat(refused.status()).isEqualTo(BLOCKED);
+            assertThat(refused.status()).isEqualTo(REFUSED);
             unanswered("downgrade", "cancel");
             // The plan now gets past the preflight checks, to a binary that is too old to start.
             assertThat(plan().out())

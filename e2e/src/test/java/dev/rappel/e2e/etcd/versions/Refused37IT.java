@@ -1,6 +1,7 @@
 package dev.rappel.e2e.etcd.versions;
 
 import static dev.rappel.e2e.etcd.TestSite.OLD;
+import static dev.rappel.testkit.ExitCodes.REFUSED;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rappel.e2e.etcd.Command;
@@ -35,7 +36,6 @@ import org.junit.jupiter.api.TestMethodOrder;
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @Tag("slow")
 final class Refused37IT {
-    private static final int REFUSED = 4;
     private static final String DATA = "/var/lib/etcd";
 
     /** Enough for two WAL files, each preallocated at 64 MiB. */

@@ -3,6 +3,7 @@ package dev.rappel.e2e.etcd.versions;
 import static dev.rappel.e2e.etcd.Operator.exec;
 import static dev.rappel.e2e.etcd.Operator.remedy;
 import static dev.rappel.e2e.etcd.Operator.run;
+import static dev.rappel.testkit.ExitCodes.NEEDS_ATTENTION;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rappel.e2e.etcd.Command;
@@ -24,7 +25,6 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @Tag("versions")
 @Tag("slow")
 final class RefusedRollbackIT {
-    private static final int ROLLBACK_INCOMPLETE = 9;
     private static final String DROP_IN = "/etc/systemd/system/etcd.service.d/zz-test.conf";
 
     /** Fails the start of 3.7 once the cluster version has risen, until {@code /run/go} exists. */
@@ -42,7 +42,7 @@ final class RefusedRollbackIT {
         String[] arguments = {"-e", "etcd_archive=" + site.release(TestSite.OLD).archive(), "-e", "etcd_any_patch=true"
         };
 
-        String failed = run(roll, ROLLBACK_INCOMPLETE, upgrade, arguments);
+        String failed = run(roll, NEEDS_ATTENTION, upgrade, arguments);
         assertThat(failed).contains("the data is already at version 3.7");
 
         exec(roll, "etcd3", "touch /run/go");
@@ -67,7 +67,7 @@ final class RefusedRollbackIT {
         String[] arguments = {"-e", "etcd_archive=" + site.release(TestSite.OLD).archive(), "-e", "etcd_any_patch=true"
         };
 
-        String failed = run(roll, ROLLBACK_INCOMPLETE, upgrade, arguments);
+        String failed = run(roll, NEEDS_ATTENTION, upgrade, arguments);
         assertThat(failed).contains("the data is already at version 3.7");
 
         exec(roll, "etcd3", "touch /run/go");
@@ -83,7 +83,7 @@ final class RefusedRollbackIT {
         Path upgrade = Command.PLAYBOOKS.resolve("etcd-upgrade-3.4-to-3.5.yml");
         String[] arguments = {"-e", "etcd_archive=" + site.release(target).archive()};
 
-        String failed = run(roll, ROLLBACK_INCOMPLETE, upgrade, arguments);
+        String failed = run(roll, NEEDS_ATTENTION, upgrade, arguments);
         assertThat(failed).contains("no safe rollback");
 
         exec(roll, "etcd1", "touch /run/go");

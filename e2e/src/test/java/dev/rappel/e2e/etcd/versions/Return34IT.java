@@ -1,5 +1,6 @@
 package dev.rappel.e2e.etcd.versions;
 
+import static dev.rappel.testkit.ExitCodes.REFUSED;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rappel.e2e.etcd.Playbook34;
@@ -53,7 +54,7 @@ final class Return34IT {
         try (LoadClient client = LoadClient.start(roll.load("back/").perSecond(RATE))) {
             LocalCommand.Result refused = roll.rappel("run", playbook, Playbook34.to(old, "-y", "-e", ANY));
             report = client.stop();
-            assertThat(refused.status()).as(refused.out() + refused.err()).isEqualTo(4);
+            assertThat(refused.status()).as(refused.out() + refused.err()).isEqualTo(REFUSED);
             assertThat(refused.out() + refused.err())
                     .contains("next-cluster-version-compatible")
                     .contains("etcd-back-to-3.5.yml");

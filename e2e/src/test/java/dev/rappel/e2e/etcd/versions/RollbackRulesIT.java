@@ -2,6 +2,8 @@ package dev.rappel.e2e.etcd.versions;
 
 import static dev.rappel.e2e.etcd.Operator.exec;
 import static dev.rappel.e2e.etcd.Operator.run;
+import static dev.rappel.testkit.ExitCodes.NEEDS_ATTENTION;
+import static dev.rappel.testkit.ExitCodes.ROLLED_BACK;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rappel.e2e.etcd.Command;
@@ -29,8 +31,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 @Tag("versions")
 @Tag("slow")
 final class RollbackRulesIT {
-    private static final int ROLLED_BACK = 8;
-    private static final int ROLLBACK_INCOMPLETE = 9;
 
     @Test
     void a_setting_that_prevents_the_start_is_removed_from_every_member(TestSite site) throws Exception {
@@ -46,7 +46,7 @@ final class RollbackRulesIT {
 
         assertThat(roll.rappel("run", playbook, "-y", "-e", "etcd_waive_checks=options")
                         .status())
-                .isIn(ROLLED_BACK, ROLLBACK_INCOMPLETE);
+                .isIn(ROLLED_BACK, NEEDS_ATTENTION);
 
         for (String host : roll.hosts()) {
             assertThat(exec(roll, host, "cat /etc/etcd.env")).as(host).doesNotContain("many");
@@ -67,7 +67,7 @@ final class RollbackRulesIT {
                 - wait_for: {path: /run/never, timeout: 1}
             """.formatted(site.release(TestSite.OLD).etcd()));
 
-        assertThat(run(roll, ROLLBACK_INCOMPLETE, playbook)).contains("at version 3.7", TestRoll.DOWN);
+        assertThat(run(roll, NEEDS_ATTENTION, playbook)).contains("at version 3.7", TestRoll.DOWN);
 
         assertServing(roll, TestSite.OLD);
     }
@@ -88,7 +88,7 @@ final class RollbackRulesIT {
         assertServing(roll, TestSite.NEW);
 
         exec(roll, "etcd1", "rm -rf /srv/moved");
-        String refused = run(roll, ROLLBACK_INCOMPLETE, move(roll, "cp -a /var/lib/etcd", "ETCD_DATA_DIR"));
+        String refused = run(roll, NEEDS_ATTENTION, move(roll, "cp -a /var/lib/etcd", "ETCD_DATA_DIR"));
 
         assertThat(refused).contains("its latest data is in /srv/moved");
         assertThat(exec(roll, "etcd1", "cat /etc/etcd.env")).contains("/srv/moved");
@@ -105,7 +105,7 @@ final class RollbackRulesIT {
             throws Exception {
         TestRoll roll = cluster(site);
         exec(roll, "etcd1", "rm -rf /srv/moved");
-        run(roll, ROLLBACK_INCOMPLETE, move(roll, command, setting));
+        run(roll, NEEDS_ATTENTION, move(roll, command, setting));
         assertServing(roll, TestSite.NEW);
 
         exec(roll, "etcd1", "systemctl stop etcd");
@@ -148,7 +148,7 @@ final class RollbackRulesIT {
         Path playbook = roll.written(
                 "restart.yml", "- {hosts: etcd, become: true, tasks: [systemd: {name: etcd, state: restarted}]}");
 
-        assertThat(run(roll, ROLLBACK_INCOMPLETE, playbook, "-e", "etcd_start_deadline=5s"))
+        assertThat(run(roll, NEEDS_ATTENTION, playbook, "-e", "etcd_start_deadline=5s"))
                 .contains("has not recovered after 5s, and it could not be rolled back");
     }
 

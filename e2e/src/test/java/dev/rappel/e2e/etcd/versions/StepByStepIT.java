@@ -2,6 +2,9 @@ package dev.rappel.e2e.etcd.versions;
 
 import static dev.rappel.e2e.etcd.TestSite.NEW;
 import static dev.rappel.e2e.etcd.TestSite.OLD;
+import static dev.rappel.testkit.ExitCodes.NEEDS_ATTENTION;
+import static dev.rappel.testkit.ExitCodes.REFUSED;
+import static dev.rappel.testkit.ExitCodes.ROLLED_BACK;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rappel.e2e.etcd.Command;
@@ -118,7 +121,7 @@ final class StepByStepIT {
             """, dropIn, "0644", "root:root");
         assertThat(roll.host("etcd1").exec("systemctl daemon-reload").ok()).isTrue();
 
-        expect(8, "run", TUTORIAL, "-y");
+        expect(ROLLED_BACK, "run", TUTORIAL, "-y");
         assertThat(roll.versions().values()).containsOnly(OLD.toString());
 
         String repairAndStop = "rm \"$1\" && systemctl daemon-reload && systemctl stop etcd";
@@ -169,7 +172,7 @@ final class StepByStepIT {
             - {hosts: etcd, become: true, tasks: [systemd: {name: etcd, state: stopped}, command: sync]}
             - {hosts: etcd, become: true, tasks: [systemd: {name: etcd, state: started}]}
             """);
-        assertThat(expect(4, "plan", coldBackup).out()).contains("remains stopped until this task");
+        assertThat(expect(REFUSED, "plan", coldBackup).out()).contains("remains stopped until this task");
 
         String dropIn = "/etc/systemd/system/etcd.service.d/zz-test.conf";
         String neverStarts = "[Unit]\\nConditionPathExists=/missing\\n";
@@ -181,13 +184,13 @@ final class StepByStepIT {
                 - copy: {dest: %s, content: "%s"}
                 - reboot:
             """.formatted(dropIn, neverStarts));
-        LocalCommand.Result back = expect(8, "run", reboot, "-y");
+        LocalCommand.Result back = expect(ROLLED_BACK, "run", reboot, "-y");
         assertThat(back.out() + back.err()).contains("the rollback brought etcd back");
         assertThat(roll.cluster().status().isHealthy()).isTrue();
 
         // If the run has not written the drop-in, its rollback has no reason to start the unit.
         Operator.exec(roll, "etcd1", "printf '%s' | install -D -m 644 /dev/stdin %s".formatted(neverStarts, dropIn));
-        LocalCommand.Result down = expect(9, "run", reboot, "-y");
+        LocalCommand.Result down = expect(NEEDS_ATTENTION, "run", reboot, "-y");
         assertThat(down.out() + down.err()).contains("start etcd.service on etcd1");
         Operator.exec(roll, "etcd1", "rm " + dropIn + "; systemctl daemon-reload; systemctl start etcd.service");
 
@@ -204,7 +207,7 @@ final class StepByStepIT {
                   when: inventory_hostname == 'etcd3'
             """);
         expect(0, "run", upgrade, "-y", "-l", "etcd1,etcd2");
-        LocalCommand.Result tooNew = expect(9, "run", upgrade, "-y", "-l", "etcd3");
+        LocalCommand.Result tooNew = expect(NEEDS_ATTENTION, "run", upgrade, "-y", "-l", "etcd3");
         assertThat(tooNew.out() + tooNew.err()).contains("the data is already at version 3.7");
         roll.assertAllOn(OLD.toString());
     }
