@@ -192,9 +192,9 @@ refresh() {
   esac > /dev/null
 }
 look_dnf() {
-  # dnf downloads expired metadata even without a refresh.
-  [ -z "$want$there$stale" ] || need_repositories
-  ! asks || refresh || repositories_failed
+  # dnf downloads expired metadata even without a refresh, except for a removal.
+  [ -z "$want$there" ] || [ "$state" = absent ] || need_repositories
+  ! asks || { need_repositories; refresh; } || repositories_failed
   plan=$(dnf_ --assumeno) || { rc=$?; [ $rc != 69 ] || repositories_failed; exit $rc; }
   case ${NO_DOWNGRADE-}/$plan in
   true/*Downgrading:*) echo 'Error: a newer version is installed, and allow_downgrade is not set' >&2; exit 1 ;;

@@ -51,7 +51,6 @@ public record PreflightModule(MemberDiscovery discovery, LocalReleaseCache relea
         private final List<ClusterProblem> isolated;
 
         State(PreflightContext situation, OptionalLong v2Bytes, List<ClusterProblem> isolated) {
-
             this.isolated = isolated;
             this.v2Bytes = v2Bytes;
             this.situation = situation;
