@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import net.schmizz.sshj.connection.channel.Channel;
@@ -40,15 +41,19 @@ final class BashPortRelay {
      * Opens the relay.
      *
      * @param forbidden the error with which sshd refused to forward; rethrown if bash cannot relay either
+     * @param lacksSession is set from the request for a session until the host grants it
      * @throws IOException if the host cannot connect to the port; contains the host's error message
      */
-    static Channel open(SshConnection connection, String address, int port, OpenFailException forbidden)
+    static Channel open(
+            SshConnection connection, String address, int port, OpenFailException forbidden, AtomicBoolean lacksSession)
             throws IOException, InterruptedException {
         if (!ADDRESS.matcher(address).matches()) {
             throw forbidden;
         }
         String nonce = SudoShell.nonce();
+        lacksSession.set(true);
         Session.Command command = SshCommandChannel.open(connection, COMMAND + address + " " + port + " " + nonce);
+        lacksSession.set(false);
         Optional<String> error = readUntil("\n" + nonce + "\n", command.getInputStream());
         if (error.isEmpty()) {
             return command;

@@ -16,6 +16,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicBoolean;
 import net.schmizz.sshj.connection.channel.Channel;
 import net.schmizz.sshj.connection.channel.OpenFailException;
 
@@ -39,10 +40,11 @@ final class TunnelChannel implements ByteChannel {
 
     static TunnelChannel open(SshConnection connection, String address, int port, Duration deadline)
             throws Failure, InterruptedException {
+        AtomicBoolean lacksSession = new AtomicBoolean();
         CompletableFuture<Channel> opening = new CompletableFuture<>();
         PooledTask.start("tunnel", () -> {
             try {
-                opening.complete(dial(connection, address, port));
+                opening.complete(dial(connection, address, port, lacksSession));
             } catch (IOException | InterruptedException e) {
                 opening.completeExceptionally(e);
             }
@@ -50,6 +52,9 @@ final class TunnelChannel implements ByteChannel {
         try {
             return new TunnelChannel(opening.get(deadline.toNanos(), TimeUnit.NANOSECONDS));
         } catch (ExecutionException e) {
+            if (lacksSession.get() && connection.isAlive()) {
+                throw noSession(connection, address, port);
+            }
             String error =
                     String.valueOf(e.getCause() == null ? e : e.getCause().getMessage());
             if (e.getCause() instanceof OpenFailException refusal && isForbidden(refusal)) {
@@ -79,6 +84,9 @@ final class TunnelChannel implements ByteChannel {
             if (e instanceof InterruptedException interrupted) {
                 throw interrupted;
             }
+            if (lacksSession.get()) {
+                throw noSession(connection, address, port);
+            }
             throw failed(connection, address, port)
                     .reason(PortReason.TIMEOUT)
                     .why("no response within " + deadline.toMillis() + " ms");
@@ -101,13 +109,13 @@ final class TunnelChannel implements ByteChannel {
         return attempted || BASH_NO_ROUTE.contains(error) ? PortReason.NO_ROUTE : Failure.Reason.UNKNOWN;
     }
 
-    private static Channel dial(SshConnection connection, String address, int port)
+    private static Channel dial(SshConnection connection, String address, int port, AtomicBoolean lacksSession)
             throws IOException, InterruptedException {
         try {
             return connection.forward(address, port);
         } catch (OpenFailException e) {
             if (isForbidden(e)) {
-                return BashPortRelay.open(connection, address, port, e);
+                return BashPortRelay.open(connection, address, port, e, lacksSession);
             }
             throw e;
         }
@@ -115,6 +123,14 @@ final class TunnelChannel implements ByteChannel {
 
     private static boolean isForbidden(OpenFailException refused) {
         return refused.getReason() == OpenFailException.Reason.ADMINISTRATIVELY_PROHIBITED;
+    }
+
+    /** Says nothing about the port, to which no connection was attempted. */
+    private static Failure noSession(SshConnection connection, String address, int port) {
+        return failed(connection, address, port)
+                .reason(PortReason.NO_SESSION)
+                .why("sshd forbids forwarding, and has granted no further session for a relay in time")
+                .help("raise MaxSessions to 10, or set AllowTcpForwarding to local, in the host's sshd_config");
     }
 
     private static Failure failed(SshConnection connection, String address, int port) {

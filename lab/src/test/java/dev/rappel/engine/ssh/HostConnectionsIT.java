@@ -9,6 +9,7 @@ import dev.rappel.engine.host.RunAs;
 import dev.rappel.engine.inventory.connection.SshTransport;
 import dev.rappel.engine.module.FileContent;
 import dev.rappel.engine.module.HostAccess;
+import dev.rappel.engine.module.PortReason;
 import dev.rappel.engine.module.Script;
 import dev.rappel.engine.module.ScriptResult;
 import dev.rappel.engine.module.Sha256;
@@ -813,6 +814,25 @@ class HostConnectionsIT {
             assertThatThrownBy(() -> root.run(script("sleep 29.5"))).isInstanceOf(Failure.class);
             assertThat(HOSTS.host("plain").exec("pgrep -fx 'sleep 29.5'").out()).isEmpty();
         });
+    }
+
+    @Test
+    @Tag("slow")
+    void a_lack_of_sessions_is_not_taken_for_a_silent_port() throws Exception {
+        LabHost host = HOSTS.host("plain");
+        String few = "/etc/ssh/sshd_config.d/00-few.conf";
+        host.exec("printf 'MaxSessions 1\\nAllowTcpForwarding no\\n' > " + few + "; systemctl restart ssh");
+        try {
+            host.awaitSsh(Duration.ofSeconds(20));
+            HostAccess access = links.to("plain", RunAs.LOGIN);
+            host.exec("systemctl stop ssh");
+            assertThat(failure(() -> access.connect("127.0.0.1", 1, Duration.ofSeconds(10)))
+                            .reason())
+                    .isEqualTo(PortReason.NO_SESSION);
+        } finally {
+            host.exec("rm " + few + "; systemctl restart ssh");
+            host.awaitSsh(Duration.ofSeconds(20));
+        }
     }
 
     private void withChannelTimeout(String limit, ThrowingConsumer<HostAccess> work) throws Exception {

@@ -94,7 +94,9 @@ record ReadinessProbe(String name, HostAccess via, ApiServerHost local, String a
             return new Readiness(Readiness.State.UNREADY, String.valueOf(e.getMessage()));
         } catch (Failure failure) {
             return new Readiness(
-                    failure.is(PortReason.FORWARDING_FORBIDDEN) ? Readiness.State.UNKNOWN : Readiness.State.UNREADY,
+                    failure.is(PortReason.FORWARDING_FORBIDDEN) || failure.is(PortReason.NO_SESSION)
+                            ? Readiness.State.UNKNOWN
+                            : Readiness.State.UNREADY,
                     failure.is(PortReason.CONNECTION_REFUSED) ? "connection refused" : failure.getMessage());
         }
     }
