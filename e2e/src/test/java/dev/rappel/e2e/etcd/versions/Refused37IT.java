@@ -199,7 +199,7 @@ final class Refused37IT {
             three.host("etcd1").exec("apt-mark hold etcd-server");
             assertThat(refused(three)).doesNotContain("belongs to the package");
         } finally {
-            three.host("etcd1").exec("dpkg --purge --force-hold etcd-server");
+            three.host("etcd1").exec(": > /var/lib/dpkg/info/etcd-server.list; dpkg --purge --force-hold etcd-server");
             three.host("etcd2").exec("umount /usr/local/bin");
             three.host("etcd3").exec("mv /srv/member /usr/local/bin/etcd; systemctl restart etcd");
         }
