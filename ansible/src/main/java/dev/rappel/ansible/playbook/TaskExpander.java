@@ -268,11 +268,15 @@ final class TaskExpander {
         SourceSpan span = task.action().span();
         YamlNode.Mapping arguments = new YamlNode.Mapping(
                 List.of(new YamlNode.Entry(Nodes.string("new_login", span), Nodes.string("true", span))), span);
+        List<YamlNode.Entry> entries = new ArrayList<>(task.node().entries());
+        if (entries.stream().noneMatch(entry -> entry.key().text().equals("name"))) {
+            entries.add(new YamlNode.Entry(Nodes.string("name", span), Nodes.string("reset_connection", span)));
+        }
         firstContact.add(task);
         add(
                 task.place(),
                 context -> compiler.compile(
-                        task.node(),
+                        new YamlNode.Mapping(entries, task.node().span()),
                         Action.implicit("wait_for_connection", arguments, span),
                         Optional.empty(),
                         context,
