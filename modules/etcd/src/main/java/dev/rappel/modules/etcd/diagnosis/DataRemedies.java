@@ -254,7 +254,7 @@ record DataRemedies(ClusterEvidence evidence, ClusterCondition condition) {
         boolean quorum = evidence.cluster().hasQuorum();
         String instruction = names(evidence.hosts()).containsAll(missing)
                 ? "its host has no such unit: restore the unit's file, or correct the host's ansible_host or etcd_unit in the inventory"
-                : "bring its host back, or add it to the inventory group etcd";
+                : "bring its host back, and make sure that it is in the inventory group etcd";
         List<String> unstarted = evidence.withoutHost().stream()
                 .filter(member -> member.name().isEmpty())
                 .map(evidence.cluster()::uniqueName)
