@@ -442,4 +442,42 @@ final class SshLoginsIT {
                         + ".log; do sleep 0.1; done'")
                 .expect();
     }
+
+    @Test
+    void a_locked_key_is_named_without_a_terminal() throws Exception {
+        sshd(SILENT, "");
+        configure("IdentityFile locked");
+        inventory("target rappel_ssh_transport=ssh");
+        assertThat(output(facts(), false)).contains("help: ssh-add locked");
+        Person person = Person.at(directory, "SSH_AUTH_SOCK=agent ssh-add locked");
+        person.sees("passphrase").types("correct horse\r");
+        assertThat(person.end()).isZero();
+        output(facts(), true);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"INT", "HUP"})
+    void a_signal_from_the_terminal_leaves_the_connection_through_a_jump_host(String signal) throws Exception {
+        sshd(SILENT, "");
+        configure("IdentityFile plain", "Host target", "ProxyJump jump");
+        inventory("target rappel_ssh_transport=ssh");
+        site.on("host1", "rm -f /tmp/begun /tmp/go /tmp/finished");
+        site.write("wait.yml", """
+    - hosts: all
+      tasks:
+        - shell: touch /tmp/begun; until [ -e /tmp/go ]; do sleep 0.1; done; sleep 3; touch /tmp/finished
+    """);
+        Person person = site.person("run", "wait.yml", "-i", "hosts.ini", "-y");
+        person.awaits(() -> site.host("host1").exec("test -e /tmp/begun").ok());
+        shell("kill -s %s -- -%d"
+                .formatted(
+                        signal,
+                        person.terminal().children().findFirst().orElseThrow().pid()));
+        site.on("host1", "touch /tmp/go");
+        int _ = person.end();
+        assertThat(site.host("host1").exec("test -e /tmp/finished").ok())
+                .as(person.screen())
+                .isTrue();
+        assertThat(logged("Connection from")).isEqualTo(2);
+    }
 }

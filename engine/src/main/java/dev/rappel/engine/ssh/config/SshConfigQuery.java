@@ -181,8 +181,9 @@ public final class SshConfigQuery {
                 List<String> lines = errors.last(20);
                 throw unusable(question, command)
                         .why(reason(lines).orElse("exit status " + process.exitValue()))
-                        .help("fix the configuration until this command succeeds: " + String.join(" ", command))
-                        .evidence(lines);
+                        .help("fix the ssh configuration or the inventory's ssh options until this command succeeds: "
+                                + String.join(" ", command))
+                        .evidence(lines.size() > 1 ? lines : List.of());
             }
             return Optional.of(text);
         } finally {

@@ -115,7 +115,8 @@ public record ConnectFailureExplainer(
     Failure refused() {
         return failure(SshReason.CONNECTION_REFUSED)
                 .why("connection refused: nothing is listening on port " + settings.port())
-                .help("check that sshd is running on this port (ansible_port); try: " + sshCommand());
+                .help("check that sshd is running on this port (ansible_port, or Port in the ssh configuration); try: "
+                        + sshCommand());
     }
 
     Failure noAnswer(Duration limit) {

@@ -66,7 +66,8 @@ record ControlMasterConnection(List<String> arguments, String host) {
 
     /** Returns a non-interactive proxy command that connects to the next hop. */
     String proxyCommandTo(SshSettings next) {
-        List<String> command = new ArrayList<>(List.of("ssh", "-o", "BatchMode=yes"));
+        // As the client of a master, ssh ends on the terminal's signals even if it was started with them ignored.
+        List<String> command = new ArrayList<>(List.of("setsid", "ssh", "-o", "BatchMode=yes"));
         command.addAll(arguments);
         command.addAll(List.of("-W", "[" + next.address() + "]:" + next.port(), "--", host));
         return ShellWords.join(command);

@@ -5,6 +5,7 @@ import dev.rappel.engine.ssh.config.SignOnOutput;
 import dev.rappel.engine.ssh.config.SshSettings;
 import dev.rappel.engine.ssh.transport.OpenSshLog.Finding;
 import dev.rappel.engine.text.Failure;
+import dev.rappel.engine.text.syntax.ShellWords;
 import java.time.Duration;
 import java.util.Optional;
 
@@ -52,6 +53,12 @@ record OpenSshFailures(ConnectFailureExplainer explainer, OpenSshLog log, SignOn
     Failure denied() {
         if (log.has(Finding.NO_LOGINS)) {
             return explainer.connectionLost(log.detail(Finding.NO_LOGINS));
+        } else if (log.has(Finding.NO_PASSPHRASE) && !log.factorRejected()) {
+            String key = log.detail(Finding.NO_PASSPHRASE);
+            return explainer
+                    .failure(SshReason.LOGIN_DENIED)
+                    .why("the passphrase of " + key + " is missing or wrong")
+                    .help("ssh-add " + ShellWords.quote(key));
         }
         return explainer
                 .failure(SshReason.LOGIN_DENIED)
@@ -80,7 +87,7 @@ record OpenSshFailures(ConnectFailureExplainer explainer, OpenSshLog log, SignOn
         Optional<String> proxy = explainer.settings().proxyCommand();
         String banner = log.detail(Finding.FOREIGN_BANNER);
         if (log.has(Finding.NOT_FORWARDED)) {
-            return explainer.unreachableFromJump(log.detail(Finding.NOT_FORWARDED));
+            return explainer.unreachableFromJump("the host is down or has refused, or forwarding is forbidden");
         } else if (!log.has(Finding.TCP_CONNECTED)) {
             return notConnected();
         } else if (proxy.isPresent()) {

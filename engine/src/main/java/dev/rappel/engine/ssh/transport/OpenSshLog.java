@@ -27,6 +27,8 @@ final class OpenSshLog {
         UNKNOWN_KEY("No \\S+ host key is known for .*"),
         REJECTED_KEY("Host key verification failed\\."),
         METHOD("debug1: Next authentication method: (.*)"),
+        KEY_FILE("debug1: (?:Trying private key: |Server accepts key: )(.*?)(?: \\S+ SHA256:.*)?"),
+        NO_PASSPHRASE("debug2: (?:no|bad) passphrase given.*"),
         PARTIAL_SUCCESS("Authenticated (?:using \\S+ )?with partial success\\."),
         CONTINUED("debug1: Authentications that can continue: (.*)"),
         CHALLENGED("debug2: input_userauth_info_req.*"),
@@ -77,6 +79,7 @@ final class OpenSshLog {
             // A verbose ssh in a ProxyCommand has logged the principals of another host.
             case HOST_KEY -> found.remove(Finding.PRINCIPAL);
             case TRUSTED_CERTIFICATE -> certificateNamesNoHost |= !has(Finding.PRINCIPAL);
+            case NO_PASSPHRASE -> found.put(finding, detail(Finding.KEY_FILE));
             case CHALLENGED -> awaitsVerdict = true;
             case METHOD -> awaitsVerdict = detail(Finding.METHOD).equals("password");
             case PARTIAL_SUCCESS, READY -> awaitsVerdict = false;
