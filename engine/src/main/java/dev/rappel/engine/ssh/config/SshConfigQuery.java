@@ -17,6 +17,7 @@ import java.util.OptionalInt;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -96,7 +97,22 @@ public final class SshConfigQuery {
     }
 
     /** Removes the lists of algorithms that nobody has chosen. They only reflect the age of the installed ssh. */
-    private synchronized String withoutDefaultAlgorithms(String output) throws Failure, InterruptedException {
+    private String withoutDefaultAlgorithms(String output) throws Failure, InterruptedException {
+        return output.lines()
+                .filter(Predicate.not(defaultAlgorithms()::contains))
+                .collect(Collectors.joining("\n"));
+    }
+
+    /** Returns the ciphers that the installed ssh offers without any configuration. */
+    public List<String> defaultCiphers() throws Failure, InterruptedException {
+        return defaultAlgorithms().stream()
+                .map(line -> line.split(" ", 2))
+                .filter(words -> words[0].equals(SshAlgorithms.CIPHER_OPTION))
+                .flatMap(words -> Stream.of(words[1].split(",", -1)))
+                .toList();
+    }
+
+    private synchronized List<String> defaultAlgorithms() throws Failure, InterruptedException {
         if (defaultAlgorithms == null) {
             defaultAlgorithms = runSsh(WITHOUT_CONFIGURATION, SshTarget.SIGN_ON_TIMEOUT, LoginConsole.NONE)
                     .orElse("")
@@ -104,7 +120,7 @@ public final class SshConfigQuery {
                     .filter(line -> SshAlgorithms.OPTIONS.contains(line.split(" ", 2)[0]))
                     .toList();
         }
-        return output.lines().filter(Predicate.not(defaultAlgorithms::contains)).collect(Collectors.joining("\n"));
+        return defaultAlgorithms;
     }
 
     /** Returns the options with which ssh applies the target's settings from the inventory. */

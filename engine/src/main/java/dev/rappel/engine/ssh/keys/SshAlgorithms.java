@@ -33,7 +33,7 @@ import org.slf4j.helpers.NOPLogger;
 /** The supported algorithms, as one SSHJ configuration shared by all connections of a run. */
 public final class SshAlgorithms {
     private static final String KEX_OPTION = "kexalgorithms";
-    private static final String CIPHER_OPTION = "ciphers";
+    public static final String CIPHER_OPTION = "ciphers";
     private static final String MAC_OPTION = "macs";
     private static final String HOST_KEY_OPTION = "hostkeyalgorithms";
 

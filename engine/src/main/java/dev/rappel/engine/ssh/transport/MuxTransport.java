@@ -38,12 +38,16 @@ final class MuxTransport implements EstablishedTransport {
     private static final int MAX_FRAME_BYTES = 512 << 10;
     private static final int BUFFER_BYTES = 64 << 10;
 
+    /** TCP acknowledges a packet of this size without a delay. */
+    private static final int BULK_BYTES = 16 << 10;
+
     private final Config config;
     private final Path path;
     private final SocketChannel socket;
     private final Runnable onEnd;
     private final ConnectionImpl channels;
     private final AtomicBoolean running = new AtomicBoolean(true);
+    private volatile boolean acknowledges;
 
     /**
      * The frames to send; an empty one ends the writer. Callers do not write themselves, because interrupting one would close the
@@ -67,6 +71,15 @@ final class MuxTransport implements EstablishedTransport {
         Threads.start("ssh writer", transport::send);
         Threads.start("ssh reader", transport::receive);
         return transport;
+    }
+
+    /**
+     * Answers the host's packets with empty ones, which carry TCP's acknowledgement. A jump host's sshd leaves Nagle's algorithm on
+     * while it has no session, and would hold back the rest of a reply for 40 ms. {@link LowLatencySocket} has an option for this,
+     * but the socket is ssh's.
+     */
+    void acknowledgePromptly() {
+        acknowledges = true;
     }
 
     ConnectionImpl channels() {
@@ -107,6 +120,9 @@ final class MuxTransport implements EstablishedTransport {
                 SSHPacket packet = frame(in);
                 byte _ = packet.readByte(); // the length of the padding, always 0
                 if (isRunning()) {
+                    if (acknowledges && in.available() == 0 && packet.available() < BULK_BYTES) {
+                        enqueue(new SSHPacket(Message.IGNORE).putString(""));
+                    }
                     handle(packet.readMessageID(), packet);
                 }
             }
@@ -152,13 +168,17 @@ final class MuxTransport implements EstablishedTransport {
         if (!isRunning()) {
             throw new TransportException("the connection was lost");
         }
+        enqueue(packet);
+        return 0; // The sequence numbers are the master's.
+    }
+
+    private void enqueue(SSHPacket packet) {
         int length = packet.available();
         outgoing.add(ByteBuffer.allocate(length + 5)
                 .putInt(length + 1)
                 .put((byte) 0)
                 .put(packet.array(), packet.rpos(), length)
                 .flip());
-        return 0; // The sequence numbers are the master's.
     }
 
     @Override

@@ -30,6 +30,9 @@ final class OpenSshAttempt {
         try (OpenSshMaster master = OpenSshMaster.start(hop.target().address(), options)) {
             awaitLogin(master, limit);
             MuxTransport transport = master.connect();
+            if (hop.route().master().isPresent()) {
+                transport.acknowledgePromptly();
+            }
             return new SshConnection(
                     hop, transport.channels(), log.has(Finding.CHANGED_KEY), List.of(transport::disconnect));
         } catch (IOException e) {

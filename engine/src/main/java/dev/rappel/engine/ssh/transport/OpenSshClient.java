@@ -49,7 +49,7 @@ final class OpenSshClient {
     }
 
     SshConnection logIn(Hop hop, Questions questions, Duration limit) throws Failure, InterruptedException {
-        List<String> options = OpenSshOptions.of(hop, configuration.options(hop.target()), jump(hop), questions);
+        List<String> options = OpenSshOptions.of(hop, configuration, jump(hop), questions);
         try (LoginAnswers.Dialogue dialogue = answers.begin(hop, questions == Questions.EXPECTED);
                 SignOnOutput output = new SignOnOutput(hop.target().name(), console)) {
             Rejection earlier = rejections.get(hop.account());

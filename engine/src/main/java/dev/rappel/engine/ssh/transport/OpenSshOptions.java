@@ -1,7 +1,11 @@
 package dev.rappel.engine.ssh.transport;
 
+import dev.rappel.engine.ssh.config.SshConfigQuery;
 import dev.rappel.engine.ssh.config.SshSettings;
+import dev.rappel.engine.ssh.keys.SshAlgorithms;
+import dev.rappel.engine.text.Failure;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
@@ -11,15 +15,18 @@ final class OpenSshOptions {
     private OpenSshOptions() {}
 
     /**
-     * @param given the options from the inventory
      * @param jump the master connection to the last jump host
      */
     static List<String> of(
-            Hop hop, List<String> given, Optional<ControlMasterConnection> jump, OpenSshClient.Questions questions) {
+            Hop hop,
+            SshConfigQuery configuration,
+            Optional<ControlMasterConnection> jump,
+            OpenSshClient.Questions questions)
+            throws Failure, InterruptedException {
         // ssh keeps the first value of a setting, but the last of a flag.
         List<String> options = new ArrayList<>();
         settings(hop, jump, questions).forEach(setting -> options.addAll(List.of("-o", setting)));
-        for (Iterator<String> words = given.iterator(); words.hasNext(); ) {
+        for (Iterator<String> words = configuration.options(hop.target()).iterator(); words.hasNext(); ) {
             String word = words.next();
             if (word.startsWith("-J")) {
                 // ssh refuses -J beside a ProxyCommand, but lets the command override the setting.
@@ -29,6 +36,13 @@ final class OpenSshOptions {
             } else if (!word.matches("-[Mfy]")) {
                 options.add(word);
             }
+        }
+        if (!hop.settings().algorithms().containsKey(SshAlgorithms.CIPHER_OPTION)) {
+            // ssh prefers ChaCha20, which makes uploads much slower than a cipher that the CPU accelerates.
+            configuration.defaultCiphers().stream()
+                    .sorted(Comparator.comparing(cipher -> !cipher.contains("-gcm@")))
+                    .reduce((list, cipher) -> list + "," + cipher)
+                    .ifPresent(list -> options.addAll(List.of("-o", "Ciphers=" + list)));
         }
         options.addAll(List.of("-N", "-T", "-a", "-x", "-vv"));
         return options;
