@@ -480,4 +480,27 @@ final class SshLoginsIT {
                 .isTrue();
         assertThat(logged("Connection from")).isEqualTo(2);
     }
+
+    @Test
+    void the_users_own_master_is_neither_used_for_a_host_nor_disturbed() throws Exception {
+        sshd(SILENT, TWO_FACTORS);
+        configure("IdentityFile plain", "ControlMaster auto", "ControlPersist 5m", "ControlPath master");
+        shell("ssh -F config target true >/dev/null 2>&1");
+        try {
+            output(facts(), true);
+            output(ssh(), true);
+            assertThat(logged("Accepted keyboard-interactive")).isEqualTo(2);
+        } finally {
+            shell("ssh -F config -O exit target");
+        }
+    }
+
+    @Test
+    void a_denied_key_costs_a_run_with_ssh_one_connection() throws Exception {
+        sshd(SILENT, "");
+        configure();
+        inventory("target rappel_ssh_transport=ssh");
+        output(site.rappel("exec", "all", "-m", "ping", "-i", "hosts.ini", "-y"), false);
+        assertThat(logged("Connection from")).isEqualTo(1);
+    }
 }

@@ -64,12 +64,11 @@ final class OpenSshClient {
                 rejections.remove(hop.account());
                 return connection;
             } catch (Failure e) {
-                boolean denied = e.is(SshReason.LOGIN_DENIED);
-                if (denied) {
+                if (e.is(SshReason.LOGIN_DENIED)) {
                     dialogue.judged(false);
                 }
-                // A key that has worked may be denied while its host boots, and a denied key locks no account.
-                if (attempt.mayCountAsFailure() || (denied && !admitted.contains(hop.account()))) {
+                // A denied key locks no account, and a host that is booting may accept it later.
+                if (attempt.mayCountAsFailure()) {
                     // A typing error, or a host that was shutting down, gets a second chance. pam_faillock locks after
                     // three.
                     boolean excusable = dialogue.wasTyped() || admitted.contains(hop.account());
