@@ -133,4 +133,37 @@ final class DowngradeProgress {
     static boolean isDone(ClusterState state, MinorVersion target) {
         return allRun(state, target) && isOn(state);
     }
+
+    /** Returns what is missing for a cancellation to be complete. */
+    static List<ClusterProblem> untilCancelled(ClusterState state) {
+        List<ClusterProblem> missing = new ArrayList<>();
+        state.answered().stream()
+                .filter(DowngradeProgress::isOn)
+                .forEach(a -> missing.add(new ClusterProblem(a.host(), "the downgrade is still enabled", "")));
+        missing.addAll(notRaised(state));
+        return missing;
+    }
+
+    /**
+     * Reports members whose cluster or storage version has not returned to the version that all
+     * members run. Empty unless all members respond.
+     */
+    private static List<ClusterProblem> notRaised(ClusterState state) {
+        List<MinorVersion> minors = state.answered().stream()
+                .flatMap(a -> MinorVersion.parse(a.status().version()).stream())
+                .distinct()
+                .toList();
+        List<ClusterProblem> found = new ArrayList<>();
+        if (minors.size() == 1 && state.unresponsive().isEmpty()) {
+            state.answered().stream()
+                    .filter(a -> !is(a.clusterVersion(), minors.getFirst())
+                            || (reportsStorageVersion(a.status().version())
+                                    && !is(a.status().storage().orElse(""), minors.getFirst())))
+                    .forEach(a -> found.add(new ClusterProblem(
+                            a.host(),
+                            "the cluster and storage versions have not returned to " + minors.getFirst(),
+                            "")));
+        }
+        return found;
+    }
 }

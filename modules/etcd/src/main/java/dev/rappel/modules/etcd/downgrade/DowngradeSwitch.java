@@ -209,11 +209,7 @@ record DowngradeSwitch(HostAccess host, MemberAccessByHost connections, Duration
         Countdown countdown = new Countdown(host, timeout);
         while (true) {
             ClusterState state = DowngradeStateQuery.at(host, connections);
-            List<ClusterProblem> missing = new ArrayList<>();
-            state.answered().stream()
-                    .filter(DowngradeProgress::isOn)
-                    .forEach(a -> missing.add(new ClusterProblem(a.host(), "the downgrade is still enabled", "")));
-            missing.addAll(notRaised(state));
+            List<ClusterProblem> missing = DowngradeProgress.untilCancelled(state);
             if (missing.isEmpty()) {
                 return;
             } else if (countdown.isOver()) {
@@ -225,30 +221,5 @@ record DowngradeSwitch(HostAccess host, MemberAccessByHost connections, Duration
                     "waiting for the cancellation on " + ClusterProblem.affected(missing) + " " + countdown);
             host.pause(POLL_INTERVAL);
         }
-    }
-
-    /**
-     * Reports members whose cluster or storage version has not returned to the version that all
-     * members run. Empty unless all members respond.
-     */
-    private static List<ClusterProblem> notRaised(ClusterState state) {
-        List<MinorVersion> minors = state.answered().stream()
-                .flatMap(a -> MinorVersion.parse(a.status().version()).stream())
-                .distinct()
-                .toList();
-        List<ClusterProblem> found = new ArrayList<>();
-        if (minors.size() == 1 && state.unresponsive().isEmpty()) {
-            state.answered().stream()
-                    .filter(a -> !DowngradeProgress.is(a.clusterVersion(), minors.getFirst())
-                            || (DowngradeProgress.reportsStorageVersion(
-                                            a.status().version())
-                                    && !DowngradeProgress.is(
-                                            a.status().storage().orElse(""), minors.getFirst())))
-                    .forEach(a -> found.add(new ClusterProblem(
-                            a.host(),
-                            "the cluster and storage versions have not returned to " + minors.getFirst(),
-                            "")));
-        }
-        return found;
     }
 }

@@ -561,9 +561,8 @@ record GuardedMember(
                             + MemberStatus.hex(id));
         }
         MemberStatus before = status.get();
-        if ((now.id() != before.id() && !MemberListCheck.hasRejoined(host, connections, before.id()))
-                || now.cluster() != before.cluster()
-                || (!now.learner() && now.revision() < before.revision())) {
+        boolean rejoined = now.id() != before.id() && MemberListCheck.hasRejoined(host, connections, before.id());
+        if (hasLostData(before, now, rejoined)) {
             throw Failure.of(Failure.Kind.FAILED, "etcd on " + host.name() + " restarted without its previous data")
                     .why("it was " + describe(before) + ", and is now " + describe(now))
                     .help("stop it, and set its data-dir to the directory that has its data");
@@ -578,6 +577,13 @@ record GuardedMember(
     private boolean isOnlyInaccessible(MemberReason reason) {
         return reason == MemberReason.LOGIN_NEEDED
                 || (cluster.isEmpty() && reason != MemberReason.NOT_RUNNING && !NOT_SERVING.contains(reason));
+    }
+
+    /** @param rejoined whether the member was removed and added again, which changes its ID */
+    static boolean hasLostData(MemberStatus before, MemberStatus now, boolean rejoined) {
+        return (now.id() != before.id() && !rejoined)
+                || now.cluster() != before.cluster()
+                || (!now.learner() && now.revision() < before.revision());
     }
 
     private static String describe(MemberStatus status) {

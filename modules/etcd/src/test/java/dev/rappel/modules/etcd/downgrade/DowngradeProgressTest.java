@@ -54,6 +54,28 @@ final class DowngradeProgressTest {
         assertThat(DowngradeProgress.untilFinished(state, TARGET)).hasSize(1);
     }
 
+    @ParameterizedTest
+    @CsvSource(textBlock = """
+    # binary of h2, its storage, cluster, enabled, cancelled
+    3.7.1,  3.7.0, 3.7.0, false, true
+    3.7.1,  3.7.0, 3.7.0, true,  false
+    3.7.1,  3.6.0, 3.7.0, false, false
+    3.7.1,  3.7.0, 3.6.0, false, false
+    3.6.14, 3.6.0, 3.6.0, false, true
+    3.6.14, 3.6.0, 3.6.0, true,  false
+    """)
+    void a_cancellation_waits_for_the_versions_unless_an_older_member_holds_them_down(
+            String binary, String storage, String cluster, boolean enabled, boolean cancelled) {
+        ClusterState state = ClusterStates.reporting(
+                cluster,
+                StatusBuilder.member(1).version("3.7.1").storage(Optional.of("3.7.0")),
+                StatusBuilder.member(2)
+                        .version(binary)
+                        .storage(Optional.of(storage))
+                        .downgrade(Optional.of(new MemberStatus.Downgrade(enabled, enabled ? "3.6.0" : ""))));
+        assertThat(DowngradeProgress.untilCancelled(state).isEmpty()).isEqualTo(cancelled);
+    }
+
     private static StatusBuilder downgraded(long id) {
         return StatusBuilder.member(id).version("3.6.14").storage(Optional.of("3.6.0"));
     }
