@@ -36,6 +36,8 @@ final class ShardScriptTest {
     void createCheckout() throws IOException {
         Path ci = Files.createDirectory(checkout.resolve(".ci"));
         Files.copy(Path.of("../.ci/slow"), ci.resolve("slow"), StandardCopyOption.COPY_ATTRIBUTES);
+        // This checkout starts no lab.
+        Files.createSymbolicLink(ci.resolve("confine-labs"), Path.of("/bin/true"));
         Files.writeString(
                 ci.resolve("shards"), "# comment\n\none FirstIT\none SecondIT\none UnitTest\n\ntwo OtherIT\n");
         Path maven = Files.writeString(checkout.resolve("mvnw"), """
