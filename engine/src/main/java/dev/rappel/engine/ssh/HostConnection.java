@@ -148,8 +148,15 @@ final class HostConnection {
                     // manually.
                     reacquireLock(current, holder.get());
                 }
-                killUnfinished(current);
-                return current;
+                try {
+                    killUnfinished(current);
+                    return current;
+                } catch (Failure e) {
+                    // If the connection was lost meanwhile, the next one tries again.
+                    if (current.isAlive()) {
+                        throw e;
+                    }
+                }
             }
             if (closed) {
                 throw Failure.of(Failure.Kind.UNREACHABLE, "the connection to " + target.name() + " has been closed");

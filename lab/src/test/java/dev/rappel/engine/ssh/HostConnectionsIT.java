@@ -318,10 +318,13 @@ class HostConnectionsIT {
     @Test
     void a_connection_that_breaks_inside_a_script_is_said_to_leave_it_unknown() throws Exception {
         HostAccess host = links.to("plain", RunAs.LOGIN);
-        Failure failure = failure(() -> host.run(script("kill -KILL $(pgrep -f '^sshd: ops'); sleep 20")));
-        assertThat(failure.kind()).isEqualTo(Failure.Kind.UNREACHABLE);
-        assertThat(failure.why()).isEqualTo("it is not known whether the script finished");
-        assertThat(host.run(script("echo back")).out()).isEqualTo("back\n");
+        // The channel learns of the loss just before the connection does, and the next script may come in between.
+        for (int round = 0; round < 8; round++) {
+            Failure failure = failure(() -> host.run(script("kill -KILL $(pgrep -f '^sshd: ops'); sleep 20")));
+            assertThat(failure.kind()).isEqualTo(Failure.Kind.UNREACHABLE);
+            assertThat(failure.why()).isEqualTo("it is not known whether the script finished");
+            assertThat(host.run(script("echo back")).out()).isEqualTo("back\n");
+        }
     }
 
     @ParameterizedTest

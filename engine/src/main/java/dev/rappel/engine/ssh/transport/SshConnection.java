@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import net.schmizz.sshj.common.SSHException;
 import net.schmizz.sshj.connection.channel.OpenFailException;
 import net.schmizz.sshj.connection.channel.direct.DirectConnection;
@@ -31,6 +32,7 @@ public final class SshConnection implements Connection {
     private final String sshCommand;
     private final List<SshConnection> extraConnections = new CopyOnWriteArrayList<>();
     private volatile @Nullable Opener opener;
+    private final AtomicBoolean lost = new AtomicBoolean();
 
     /** Opens an additional connection to the same host. */
     public interface Opener {
@@ -53,6 +55,10 @@ public final class SshConnection implements Connection {
         this.resources = resources;
         this.hostKeyChanged = hostKeyChanged;
         this.sshCommand = hop.explainer().sshCommand();
+        if (!(channels.getTransport() instanceof MuxTransport)) {
+            // SSHJ's transport still claims to be running while it tells its channels of the loss.
+            channels.getTransport().setDisconnectListener((_, _) -> lost.set(true));
+        }
     }
 
     /** Returns the master connection, if the installed ssh has logged in. */
@@ -141,7 +147,11 @@ public final class SshConnection implements Connection {
 
     @Override
     public boolean isAlive() {
-        return channels.getTransport().isRunning() && extraConnections.stream().allMatch(SshConnection::isAlive);
+        return isRunning() && extraConnections.stream().allMatch(SshConnection::isAlive);
+    }
+
+    private boolean isRunning() {
+        return !lost.get() && channels.getTransport().isRunning();
     }
 
     /**
@@ -172,7 +182,7 @@ public final class SshConnection implements Connection {
                 throw new InterruptedException();
             }
             // Rejecting the request also counts as a response.
-            return channels.getTransport().isRunning();
+            return isRunning();
         }
     }
 
