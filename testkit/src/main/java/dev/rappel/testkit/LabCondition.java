@@ -1,7 +1,7 @@
 package dev.rappel.testkit;
 
 import com.sun.security.auth.module.UnixSystem;
-import java.io.File;
+import dev.rappel.engine.text.SearchPath;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.nio.file.Files;
@@ -59,7 +59,8 @@ final class LabCondition implements ExecutionCondition {
     }
 
     private static boolean isOnPath(String command) {
-        return Stream.of(System.getenv().getOrDefault("PATH", "").split(File.pathSeparator, -1))
-                .anyMatch(directory -> Files.isExecutable(Path.of(directory, command)));
+        return SearchPath.parse(System.getenv().getOrDefault("PATH", ""))
+                .find(command)
+                .isPresent();
     }
 }

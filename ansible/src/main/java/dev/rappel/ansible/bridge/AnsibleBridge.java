@@ -6,6 +6,7 @@ import dev.rappel.engine.inventory.config.AnsibleConfig;
 import dev.rappel.engine.playbook.read.AnsibleCoreUse;
 import dev.rappel.engine.playbook.read.AnsibleSettings;
 import dev.rappel.engine.text.Failure;
+import dev.rappel.engine.text.SearchPath;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
@@ -168,8 +169,6 @@ public final class AnsibleBridge {
     }
 
     private Optional<Path> launcher() {
-        Stream<Path> candidates =
-                settings.core().searchPath().stream().map(directory -> directory.resolve("ansible-playbook"));
-        return candidates.filter(Files::isExecutable).findFirst();
+        return new SearchPath(settings.core().searchPath()).find("ansible-playbook");
     }
 }

@@ -2,7 +2,7 @@ package dev.rappel.lab.host;
 
 import dev.rappel.engine.platform.LocalCommand;
 import dev.rappel.engine.text.Failure;
-import java.io.File;
+import dev.rappel.engine.text.SearchPath;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -57,9 +57,7 @@ interface LocalMachine {
                 Map<String, String> environment = System.getenv();
                 // Debian installs daemons in directories that are not on a regular user's PATH.
                 String path = environment.getOrDefault("PATH", "") + ":/usr/sbin:/sbin";
-                return Arrays.stream(path.split(File.pathSeparator, -1))
-                        .filter(directory -> !directory.isEmpty())
-                        .anyMatch(directory -> Files.isExecutable(Path.of(directory, executable)));
+                return SearchPath.parse(path).find(executable).isPresent();
             }
 
             @Override

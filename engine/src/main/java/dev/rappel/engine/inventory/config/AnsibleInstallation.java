@@ -1,11 +1,10 @@
 package dev.rappel.engine.inventory.config;
 
-import java.io.File;
+import dev.rappel.engine.text.SearchPath;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /**
  * Where the control machine's Ansible is installed.
@@ -17,10 +16,7 @@ public record AnsibleInstallation(List<Path> searchPath, Path configDirectory) {
     public static AnsibleInstallation of(Map<String, String> environment) {
         String path = variable(environment, "RAPPEL_ANSIBLE_PATH").orElse(environment.getOrDefault("PATH", ""));
         return new AnsibleInstallation(
-                Stream.of(path.split(File.pathSeparator))
-                        .map(Path::of)
-                        .filter(Path::isAbsolute)
-                        .toList(),
+                SearchPath.parse(path).directories(),
                 Path.of(variable(environment, "RAPPEL_ANSIBLE_ETC").orElse("/etc/ansible"))
                         .toAbsolutePath());
     }

@@ -5,15 +5,13 @@ import dev.rappel.engine.ssh.config.LoginConsole;
 import dev.rappel.engine.ssh.config.SignOnOutput;
 import dev.rappel.engine.ssh.config.SshConfigQuery;
 import dev.rappel.engine.text.Failure;
-import java.nio.file.Files;
-import java.nio.file.Path;
+import dev.rappel.engine.text.SearchPath;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.stream.Stream;
 
 /** Logs in with the installed ssh, and stops before repeated failures can lock an account. Thread-safe. */
 final class OpenSshClient {
@@ -40,8 +38,9 @@ final class OpenSshClient {
     }
 
     static boolean isInstalled(LocalUserAndHost local) {
-        return Stream.of(local.variable("PATH").orElse("/usr/bin").split(":", -1))
-                .anyMatch(directory -> Files.isExecutable(Path.of(directory, "ssh")));
+        return SearchPath.parse(local.variable("PATH").orElse("/usr/bin"))
+                .find("ssh")
+                .isPresent();
     }
 
     boolean canAsk(Hop hop) {
