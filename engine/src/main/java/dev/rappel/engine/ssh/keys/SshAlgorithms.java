@@ -11,6 +11,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 import net.schmizz.keepalive.KeepAliveProvider;
 import net.schmizz.sshj.Config;
@@ -85,6 +86,8 @@ public final class SshAlgorithms {
         }
     }
 
+    private static final Map<Map<String, List<String>>, Config> CONFIGS = new ConcurrentHashMap<>();
+
     private SshAlgorithms() {}
 
     /** Returns the key types of host certificates. */
@@ -96,16 +99,20 @@ public final class SshAlgorithms {
     }
 
     /**
-     * Builds the configuration. The first call in a process takes tens of milliseconds.
+     * Returns the shared configuration, which must not be modified. The first call in a process takes tens of milliseconds.
      *
      * <p>AES-GCM is preferred because CPUs accelerate it. SHA-1 is never used.
      */
     public static Config offered() {
-        return supported();
+        return offered(Map.of());
     }
 
-    /** Builds a configuration that keeps to the user's lists, which are keyed by {@link #OPTIONS}. */
+    /** Returns a configuration that keeps to the user's lists, which are keyed by {@link #OPTIONS}. */
     public static Config offered(Map<String, List<String>> lists) {
+        return CONFIGS.computeIfAbsent(lists, SshAlgorithms::restricted);
+    }
+
+    private static Config restricted(Map<String, List<String>> lists) {
         DefaultConfig config = supported();
         // The order of key exchanges says whether a post-quantum one is worth its time. Elsewhere, ours is faster.
         List<String> order = lists.getOrDefault(KEX_OPTION, List.of());

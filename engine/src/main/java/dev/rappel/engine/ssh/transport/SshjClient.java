@@ -24,7 +24,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import net.schmizz.sshj.Config;
 
 /** Logs in with the built-in client. Its logins share the loaded keys and {@code known_hosts} files. Thread-safe. */
 final class SshjClient {
@@ -58,7 +57,6 @@ final class SshjClient {
 
     private final PrivateKeyFiles keys;
     private final LoginConsole console;
-    private final Map<Map<String, List<String>>, Config> configs = new ConcurrentHashMap<>();
     private final Map<List<Path>, KnownHosts> known = new ConcurrentHashMap<>();
     private final Map<Object, PublicKeyBlob> acceptedKeys = new ConcurrentHashMap<>();
 
@@ -88,10 +86,7 @@ final class SshjClient {
             ConnectAttempt attempt;
             try (SignOnOutput output = new SignOnOutput(hop.target().name(), console)) {
                 attempt = new ConnectAttempt(
-                        hop,
-                        configs.computeIfAbsent(hop.settings().algorithms(), SshAlgorithms::offered),
-                        known(hop.settings()),
-                        output);
+                        hop, SshAlgorithms.offered(hop.settings().algorithms()), known(hop.settings()), output);
                 Duration left = Duration.ofNanos(Math.max(end - System.nanoTime(), 1_000_000_000L));
                 Optional<SshConnection> connection = attempt.run(untried.subList(0, keyCount), password, left);
                 if (connection.isPresent()) {
