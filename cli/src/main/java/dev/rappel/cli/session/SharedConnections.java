@@ -11,7 +11,8 @@ import org.jspecify.annotations.Nullable;
 
 /** Connects the sessions of one command, which asks for each password and passphrase only once. Thread-safe. */
 public final class SharedConnections implements AutoCloseable {
-    private final ConnectionSource source = new ConnectionSource(TerminalQuestions.passphrases(), new TerminalLogin());
+    private final TerminalLogin console = new TerminalLogin();
+    private final ConnectionSource source = new ConnectionSource(TerminalQuestions.passphrases(), console);
     private final ConnectingCommandOptions options;
     private @Nullable EnteredPasswords passwords;
 
@@ -22,6 +23,7 @@ public final class SharedConnections implements AutoCloseable {
     /** Prompts for passwords. Call it only after validation, so that the user does not enter one in vain. */
     synchronized HostConnections open(ConnectionSettingsByHost settings, AnsibleConfig config, KnownSecrets secrets)
             throws Failure, InterruptedException {
+        console.hide(secrets);
         if (passwords == null) {
             passwords = options.passwords(config);
             passwords.hide(secrets);

@@ -1,11 +1,22 @@
 package dev.rappel.cli.terminal;
 
+import dev.rappel.engine.report.OutputSanitizer;
+import dev.rappel.engine.secret.KnownSecrets;
 import dev.rappel.engine.ssh.config.LoginConsole;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CopyOnWriteArraySet;
 
 /** Asks the questions of a login on the terminal, and prints its notes on standard error. */
 public final class TerminalLogin implements LoginConsole {
+    private final Set<KnownSecrets> secrets = new CopyOnWriteArraySet<>();
+
+    /** Masks the secrets of one more session, since the programs of a login may print their arguments. */
+    public void hide(KnownSecrets known) {
+        secrets.add(known);
+    }
+
     @Override
     public void tell(String line) {
         try (WaitLine.Pause _ = WaitLine.pause()) {
@@ -23,8 +34,12 @@ public final class TerminalLogin implements LoginConsole {
         return TerminalInput.askSecret(printable(question.strip()), Optional.of(timeout));
     }
 
-    /** A host must not be able to control the terminal. */
-    private static String printable(String text) {
-        return text.replaceAll("\\e\\[[0-9;]*m|[\\p{Cc}\\p{Cf}&&[^\\n\\t]]", "");
+    private String printable(String text) {
+        // Sign-on programs colour their instructions.
+        String plain = OutputSanitizer.uncoloured(text);
+        for (KnownSecrets known : secrets) {
+            plain = known.mask(plain);
+        }
+        return OutputCapabilities.err().safe(plain.replace("\r", "").replace('\t', ' '));
     }
 }

@@ -55,7 +55,7 @@ public record OutputSanitizer(TerminalCapabilities terminal, KnownSecrets secret
         return TerminalCapabilities.cells(uncoloured(text));
     }
 
-    private static String uncoloured(String text) {
+    public static String uncoloured(String text) {
         return text.indexOf('\033') < 0 ? text : text.replaceAll("\033\\[[0-9;]*m", "");
     }
 
