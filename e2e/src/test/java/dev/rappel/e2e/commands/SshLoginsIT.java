@@ -503,4 +503,47 @@ final class SshLoginsIT {
         output(site.rappel("exec", "all", "-m", "ping", "-i", "hosts.ini", "-y"), false);
         assertThat(logged("Connection from")).isEqualTo(1);
     }
+
+    @Test
+    void a_password_of_several_lines_is_not_sent_in_part() throws Exception {
+        sshd(CODE, "-o PasswordAuthentication=yes");
+        configure();
+        inventory("target rappel_ssh_transport=ssh");
+        assertThat(output(facts("-e", "{\"ansible_password\": \"first\\nsecond\"}"), false))
+                .contains("it has several lines");
+        assertThat(answers()).isEmpty();
+    }
+
+    @Test
+    void a_secret_that_a_sign_on_prints_is_masked() throws Exception {
+        sshd(SILENT, "");
+        configure(
+                "IdentityFile plain", "ProxyCommand sh -c 'echo Token Zq8-kw31-mmT >&2; sleep 4; exec ./relay %h %p'");
+        inventory("target ansible_password=Zq8-kw31-mmT");
+        assertThat(output(facts(), true)).contains("target: Token").doesNotContain("Zq8-kw31-mmT");
+    }
+
+    @Test
+    void ssh_passes_through_the_users_master_where_only_the_host_needs_ssh() throws Exception {
+        sshd(SILENT, "");
+        configure(
+                "IdentityFile plain",
+                "Host target",
+                "Port 22",
+                "Ciphers aes192-ctr",
+                "ProxyJump jump",
+                "Host jump",
+                "ControlMaster auto",
+                "ControlPersist 5m",
+                "ControlPath master");
+        shell("ssh -F config jump true >/dev/null 2>&1");
+        try {
+            assertThat(output(facts(), true)).contains("using the installed ssh for target");
+            assertThat(logged("Accepted publickey"))
+                    .as("the user's login and the built-in client's")
+                    .isEqualTo(2);
+        } finally {
+            shell("ssh -F config -O exit jump");
+        }
+    }
 }

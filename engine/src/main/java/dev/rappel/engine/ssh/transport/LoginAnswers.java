@@ -161,8 +161,17 @@ final class LoginAnswers {
                                 "the password was not sent: another host has rejected it, and more failures could lock the account")
                         .help("correct the password, or exclude that host with -l");
             }
+            String password =
+                    hop.target().password().orElseThrow().reveal() instanceof Value.Scalar text ? text.written() : "";
+            if (password.lines().count() > 1) {
+                throw hop.explainer()
+                        .failure(SshReason.CONFIGURATION)
+                        .why(
+                                "the password was not sent: it has several lines, and the installed ssh would send only the first")
+                        .help("correct ansible_password");
+            }
             sentPassword = true;
-            return hop.target().password().orElseThrow().reveal() instanceof Value.Scalar text ? text.written() : "";
+            return password;
         }
 
         private Object credentials() {

@@ -1,6 +1,5 @@
 package dev.rappel.engine.ssh.transport;
 
-import dev.rappel.engine.inventory.connection.SshTransport;
 import dev.rappel.engine.ssh.config.JumpHost;
 import dev.rappel.engine.ssh.config.LocalUserAndHost;
 import dev.rappel.engine.ssh.config.LoginConsole;
@@ -45,6 +44,19 @@ public final class SshConnector implements ConnectionFactory, AutoCloseable {
         private boolean refusesUs;
         private @Nullable Failure failure;
         private long failedAt;
+
+        /** Fails fast, so that hundreds of hosts do not each time out or are each denied. */
+        void repeatRecentFailure() throws Failure {
+            if (failure != null && System.nanoTime() - failedAt < FAILURE_CACHE_TTL.toNanos()) {
+                throw failure;
+            }
+        }
+
+        Failure remember(Failure e) {
+            failure = e;
+            failedAt = System.nanoTime();
+            return e;
+        }
     }
 
     public SshConnector(KeyPassphraseSource passphrases, LoginConsole console) {
@@ -190,17 +202,11 @@ public final class SshConnector implements ConnectionFactory, AutoCloseable {
                 return Route.through(connection, () -> master(jump, hop, limit));
             }
             ControlMasterConnection controlMaster = ControlMasterConnection.to(hop.target());
-            boolean usesOpenSsh = hop.target().transport() == SshTransport.SSH
-                    || hop.settings().needsOpenSsh().isPresent();
             // Avoid another failed login, which tools like fail2ban count toward a ban.
-            if ((jump.refusesUs || usesOpenSsh) && controlMaster.isOpen()) {
+            if ((jump.refusesUs || TransportChoice.isConfiguredForOpenSsh(hop)) && controlMaster.isOpen()) {
                 return Route.through(controlMaster, next);
             }
-            Failure failure = jump.failure;
-            // Fail fast, so that hundreds of hosts behind a dead jump host do not each time out.
-            if (failure != null && System.nanoTime() - jump.failedAt < FAILURE_CACHE_TTL.toNanos()) {
-                throw failure;
-            }
+            jump.repeatRecentFailure();
             try {
                 connection = transports.logIn(hop, limit);
                 jump.connection = connection;
@@ -211,9 +217,7 @@ public final class SshConnector implements ConnectionFactory, AutoCloseable {
                 if (jump.refusesUs) {
                     return Route.through(controlMaster, next);
                 }
-                jump.failure = e;
-                jump.failedAt = System.nanoTime();
-                throw e;
+                throw jump.remember(e);
             }
         } finally {
             jump.lock.unlock();
@@ -230,7 +234,16 @@ public final class SshConnector implements ConnectionFactory, AutoCloseable {
             if (open.isPresent()) {
                 return open.get();
             }
-            jump.forOpenSsh = transports.logInWithOpenSsh(hop, limit);
+            ControlMasterConnection usersOwn = ControlMasterConnection.to(hop.target());
+            if (usersOwn.isOpen()) {
+                return usersOwn;
+            }
+            jump.repeatRecentFailure();
+            try {
+                jump.forOpenSsh = transports.logInWithOpenSsh(hop, limit);
+            } catch (Failure e) {
+                throw jump.remember(e);
+            }
             return jump.forOpenSsh.master().orElseThrow();
         } finally {
             jump.lock.unlock();

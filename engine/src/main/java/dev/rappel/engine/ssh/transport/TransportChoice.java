@@ -66,14 +66,14 @@ final class TransportChoice {
     }
 
     private SshConnection choose(Hop hop, Account account, Duration limit) throws Failure, InterruptedException {
-        SshTransport forced = hop.target().transport();
+        boolean automatic = hop.target().transport() == SshTransport.AUTO;
         Optional<String> option = hop.settings().needsOpenSsh();
-        if (forced == SshTransport.SSH) {
-            return logInWithOpenSsh(hop, limit);
-        } else if (forced == SshTransport.AUTO && account.needsOpenSsh.isPresent()) {
+        if (automatic && account.needsOpenSsh.isPresent()) {
             return openSsh.logIn(hop, account.needsOpenSsh.get(), limit);
-        } else if (option.isPresent() && mayUseOpenSsh(hop)) {
-            announce(hop, option.get() + " needs it");
+        } else if (isConfiguredForOpenSsh(hop)) {
+            if (automatic) {
+                announce(hop, option.orElseThrow() + " needs it");
+            }
             return logInWithOpenSsh(hop, limit);
         }
         SshjClient.Outcome outcome;
@@ -167,6 +167,12 @@ final class TransportChoice {
                                     .toList())
                     : e;
         }
+    }
+
+    /** Whether the built-in client is not even tried. */
+    static boolean isConfiguredForOpenSsh(Hop hop) {
+        return hop.target().transport() == SshTransport.SSH
+                || (hop.settings().needsOpenSsh().isPresent() && mayUseOpenSsh(hop));
     }
 
     private static boolean mayUseOpenSsh(Hop hop) {
