@@ -168,7 +168,7 @@ public record JoinModule(MemberDiscovery discovery, MemberRestartModule start)
     }
 
     /** Puts the comparison before the join, also before one that is left to the operator. */
-    private static List<Act> afterComparison(JoinPlanner.Remaining remaining) {
+    static List<Act> afterComparison(JoinPlanner.Remaining remaining) {
         if (remaining.acts().isEmpty() && remaining.instructions().isEmpty()) {
             return List.of();
         }
@@ -315,7 +315,7 @@ public record JoinModule(MemberDiscovery discovery, MemberRestartModule start)
                         source.read(path, MAX_BINARY_SIZE)
                                 .orElseThrow(
                                         () -> Failure.of(Failure.Kind.FAILED, path + " no longer exists on " + from)
-                                                .help("restore the file on that host, then run the playbook again")));
+                                                .help("restore the file on that host, then resume the run")));
                 FileContent content = new FileContent.Local(file, LocalFileDigest.of(file), Files.size(file));
                 host.upload(new Upload(
                         content,

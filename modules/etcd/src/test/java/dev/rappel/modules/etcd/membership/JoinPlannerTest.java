@@ -57,18 +57,20 @@ final class JoinPlannerTest {
     }
 
     private static Optional<Duration> started(Optional<Duration> deadline, long data, Duration own) {
+        return arguments(deadline).start(data, own).deadline();
+    }
+
+    static JoinArguments arguments(Optional<Duration> deadline) {
         return new JoinArguments(
-                        Optional.empty(),
-                        Optional.empty(),
-                        Optional.empty(),
-                        Duration.ofMinutes(30),
-                        deadline,
-                        new HashTimeout(Duration.ofMinutes(1)),
-                        new RaftSnapshotTimeout(Duration.ofMinutes(1)),
-                        Waivers.NONE,
-                        MemberAccess.DEFAULTS)
-                .start(data, own)
-                .deadline();
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                Duration.ofMinutes(30),
+                deadline,
+                new HashTimeout(Duration.ofMinutes(1)),
+                new RaftSnapshotTimeout(Duration.ofMinutes(1)),
+                Waivers.NONE,
+                MemberAccess.DEFAULTS);
     }
 
     @Test
