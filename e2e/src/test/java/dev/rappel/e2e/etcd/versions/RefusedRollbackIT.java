@@ -46,7 +46,7 @@ final class RefusedRollbackIT {
         assertThat(failed).contains("the data is already at version 3.7");
 
         exec(roll, "etcd3", "touch /run/go");
-        followRemedy(roll, "etcd3", failed, upgrade, arguments);
+        followRemedy(roll, "etcd3", failed);
         assertUpgraded(roll, TestSite.OLD);
     }
 
@@ -71,7 +71,7 @@ final class RefusedRollbackIT {
         assertThat(failed).contains("the data is already at version 3.7");
 
         exec(roll, "etcd3", "touch /run/go");
-        followRemedy(roll, "etcd3", failed, upgrade, arguments);
+        followRemedy(roll, "etcd3", failed);
         assertUpgraded(roll, TestSite.OLD);
     }
 
@@ -87,7 +87,7 @@ final class RefusedRollbackIT {
         assertThat(failed).contains("no safe rollback");
 
         exec(roll, "etcd1", "touch /run/go");
-        followRemedy(roll, "etcd1", failed, upgrade, arguments);
+        followRemedy(roll, "etcd1", failed);
         assertUpgraded(roll, target);
     }
 
@@ -105,13 +105,13 @@ final class RefusedRollbackIT {
         exec(roll, host, "systemctl daemon-reload");
     }
 
-    /** Starts the unit only if the remedy says so, and runs the playbook again. */
-    private static void followRemedy(TestRoll roll, String host, String output, Path playbook, String... arguments)
-            throws Exception {
-        if (remedy(output, "fix the cause .*?run this playbook again").group().contains("start its unit")) {
+    /** Starts the unit only if the remedy says so, and resumes the run. */
+    private static void followRemedy(TestRoll roll, String host, String output) throws Exception {
+        if (remedy(output, "fix the cause .*?resume the run").group().contains("start its unit")) {
             exec(roll, host, "systemctl start etcd");
         }
-        run(roll, 0, playbook, arguments);
+        var resumed = roll.resume();
+        assertThat(resumed.ok()).as(resumed.out() + resumed.err()).isTrue();
     }
 
     private static void assertUpgraded(TestRoll roll, EtcdVersion version) throws Exception {

@@ -209,6 +209,6 @@ public record InstallModule(MemberDiscovery discovery, LocalReleaseCache release
     @Override
     public Undo undo(State before, ModuleCall<InstallArguments> call, Change.Some<State> change) {
         return new Undo.Impossible(
-                "the other members may already count on this one; run the playbook again to finish the cluster");
+                "the other members may already count on this one; `rappel resume` finishes the cluster");
     }
 }

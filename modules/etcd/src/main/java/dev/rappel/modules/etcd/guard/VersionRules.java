@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 /** Decides whether the binary of a checkpoint can start on a member's current data. */
 final class VersionRules {
     private static final String RETRY =
-            "fix the cause of the failure, start its unit if it is stopped, and run this playbook again";
+            "fix the cause of the failure, start its unit if it is stopped, and resume the run";
 
     private VersionRules() {}
 
