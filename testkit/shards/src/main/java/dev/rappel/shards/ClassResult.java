@@ -3,6 +3,7 @@ package dev.rappel.shards;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /** The results of one test class. {@code .ci/slow} reads the verdict, the name and the three counts from its line. */
 final class ClassResult {
@@ -11,12 +12,24 @@ final class ClassResult {
     private final String name;
     private final long startNanos = System.nanoTime();
     private final List<String> details = new ArrayList<>();
+    private Optional<Duration> setUp = Optional.empty();
     private int passed;
     private int failed;
     private int skipped;
 
     ClassResult(String name) {
         this.name = name;
+    }
+
+    /** Ends the set-up, unless an earlier test has. */
+    void testStarted() {
+        if (setUp.isEmpty()) {
+            setUp = Optional.of(elapsed());
+        }
+    }
+
+    private Duration elapsed() {
+        return Duration.ofNanos(System.nanoTime() - startNanos);
     }
 
     void addPassed() {
@@ -41,17 +54,21 @@ final class ClassResult {
 
     /** Returns the line of the class, followed by an indented one for each test that did not pass. */
     String format() {
-        Duration elapsed = Duration.ofNanos(System.nanoTime() - startNanos);
-        return "%-7s %-30s %3d:%02d  %d passed, %d failed, %d skipped%n%s"
+        Duration elapsed = elapsed();
+        return "%-7s %-30s %6s  %d passed, %d failed, %d skipped; set-up %s%n%s"
                 .formatted(
                         verdict(),
                         name,
-                        elapsed.toMinutes(),
-                        elapsed.toSecondsPart(),
+                        minutes(elapsed),
                         passed,
                         failed,
                         skipped,
+                        minutes(setUp.orElse(elapsed)),
                         String.join("", details));
+    }
+
+    private static String minutes(Duration time) {
+        return "%d:%02d".formatted(time.toMinutes(), time.toSecondsPart());
     }
 
     private String verdict() {

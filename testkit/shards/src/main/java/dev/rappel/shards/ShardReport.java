@@ -45,7 +45,10 @@ public final class ShardReport implements TestExecutionListener {
     @Override
     public synchronized void executionStarted(TestIdentifier node) {
         if (isReported(node)) {
-            resultOf(node);
+            ClassResult result = resultOf(node);
+            if (node.isTest()) {
+                result.testStarted();
+            }
         }
     }
 

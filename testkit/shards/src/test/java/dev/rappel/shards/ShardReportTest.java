@@ -60,6 +60,12 @@ final class ShardReportTest {
                         " failed the whole class: the lab is still up");
     }
 
+    @Test
+    void the_set_up_has_its_own_time() throws IOException {
+        assertThat(report(Passing.class)).hasSize(1);
+        assertThat(directory.resolve("report")).content().containsPattern("0 skipped; set-up \\d+:\\d\\d");
+    }
+
     /** Returns the report without the times and the padding. */
     private List<String> report(Class<?>... classes) throws IOException {
         Path file = directory.resolve("report");
@@ -73,8 +79,8 @@ final class ShardReportTest {
                                 .build(),
                         new ShardReport(file));
         return Files.readAllLines(file).stream()
-                .map(line ->
-                        line.replaceAll("ShardReportTest\\$|\\d+:\\d\\d", "").replaceAll(" +", " "))
+                .map(line -> line.replaceAll("ShardReportTest\\$|(; set-up )?\\d+:\\d\\d", "")
+                        .replaceAll(" +", " "))
                 .toList();
     }
 

@@ -7,14 +7,13 @@ import static dev.rappel.testkit.ExitCodes.REFUSED;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rappel.e2e.etcd.Command;
+import dev.rappel.e2e.etcd.SharedLab;
 import dev.rappel.e2e.etcd.TestRoll;
 import dev.rappel.e2e.etcd.TestSite;
 import dev.rappel.lab.cluster.ClusterSpec;
-import dev.rappel.lab.host.HostOptions;
 import dev.rappel.lab.load.LoadClient;
 import dev.rappel.lab.load.LoadReport;
 import dev.rappel.lab.release.EtcdVersion;
-import dev.rappel.testkit.LabName;
 import dev.rappel.testkit.LabTest;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -23,7 +22,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.regex.MatchResult;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -32,6 +30,7 @@ import org.junit.jupiter.api.Test;
 @LabTest
 @Tag("maintenance")
 @Tag("slow")
+@SharedLab.Size(4)
 final class DivergedDataIT {
     private static final Path HEALTH = Command.PLAYBOOKS.resolve("etcd-health.yml");
     private static final Path RESTART = Command.PLAYBOOKS.resolve("etcd-rolling-restart.yml");
@@ -45,13 +44,8 @@ final class DivergedDataIT {
     private static TestSite site;
 
     @BeforeAll
-    static void up() throws Exception {
-        site = TestSite.up(LabName.of("diverged"), 4, HostOptions.standard());
-    }
-
-    @AfterAll
-    static void down() throws Exception {
-        site.down();
+    static void up(TestSite shared) {
+        site = shared;
     }
 
     @Test

@@ -7,13 +7,12 @@ import static dev.rappel.testkit.ExitCodes.REFUSED;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rappel.e2e.etcd.Command;
+import dev.rappel.e2e.etcd.SharedLab;
 import dev.rappel.e2e.etcd.TestRoll;
 import dev.rappel.e2e.etcd.TestSite;
 import dev.rappel.lab.cluster.ClusterSpec;
 import dev.rappel.lab.host.HostFault;
 import dev.rappel.lab.host.HostFaults;
-import dev.rappel.lab.host.HostOptions;
-import dev.rappel.testkit.LabName;
 import dev.rappel.testkit.LabTest;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -22,7 +21,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.regex.MatchResult;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -31,6 +29,7 @@ import org.junit.jupiter.api.Test;
 @LabTest
 @Tag("maintenance")
 @Tag("slow")
+@SharedLab.Size(4)
 final class JoinRemediesIT {
     private static final Path REPLACE = Command.PLAYBOOKS.resolve("etcd-replace-member.yml");
     private static final HostFault NO_SSH = new HostFault.BreakSshd(HostFault.Sshd.STOPPED);
@@ -39,13 +38,8 @@ final class JoinRemediesIT {
     private static TestSite site;
 
     @BeforeAll
-    static void up() throws Exception {
-        site = TestSite.up(LabName.of("join"), 4, HostOptions.standard());
-    }
-
-    @AfterAll
-    static void down() throws Exception {
-        site.down();
+    static void up(TestSite shared) {
+        site = shared;
     }
 
     @Test

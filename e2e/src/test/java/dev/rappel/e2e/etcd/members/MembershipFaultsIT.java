@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rappel.e2e.etcd.Command;
 import dev.rappel.e2e.etcd.Operator;
+import dev.rappel.e2e.etcd.SharedLab;
 import dev.rappel.e2e.etcd.TestRoll;
 import dev.rappel.e2e.etcd.TestSite;
 import dev.rappel.engine.platform.LocalCommand;
@@ -13,13 +14,10 @@ import dev.rappel.lab.cluster.ConfigStyle;
 import dev.rappel.lab.cluster.LabCluster;
 import dev.rappel.lab.host.HostFault;
 import dev.rappel.lab.host.HostFaults;
-import dev.rappel.lab.host.HostOptions;
-import dev.rappel.testkit.LabName;
 import dev.rappel.testkit.LabTest;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -28,6 +26,7 @@ import org.junit.jupiter.api.Test;
 @LabTest
 @Tag("maintenance")
 @Tag("slow")
+@SharedLab.Size(4)
 final class MembershipFaultsIT {
     private static final Path PLAYBOOK = Command.PLAYBOOKS.resolve("etcd-replace-member.yml");
     private static final HostFault NO_SSH = new HostFault.BreakSshd(HostFault.Sshd.STOPPED);
@@ -36,13 +35,8 @@ final class MembershipFaultsIT {
     private static TestSite site;
 
     @BeforeAll
-    static void up() throws Exception {
-        site = TestSite.up(LabName.of("membership"), 4, HostOptions.standard());
-    }
-
-    @AfterAll
-    static void down() throws Exception {
-        site.down();
+    static void up(TestSite shared) {
+        site = shared;
     }
 
     @Test

@@ -5,20 +5,18 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rappel.e2e.etcd.Command;
 import dev.rappel.e2e.etcd.Playbook34;
+import dev.rappel.e2e.etcd.SharedLab;
 import dev.rappel.e2e.etcd.TestRoll;
 import dev.rappel.e2e.etcd.TestSite;
 import dev.rappel.engine.platform.LocalCommand;
 import dev.rappel.lab.cluster.ClusterSpec;
-import dev.rappel.lab.host.HostOptions;
 import dev.rappel.lab.release.EtcdVersion;
-import dev.rappel.testkit.LabName;
 import dev.rappel.testkit.LabTest;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -27,6 +25,7 @@ import org.junit.jupiter.api.Test;
 @LabTest
 @Tag("maintenance")
 @Tag("slow")
+@SharedLab.Size(4)
 final class PrintedRemediesIT {
     private static final Path DEFRAG = Command.PLAYBOOKS.resolve("etcd-defrag.yml");
     private static final Path CHANGE_VERSION = Command.PLAYBOOKS.resolve("etcd-change-version.yml");
@@ -50,13 +49,8 @@ final class PrintedRemediesIT {
     private static TestSite site;
 
     @BeforeAll
-    static void up() throws Exception {
-        site = TestSite.up(LabName.of("remedies"), 4, HostOptions.standard());
-    }
-
-    @AfterAll
-    static void down() throws Exception {
-        site.down();
+    static void up(TestSite shared) {
+        site = shared;
     }
 
     private static ClusterSpec withQuota(int members) throws Exception {

@@ -4,19 +4,17 @@ import static dev.rappel.testkit.ExitCodes.REFUSED;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rappel.e2e.etcd.Command;
+import dev.rappel.e2e.etcd.SharedLab;
 import dev.rappel.e2e.etcd.TestRoll;
 import dev.rappel.e2e.etcd.TestSite;
 import dev.rappel.engine.platform.LocalCommand;
 import dev.rappel.lab.cluster.ClusterSpec;
 import dev.rappel.lab.cluster.KeyFormat;
 import dev.rappel.lab.cluster.TlsMode;
-import dev.rappel.lab.host.HostOptions;
-import dev.rappel.testkit.LabName;
 import dev.rappel.testkit.LabTest;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -25,6 +23,7 @@ import org.junit.jupiter.api.Test;
 @LabTest
 @Tag("maintenance")
 @Tag("slow")
+@SharedLab.Size(4)
 final class RestoreEvidenceIT {
     private static final String TAKE_SNAPSHOT = """
         - hosts: etcd
@@ -44,13 +43,8 @@ final class RestoreEvidenceIT {
     private static TestSite site;
 
     @BeforeAll
-    static void up() throws Exception {
-        site = TestSite.up(LabName.of("restore-evidence"), 4, HostOptions.standard());
-    }
-
-    @AfterAll
-    static void down() throws Exception {
-        site.down();
+    static void up(TestSite shared) {
+        site = shared;
     }
 
     @Test

@@ -5,13 +5,12 @@ import static dev.rappel.testkit.ExitCodes.STALE_PLAN;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rappel.e2e.etcd.Command;
+import dev.rappel.e2e.etcd.SharedLab;
 import dev.rappel.e2e.etcd.TestRoll;
 import dev.rappel.e2e.etcd.TestSite;
 import dev.rappel.engine.platform.LocalCommand;
 import dev.rappel.lab.cluster.ClusterSpec;
-import dev.rappel.lab.host.HostOptions;
 import dev.rappel.lab.host.LabHost;
-import dev.rappel.testkit.LabName;
 import dev.rappel.testkit.LabTest;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -20,15 +19,16 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 
 /** Two sites, each on one host, whose clusters have the same ID because their peer URLs are on localhost. */
 @LabTest
 @Tag("maintenance")
 @Tag("slow")
+@ExtendWith(SharedLab.class)
 final class SameClusterIdIT {
     /** Starts an empty cluster of the members $1, such as "1 2", and writes the site's name $3 times. */
     private static final String START = """
@@ -48,14 +48,9 @@ final class SameClusterIdIT {
     private static TestRoll roll;
 
     @BeforeAll
-    static void up() throws Exception {
-        site = TestSite.up(LabName.of("same-id"), 3, HostOptions.standard());
+    static void up(TestSite shared) throws Exception {
+        site = shared;
         roll = site.cluster(ClusterSpec.of(3, TestSite.NEW));
-    }
-
-    @AfterAll
-    static void down() throws Exception {
-        site.down();
     }
 
     @Test
