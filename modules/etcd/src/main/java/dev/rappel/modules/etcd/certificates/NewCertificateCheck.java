@@ -231,11 +231,12 @@ final class NewCertificateCheck {
         String option = prefix.isEmpty() ? "advertise-client-urls" : "initial-advertise-peer-urls";
         Optional<CertificateNames> before = currentCertificate(member, prefix).map(CertificateNames::of);
         for (String url : member.current().option(option).orElse("").split(",", -1)) {
-            if (!url.startsWith("https")) {
+            if (!url.startsWith("http")) {
                 continue;
             }
+            // While TLS is being enabled, clients use it at an address that is still advertised with plain HTTP.
             String host = Endpoint.Url.parse(url.strip()).host();
-            if (before.map(names -> names.has(host)).orElse(true)
+            if (before.map(names -> names.has(host)).orElse(url.startsWith("https"))
                     && !CertificateNames.of(leaf).has(host)) {
                 add(
                         member,

@@ -4,6 +4,7 @@ import dev.rappel.engine.text.Failure;
 import dev.rappel.modules.etcd.cluster.ClusterProblem;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 
@@ -26,9 +27,15 @@ record RenewalPlan(RenewalStep step, boolean later, boolean working, boolean exp
      * @param drop whether the old CA may be dropped once it is no longer needed
      * @param atOnce whether a new CA replaces one that has not expired in a single step, with an outage
      * @param resumed the step of the run being resumed, which limits how far this run goes
+     * @param excluded the hosts that the play leaves out
      */
     static RenewalPlan of(
-            List<RenewedMember> members, boolean drop, boolean atOnce, Optional<RenewalStep> resumed, Instant now)
+            List<RenewedMember> members,
+            boolean drop,
+            boolean atOnce,
+            Optional<RenewalStep> resumed,
+            Collection<String> excluded,
+            Instant now)
             throws Failure {
         boolean old = any(members, RenewalStep.DROP);
         boolean expired = false;
@@ -51,15 +58,22 @@ record RenewalPlan(RenewalStep step, boolean later, boolean working, boolean exp
                 }
             }
         }
-        return new RenewalPlan(
-                step,
-                old && step != RenewalStep.DROP,
-                !expired
-                        && members.stream()
-                                .allMatch(member ->
-                                        member.current().member().process().isPresent()),
-                expired,
-                problems);
+        boolean working = !expired
+                && members.stream()
+                        .allMatch(member -> member.current().member().process().isPresent());
+        // A cluster that is already broken, or half replaced, must be repairable without a host that is down.
+        if (staged == RenewalStep.TRUST
+                && step == RenewalStep.REPLACE
+                && working
+                && members.stream().noneMatch(member -> member.current().waitsForRestart())) {
+            excluded.forEach(
+                    host -> problems.add(
+                            new ClusterProblem(
+                                    host,
+                                    "the play leaves it out, so it would be cut off when the others replace the CA",
+                                    "run the playbook without -l; if the host is lost, remove its member and delete it from the inventory first")));
+        }
+        return new RenewalPlan(step, old && step != RenewalStep.DROP, working, expired, problems);
     }
 
     /** A rolling restart needs a healthy cluster, so it must not precede the repair of expired certificates. */

@@ -107,6 +107,7 @@ public record RenewalPreflightModule(MemberDiscovery discovery)
                 call.args().dropOldAuthority(),
                 call.args().atOnce(),
                 call.resumedText("step").map(RenewalStep::of),
+                call.excludedHosts().get().keySet(),
                 Instant.now());
         List<ClusterProblem> problems = new ArrayList<>(renewal.problems());
         for (int i = 0; i < members.size(); i++) {

@@ -39,7 +39,10 @@ final class RenewalPlanTest {
     private Identity a;
     private Identity b;
     private String more = "";
+    private String process = "";
+    private String scheme = "https";
     private boolean atOnce;
+    private List<String> excluded = List.of();
 
     @BeforeEach
     void make() throws Exception {
@@ -237,12 +240,36 @@ final class RenewalPlanTest {
         assertThat(renewal(false).problems()).isEmpty();
     }
 
+    @Test
+    void a_working_ca_is_not_replaced_at_once_without_one_of_the_hosts() throws Exception {
+        Files.writeString(directory.resolve("ca.pem"), next.certificate());
+        give("a", good(next, "a"));
+        give("b", good(next, "b"));
+        process = String.join("\n", "pid 7", "exe /usr/bin/etcd", "cwd /", "cmdline /usr/bin/etcd", "process_age 1");
+        atOnce = true;
+        assertThat(renewal(false).problems()).isEmpty();
+        excluded = List.of("c");
+        assertThat(problems(false)).contains("would be cut off");
+        a = old.issue("a", Duration.ofDays(-1), id_kp_serverAuth, id_kp_clientAuth);
+        assertThat(renewal(false).problems())
+                .as("a repair may leave out a host that is down")
+                .isEmpty();
+    }
+
+    @Test
+    void an_address_that_is_still_advertised_without_tls_stays_in_the_certificate() throws Exception {
+        scheme = "http";
+        give("a", good(old, "elsewhere"));
+        give("b", good(old, "b"));
+        assertThat(problems(false)).contains("is not valid for a, the member's address");
+    }
+
     private String problems(boolean drop) throws Exception {
         return renewal(drop).problems().toString();
     }
 
     private RenewalPlan renewal(boolean drop) throws Exception {
-        return RenewalPlan.of(List.of(member("a", a), member("b", b)), drop, atOnce, resumed, Instant.now());
+        return RenewalPlan.of(List.of(member("a", a), member("b", b)), drop, atOnce, resumed, excluded, Instant.now());
     }
 
     private void give(String host, Identity identity) throws Exception {
@@ -267,10 +294,10 @@ final class RenewalPlanTest {
     private Member discovered(String host) {
         String unit = """
             [Service]
-            ExecStart=/usr/bin/etcd --initial-advertise-peer-urls https://%s:2380 \\
+            ExecStart=/usr/bin/etcd --initial-advertise-peer-urls %s://%s:2380 \\
               --peer-cert-file /links/current.pem %s
-            """.formatted(host, more);
-        return TestMember.of("node " + host, TestMember.unit(unit), "binary etcd 00 3.6.14 - /usr/bin/etcd");
+            """.formatted(scheme, host, more);
+        return TestMember.of("node " + host, TestMember.unit(unit), "binary etcd 00 3.6.14 - /usr/bin/etcd", process);
     }
 
     @Test
