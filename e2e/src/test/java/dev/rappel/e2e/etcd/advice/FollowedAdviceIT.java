@@ -125,6 +125,7 @@ final class FollowedAdviceIT {
         reset(TestSite.NEW);
         TestRoll roll = lab.roll();
         Path renew = Command.PLAYBOOKS.resolve("etcd-renew-certificates.yml");
+        lab.exec("etcd2", FUNCTIONS + "halt; systemctl disable etcd; : > $pki/peer.pem");
         Operator.run(
                 roll,
                 0,
@@ -133,7 +134,7 @@ final class FollowedAdviceIT {
                 "etcd_ca_cert=" + ca(),
                 "-e",
                 "etcd_ca_key=" + ca().resolveSibling("ca-key.pem"));
-        lab.exec("etcd2", FUNCTIONS + "halt; systemctl disable etcd; rm $pki/peer.pem");
+        lab.exec("etcd2", "rm $pki/peer.pem");
         assertThat(Operator.run(roll, REFUSED, renew)).contains("etcd2: missing on the host: /etc/etcd/pki/peer.pem");
 
         lab.exec("etcd2", "touch $pki/peer.pem");

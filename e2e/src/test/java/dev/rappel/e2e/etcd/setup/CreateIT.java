@@ -205,6 +205,46 @@ final class CreateIT {
     }
 
     @Test
+    void a_new_ca_is_created_only_on_request_and_no_key_is_overwritten() throws Exception {
+        TestRoll roll = site.emptyHosts(3);
+        String rotate = "etcd_rotate_ca=true";
+        assertThat(run(roll, REFUSED, ISSUE, "-l", "etcd1")).contains("may be a second", "without -l");
+        run(roll, 0, ISSUE);
+        Path ca = roll.directory().resolve("certificates-ca/ca.pem");
+        String first = Files.readString(ca);
+        assertThat(run(roll, REFUSED, ISSUE, "-e", rotate)).contains("for a new CA, rename");
+
+        Files.delete(ca.resolveSibling("ca-key.pem"));
+        assertThat(run(roll, REFUSED, ISSUE)).contains("ca-key.pem does not exist", rotate);
+        String retired = Operator.remedy(run(roll, 0, ISSUE, "-e", rotate), "certificates-ca\\.old-\\w+")
+                .group();
+
+        assertThat(roll.directory().resolve(retired).resolve("ca.pem")).hasContent(first);
+        assertThat(Files.readString(ca)).isNotEqualTo(first);
+    }
+
+    @Test
+    void only_peers_are_accepted_on_the_peer_port_also_after_a_move() throws Exception {
+        TestRoll roll = withCertificates(3);
+        ClusterUrls urls = new ClusterUrls(roll);
+        assertThat(run(roll, 0, CREATE, "-e", "etcd_client_port=443")).contains("auto-compaction-retention");
+        urls.assign(1, roll.hosts());
+        run(roll, 0, ISSUE);
+        run(roll, 0, RENEW);
+        run(roll, 0, shipped("etcd-change-address"));
+
+        for (String file : List.of("client.pem", "client-key.pem")) {
+            site.host("etcd1").put(urls.certificates().resolve(file), "/srv/" + file, "600", "root");
+        }
+        String request =
+                "curl -fsS --cacert /etc/etcd/pki/ca.pem --cert %1$s.pem --key %1$s-key.pem https://%2$s/version";
+        String moved = urls.address("etcd2", 1);
+        exec(roll, "etcd1", request.formatted("/srv/client", moved + ":443"));
+        exec(roll, "etcd1", request.formatted("/etc/etcd/pki/peer", moved + ":2380"));
+        exec(roll, "etcd1", "! " + request.formatted("/srv/client", moved + ":2380"));
+    }
+
+    @Test
     void two_runs_at_once_create_one_cluster_whose_data_no_undo_deletes() throws Exception {
         TestRoll roll = site.emptyHosts(3);
         ClusterUrls urls = new ClusterUrls(roll);

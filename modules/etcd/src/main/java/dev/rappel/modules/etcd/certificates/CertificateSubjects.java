@@ -6,6 +6,7 @@ import dev.rappel.engine.module.Parallel;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.modules.CommaSeparated;
 import dev.rappel.modules.etcd.cluster.AddressSettings;
+import dev.rappel.modules.etcd.cluster.CommonName;
 import dev.rappel.modules.etcd.config.ConfigSetting;
 import dev.rappel.modules.etcd.host.member.Member;
 import dev.rappel.modules.etcd.host.member.MemberDiscovery;
@@ -124,8 +125,9 @@ final class CertificateSubjects {
         if (trusted.isPresent()) {
             return CertificateChainCheck.of(ca.get().chain(), trusted.get().certificates());
         }
-        X500Principal issuer = own.get().certificates().getFirst().getIssuerX500Principal();
-        return issuer.equals(ca.get().certificate().getSubjectX500Principal());
+        return own.get().leaf().stream()
+                .allMatch(leaf -> leaf.getIssuerX500Principal()
+                        .equals(ca.get().certificate().getSubjectX500Principal()));
     }
 
     /** Returns the names without which the certificates would be useless. */
@@ -187,7 +189,8 @@ final class CertificateSubjects {
             Path keyFile = localFile(subject, key, paths.values());
             SequencedSet<Path> files = new LinkedHashSet<>(List.of(localFile(subject, certificate, paths.values())));
             SequencedSet<String> own = new LinkedHashSet<>(names);
-            Optional<HostFile> present = subject.tls().file(prefix + "cert-file");
+            Optional<X509Certificate> present =
+                    subject.tls().file(prefix + "cert-file").flatMap(HostFile::leaf);
             boolean isPeer = prefix.startsWith("peer-");
             List<String> allowed = isPeer ? allowedPeerNames() : List.of();
             X500Principal name = newSubject(allowed.stream()
@@ -198,9 +201,11 @@ final class CertificateSubjects {
                                     : subject.host().name()));
             // Clients may use any name of the present certificate, and its subject may be a user's name.
             if (present.isPresent()) {
-                X509Certificate leaf = present.get().certificates().getFirst();
-                own.addAll(CertificateNames.of(leaf).names());
-                name = leaf.getSubjectX500Principal().getName().isEmpty() ? name : leaf.getSubjectX500Principal();
+                own.addAll(CertificateNames.of(present.get()).names());
+                X500Principal old = present.get().getSubjectX500Principal();
+                boolean usable =
+                        !old.getName().isEmpty() && (allowed.isEmpty() || allowed.contains(CommonName.of(old)));
+                name = usable ? old : name;
             }
             own.remove("0:0:0:0:0:0:0:1"); // how Java reads ::1
             WantedCertificate sharing = byKey.get(keyFile);
@@ -208,10 +213,12 @@ final class CertificateSubjects {
                 files.addAll(sharing.files());
                 own.addAll(sharing.names());
             }
-            Optional<HostFile> predecessor = model(subject).tls().file(prefix + "cert-file");
-            KeyType keyType = predecessor.isPresent()
-                    ? KeyType.of(predecessor.get().certificates().getFirst())
-                    : KeyType.ECDSA;
+            KeyType keyType = model(subject)
+                    .tls()
+                    .file(prefix + "cert-file")
+                    .flatMap(HostFile::leaf)
+                    .map(KeyType::of)
+                    .orElse(KeyType.ECDSA);
             Optional<String> suites = option(subject, "cipher-suites");
             byKey.put(
                     keyFile,

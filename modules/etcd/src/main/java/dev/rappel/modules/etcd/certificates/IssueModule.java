@@ -101,16 +101,11 @@ public record IssueModule(MemberDiscovery discovery)
         Optional<X509Certificate> own = args.caCert().isEmpty() && Files.exists(args.caDirectory())
                 ? Optional.of(PemReader.read(args.caCertFile()).certificates().getFirst())
                 : Optional.empty();
-        Optional<X509Certificate> expired = own.filter(MemberTlsFiles::isExpired);
-        if (expired.isPresent() && !args.rotate()) {
-            return State.blocked(new HostProblem(
-                    "the CA in %s expired on %s"
-                            .formatted(
-                                    args.caDirectory(),
-                                    expired.get().getNotAfter().toInstant()),
-                    "to create a new one, add -e etcd_rotate_ca=true"));
+        Optional<HostProblem> unusable = own.flatMap(certificate -> whyUnusable(args, certificate));
+        if (unusable.isPresent() && !args.rotate()) {
+            return State.blocked(unusable.get());
         }
-        boolean exists = args.caCert().isPresent() || (own.isPresent() && expired.isEmpty());
+        boolean exists = args.caCert().isPresent() || (own.isPresent() && unusable.isEmpty());
         Optional<SigningCa> ca =
                 exists ? Optional.of(SigningCa.read(args.caCertFile(), args.caKeyFile())) : Optional.empty();
         CertificateSubjects subjects = CertificateSubjects.of(host, call, discovery);
@@ -121,9 +116,10 @@ public record IssueModule(MemberDiscovery discovery)
         }
         List<WantedCertificate> wanted = subjects.wanted();
         List<Act> acts = new ArrayList<>();
-        expired.map(old -> retiredDirectory(args, old))
+        own.filter(_ -> unusable.isPresent())
+                .map(old -> retiredDirectory(args, old))
                 .ifPresent(target ->
-                        acts.add(act(target, "the expired CA, moved here with its key", new RetireCa(target))));
+                        acts.add(act(target, "the previous CA's directory, moved here", new RetireCa(target))));
         acts.addAll(acts(args, ca, subjects.caFiles(), wanted));
         if (ca.isEmpty()) {
             return new State(acts, Optional.empty(), List.of());
@@ -144,6 +140,22 @@ public record IssueModule(MemberDiscovery discovery)
             warnings.add(unchanged.toString());
         }
         return new State(acts, Optional.empty(), warnings);
+    }
+
+    /** Returns why the CA that Rappel has created can sign nothing. */
+    private static Optional<HostProblem> whyUnusable(IssueArguments args, X509Certificate ca) {
+        String help = "to create a new CA, add -e etcd_rotate_ca=true";
+        if (MemberTlsFiles.isExpired(ca)) {
+            return Optional.of(new HostProblem(
+                    "the CA in %s expired on %s"
+                            .formatted(args.caDirectory(), ca.getNotAfter().toInstant()),
+                    help));
+        }
+        return Files.notExists(args.caKeyFile())
+                ? Optional.of(new HostProblem(
+                        "the CA's key %s does not exist".formatted(args.caKeyFile()),
+                        "restore it from a backup; or, " + help))
+                : Optional.empty();
     }
 
     private static Path retiredDirectory(IssueArguments args, X509Certificate ca) {

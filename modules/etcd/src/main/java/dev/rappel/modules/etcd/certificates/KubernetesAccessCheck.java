@@ -75,13 +75,13 @@ final class KubernetesAccessCheck {
     }
 
     private void checkServerNames() throws Failure {
-        CertificateNames before = CertificateNames.of(
-                current.file("cert-file").orElseThrow().certificates().getFirst());
+        Optional<CertificateNames> before =
+                current.file("cert-file").flatMap(HostFile::leaf).map(CertificateNames::of);
         CertificateNames after =
                 CertificateNames.of(member.certificates("cert-file").getFirst());
         for (String url : current.kubernetes().etcdServers()) {
             String host = Endpoint.Url.parse(url).host();
-            if (before.has(host) && !after.has(host)) {
+            if (before.filter(names -> names.has(host)).isPresent() && !after.has(host)) {
                 add(
                         "the API server would be cut off: "
                                 + member.newFiles("cert-file").orElseThrow().name() + " is not valid for " + host,

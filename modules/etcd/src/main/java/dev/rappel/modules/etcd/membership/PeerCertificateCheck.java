@@ -60,7 +60,10 @@ record PeerCertificateCheck(HostAccess host, PemReader certificate, PemReader ke
                 String why = refusal.get().why();
                 throw switch (refusal.get().who()) {
                     case THIS_ONE ->
-                        refused("rejected by %s: %s".formatted(other.name(), why), RENEW + String.join(", ", peerUrls));
+                        refused(
+                                "rejected by %s: %s".formatted(other.name(), why),
+                                RENEW + String.join(", ", peerUrls)
+                                        + "; if they set peer-cert-allowed-cn, it must have that common name, which etcd-issue-certificates.yml gives it");
                     case THE_OTHER ->
                         refused(
                                 "the new member could not verify %s with its peer-trusted-ca-file: %s"
