@@ -20,12 +20,20 @@ public final class CaWarnings {
      */
     public static Optional<String> ofTrustedRoot(
             Path file, List<X509Certificate> trusted, List<X509Certificate> chain) {
-        return ofIssuers(
-                file,
-                trusted,
-                CaConstraints.issuers(
-                        chain.getFirst(),
-                        Stream.concat(trusted.stream(), chain.stream()).toList()));
+        List<X509Certificate> issuers = CaConstraints.issuers(
+                chain.getFirst(),
+                Stream.concat(trusted.stream(), chain.stream()).toList());
+        return ofIssuers(file, trusted, issuers)
+                .or(() -> issuers.stream().findFirst().flatMap(CaWarnings::ofSigningRoot));
+    }
+
+    /** A root that may have subordinate CAs is probably not etcd's alone. */
+    private static Optional<String> ofSigningRoot(X509Certificate ca) {
+        return CaConstraints.isRoot(ca) && ca.getBasicConstraints() != 0
+                ? Optional.of(
+                        "etcd trusts every certificate under the root %s; if other services use that CA, give etcd one of its own"
+                                .formatted(name(ca)))
+                : Optional.empty();
     }
 
     private static Optional<String> ofIssuers(Path file, List<X509Certificate> trusted, List<X509Certificate> issuers) {
@@ -50,11 +58,7 @@ public final class CaWarnings {
                                 .stream())
                 .toList();
         ofIssuers(file, trusted, path).ifPresent(warnings::add);
-        if (CaConstraints.isRoot(ca.certificate()) && ca.certificate().getBasicConstraints() != 0) {
-            warnings.add(
-                    "etcd trusts every certificate under the root %s; if other services use that CA, give etcd one of its own"
-                            .formatted(ca));
-        }
+        ofSigningRoot(ca.certificate()).ifPresent(warnings::add);
         if (!CaConstraints.isRoot(path.getLast()) || !trusted.contains(path.getLast())) {
             warnings.add(
                     "%s has no root, so clients on Python before 3.13, such as Patroni, reject the members; add the root to those clients' CA file"

@@ -69,7 +69,7 @@ public record TlsPlanModule(MemberDiscovery discovery)
     /**
      * @param offers whether the first roll has anything left to do on this host
      * @param closes whether the last roll has
-     * @param clients what clients lose, if plain HTTP is about to be closed
+     * @param notice what clients lose if plain HTTP is about to be closed, or a warning about a new CA
      */
     record State(
             TlsSteps steps,
@@ -77,7 +77,7 @@ public record TlsPlanModule(MemberDiscovery discovery)
             boolean afterRepair,
             boolean closes,
             String endpoints,
-            Optional<String> clients) {}
+            Optional<String> notice) {}
 
     public static final ModuleSpec<Arguments> SPEC = ModuleSpec.of("etcd.tls_plan", Arguments.class, """
                     Returns the files and options that give the host's member TLS, in three rolls. It checks the certificates \
@@ -199,7 +199,9 @@ public record TlsPlanModule(MemberDiscovery discovery)
                 afterRepair,
                 isClosing,
                 endpoints,
-                isClosing ? Optional.of(ClosingNotice.of(member)) : Optional.empty());
+                isClosing
+                        ? Optional.of(ClosingNotice.of(member))
+                        : steps.caWarning(member).map("warning: "::concat));
     }
 
     private static String endpointsToMoveTo(List<MemberUrls> members) throws Failure {
@@ -215,7 +217,7 @@ public record TlsPlanModule(MemberDiscovery discovery)
 
     @Override
     public Optional<Message> message(State state, ModuleCall<Arguments> call) {
-        return state.clients().map(text -> new Message(new Value.Text(text), 0));
+        return state.notice().map(text -> new Message(new Value.Text(text), 0));
     }
 
     @Override

@@ -3,6 +3,7 @@ package dev.rappel.modules.etcd.urls;
 import dev.rappel.engine.platform.PemReader;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.text.LocalPaths;
+import dev.rappel.modules.etcd.certificates.CaWarnings;
 import dev.rappel.modules.etcd.certificates.LocalCertificateDirectory;
 import dev.rappel.modules.etcd.certificates.MemberCertificate;
 import dev.rappel.modules.etcd.rpc.Endpoint;
@@ -150,6 +151,21 @@ record TlsSteps(
     List<X509Certificate> cas(MemberUrls member, String option) throws Failure, InterruptedException {
         Optional<PemReader> file = pem(member, option);
         return file.isEmpty() ? List.of() : file.get().certificates();
+    }
+
+    /** Warns if the CA that these steps install for the peers makes etcd trust too much. */
+    Optional<String> caWarning(MemberUrls member) throws Failure, InterruptedException {
+        String local = files.get(offer.getOrDefault("peer-trusted-ca-file", ""));
+        if (local == null) {
+            return Optional.empty();
+        }
+        Optional<PemReader> certificate = pem(member, "peer-cert-file");
+        return certificate.isEmpty()
+                ? Optional.empty()
+                : CaWarnings.ofTrustedRoot(
+                        LocalPaths.of(local),
+                        cas(member, "peer-trusted-ca-file"),
+                        certificate.get().certificates());
     }
 
     boolean encrypts() {

@@ -72,6 +72,16 @@ final class SigningCaTest {
     }
 
     @Test
+    void warns_of_a_root_that_has_signed_a_members_certificate_itself() throws Exception {
+        TestCa root = new TestCa("root");
+        assertThat(CaWarnings.ofTrustedRoot(
+                        Path.of("ca.pem"),
+                        new PemReader("", root.certificate()).certificates(),
+                        new PemReader("", root.issue("a", Duration.ofDays(1)).certificate()).certificates()))
+                .hasValueSatisfying(warning -> assertThat(warning).contains("under the root CN=root"));
+    }
+
+    @Test
     void the_key_type_changes_only_if_no_cipher_suite_takes_it() {
         String rsa = "TLS_ECDHE_RSA_WITH_AES_128_GCM_SHA256";
         assertThat(KeyType.ECDSA.suitedTo(Optional.of(rsa))).isEqualTo(KeyType.RSA);
