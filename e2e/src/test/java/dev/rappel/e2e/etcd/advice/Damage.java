@@ -43,6 +43,7 @@ record Damage(String name, List<String> scripts, List<Integer> extents, Set<Trai
             of("suspended", "systemctl kill -s STOP etcd"),
             of("stopped-and-limited", "halt").with(Trait.LIMITED),
             of("unmounted", "halt; unmount_data"),
+            of("mount-unit-inactive", "halt; unmount_data_unit"),
             // What the start checks find.
             of("force-new-cluster", "halt; set_option FORCE_NEW_CLUSTER true")
                     .needs("FORCE_NEW_CLUSTER.*remove", ENVIRONMENT),

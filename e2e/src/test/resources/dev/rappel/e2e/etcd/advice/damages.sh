@@ -52,6 +52,15 @@ unmount_data() {
   echo "/srv/disk $data none bind,noauto" >> /etc/fstab
 }
 
+# The disk is where no search for a WAL looks.
+unmount_data_unit() {
+  rm -rf /var/spool/disk
+  mv $data /var/spool/disk
+  mkdir $data
+  printf '[Mount]\nWhat=/var/spool/disk\nWhere=%s\nType=none\nOptions=bind\n' $data > /etc/systemd/system/var-lib-etcd.mount
+  systemctl daemon-reload
+}
+
 reject_peers() {
   nft 'add table inet damage; add chain inet damage input { type filter hook input priority 0; }'
   nft 'add rule inet damage input tcp dport 2380 tcp flags == syn drop'
@@ -73,5 +82,5 @@ clean_up() {
   systemctl start ssh
   [ ! -e /srv/etcd.service ] || mv /srv/etcd.service /etc/systemd/system/
   systemctl enable -q etcd
-  rm -rf $data.* /usr/local/bin/find
+  rm -rf /etc/systemd/system/var-lib-etcd.mount $data.* /usr/local/bin/find
 }

@@ -2,6 +2,7 @@ package dev.rappel.modules.etcd.diagnosis;
 
 import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.text.Failure;
+import dev.rappel.engine.text.syntax.ShellWords;
 import dev.rappel.modules.KeywordLines;
 import dev.rappel.modules.SafetyQuery;
 import dev.rappel.modules.ScriptFactory;
@@ -17,6 +18,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * What a member would start with.
@@ -24,7 +26,7 @@ import java.util.stream.Collectors;
  * @param directory its data directory on the host; empty if that is unknown
  * @param revision that of its database; 0 if there is none that can be read
  * @param members the IDs in that database's member list
- * @param unmounted the file systems in fstab that should hold the data
+ * @param unmounted the file systems that should hold the data
  * @param elsewhere the host's other directories with a WAL, if the member's own data is incomplete
  */
 public record DataEvidence(
@@ -33,13 +35,24 @@ public record DataEvidence(
         long revision,
         Set<Long> members,
         Optional<MinorVersion> version,
-        List<String> unmounted,
+        List<Mount> unmounted,
         List<String> elsewhere,
         boolean searchUnfinished) {
     static final DataEvidence UNKNOWN =
             new DataEvidence(State.UNKNOWN, "", 0, Set.of(), Optional.empty(), List.of(), List.of(), false);
 
     private static final String SCRIPT = ScriptFactory.text(DataEvidence.class, "find-data.sh");
+
+    /** @param name a mount point in fstab, or a mount unit */
+    record Mount(String name, String command) {
+        static Mount inFstab(String target) {
+            return new Mount(target, "mount " + ShellWords.quote(target));
+        }
+
+        static Mount ofUnit(String unit) {
+            return new Mount(unit, "systemctl start " + ShellWords.quote(unit));
+        }
+    }
 
     enum State {
         PRESENT,
@@ -88,7 +101,11 @@ public record DataEvidence(
                         .map(ListedMember::id)
                         .collect(Collectors.toSet()),
                 database.flatMap(stored -> stored.getValue().version()),
-                lines.all("unmounted").stream().distinct().toList(),
+                Stream.concat(
+                                lines.all("unmounted").stream().map(Mount::inFstab),
+                                lines.all("inactive").stream().map(Mount::ofUnit))
+                        .distinct()
+                        .toList(),
                 lines.all("elsewhere"),
                 lines.first("unfinished").isPresent());
     }

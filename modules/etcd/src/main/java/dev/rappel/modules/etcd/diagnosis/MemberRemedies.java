@@ -7,7 +7,6 @@ import static dev.rappel.modules.etcd.diagnosis.Actions.run;
 import static dev.rappel.modules.etcd.diagnosis.ClusterEvidence.names;
 
 import dev.rappel.engine.module.Remedy;
-import dev.rappel.engine.text.syntax.ShellWords;
 import dev.rappel.modules.etcd.cluster.ExitExplainer;
 import dev.rappel.modules.etcd.cluster.MemberReason;
 import dev.rappel.modules.etcd.host.peer.PeerUrlCheck;
@@ -65,9 +64,8 @@ record MemberRemedies(ClusterEvidence evidence, DataRemedies data) {
         List<Obstacle> obstacles = new ArrayList<>();
         if (stored.state() == DataEvidence.State.MISSING) {
             stored.unmounted()
-                    .forEach(target -> obstacles.add(new Obstacle(
-                            target + " is not mounted",
-                            new Remedy.OnHost(host.host(), "mount " + ShellWords.quote(target)))));
+                    .forEach(mount -> obstacles.add(new Obstacle(
+                            mount.name() + " is not mounted", new Remedy.OnHost(host.host(), mount.command()))));
             if (stored.unmounted().isEmpty() && stored.elsewhere().isEmpty()) {
                 obstacles.add(new Obstacle(
                         "its data is not in " + stored.directory()

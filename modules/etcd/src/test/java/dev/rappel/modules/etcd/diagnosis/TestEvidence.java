@@ -157,7 +157,7 @@ final class TestEvidence {
                 present ? REVISION : 0,
                 members.stream().filter(_ -> present).map(ListedMember::id).collect(Collectors.toSet()),
                 Optional.empty(),
-                host == Host.UNMOUNTED ? List.of("/data") : List.of(),
+                host == Host.UNMOUNTED ? List.of(DataEvidence.Mount.inFstab("/data")) : List.of(),
                 host == Host.MOVED ? List.of("/old") : List.of(),
                 host == Host.NOT_SEARCHED);
     }
