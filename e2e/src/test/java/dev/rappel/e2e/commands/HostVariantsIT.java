@@ -149,6 +149,27 @@ final class HostVariantsIT {
     }
 
     @Test
+    void accounts_are_found_without_getent() throws Exception {
+        exec("mv /usr/bin/getent /srv/getent; tar -cf /srv/plain.tar -C /etc hostname; mkdir /srv/plain");
+        try {
+            String key = Files.readString(site.knownHosts())
+                    .lines()
+                    .findFirst()
+                    .orElseThrow()
+                    .split(" ", 2)[1];
+            run(
+                    0,
+                    "copy: {content: a, dest: /srv/plain/copied, owner: root, group: adm}",
+                    "unarchive: {src: /srv/plain.tar, dest: /srv/plain, remote_src: true, group: adm}",
+                    "authorized_key: {user: ops, key: '%s'}".formatted(key));
+            assertThat(exec("stat -c %G /srv/plain/*").lines()).containsExactly("adm", "adm");
+            assertThat(exec("cat ~ops/.ssh/authorized_keys")).contains(key);
+        } finally {
+            exec("mv /srv/getent /usr/bin/getent");
+        }
+    }
+
+    @Test
     void the_plan_shows_the_ownership_of_unpacked_files_links_and_homes() throws Exception {
         exec("cd /tmp && touch unpacked && tar --owner=daemon:77 --group=adm:77 -cf /tmp/a.tar unpacked");
 

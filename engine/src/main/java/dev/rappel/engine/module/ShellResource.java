@@ -18,6 +18,9 @@ public final class ShellResource {
     /** The functions {@code flush PATH…} and {@code replace_files NEW TARGET…}, for scripts that are not resources. */
     public static final String DURABLE = library("durable.sh");
 
+    /** A substitute for {@code getent} on a host without it, for scripts that are not resources. */
+    public static final String GETENT = library("getent.sh");
+
     /** The functions that decide whether a process or a command has ended. */
     public static final String PROCESS_EVIDENCE = compact(ShellResource.class, "process-evidence.sh");
 

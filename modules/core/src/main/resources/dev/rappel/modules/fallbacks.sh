@@ -13,14 +13,8 @@ else
     echo "getent is not installed, and $1 is not in /etc/hosts" >&2
     return 127
   }
-  # Supports only "passwd KEY" and "group KEY".
-  getent() (
-    while IFS=: read -r name password number rest; do
-      case $2 in "$name" | "$number") printf '%s\n' "$name:$password:$number:$rest" && exit ;; esac
-    done <"/etc/$1"
-    exit 2
-  )
 fi
+# include: getent.sh
 
 # Supports only "--reuid=UID --regid=GID --groups=LIST COMMAND…".
 command -v setpriv >/dev/null || setpriv() (

@@ -1,5 +1,6 @@
 # shellcheck shell=sh
 # Locates the authorized keys of the user $1; $2 is the file, or nothing for the default.
+# include: getent.sh
 entry=$(getent passwd "$1") || exit 0
 IFS=: read -r _ _ uid gid _ home _ <<END
 $entry

@@ -45,7 +45,7 @@ final class ArchiveScripts {
      * link, also prints the target's type, the target and the name. Uses stat where possible, because find is slow
      * with many arguments.
      */
-    static final String INSPECT = """
+    static final String INSPECT = ShellResource.GETENT + """
         name_of() { entry=$(getent "$1" -- "$2" || getent "$1" "$3" || echo "$3"); echo "${entry%%:*}"; }
         echo "creator $(name_of passwd "$(id -u)" "$(id -u)"):$(name_of group "$(id -g)" "$(id -g)")"
         [ "$(id -u)" != 0 ] || echo "restored $(printf '%s' "$4" | while IFS=: read -r user uid group gid; do

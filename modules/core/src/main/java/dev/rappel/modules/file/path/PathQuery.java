@@ -3,6 +3,7 @@ package dev.rappel.modules.file.path;
 import dev.rappel.engine.host.HostFileDigest;
 import dev.rappel.engine.module.Script;
 import dev.rappel.engine.module.ScriptResult;
+import dev.rappel.engine.module.ShellResource;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.value.Value;
 import java.nio.ByteBuffer;
@@ -50,7 +51,7 @@ public record PathQuery(
      * script starts few processes, because each costs 1 to 2 ms per host and task, and prints its output in one
      * write, because each write is a separate packet.
      */
-    private static final String TEXT = HostFileDigest.SCRIPT + """
+    private static final String TEXT = HostFileDigest.SCRIPT + ShellResource.GETENT + """
         # What stands at a path
         p=$1 follow=$2 want=$3 limit=$4 owner=$5 group=$6 mode=$7 deep=$8 most=$9 large=${10}
         h= said=

@@ -1,6 +1,7 @@
 # shellcheck shell=sh
 # Precedes ArchiveScripts.INSPECT and takes its parameters. Prints the user's ID, the mode and owner of the
 # destination, and the IDs that tar gives each of the archive's owners on this host.
+# include: getent.sh
 id_of() {
   entry=$(getent "$1" -- "$2") || entry=::$3
   entry=${entry#*:*:}

@@ -2,6 +2,7 @@
 # Expands $NAME, ${NAME} and a leading ~ in each parameter, as Python does: unknown names stay as they are. Prints two
 # NUL-terminated fields per path, in base64: the expanded text, and the absolute path without `..`.
 # Names are prefixed so that none of the task's is overwritten.
+# include: getent.sh
 for rappel_rest; do
   rappel_path=
   while case $rappel_rest in *\$*) ;; *) false ;; esac do

@@ -3,6 +3,7 @@ package dev.rappel.modules.etcd.capture;
 import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.module.ScriptResult;
 import dev.rappel.engine.text.Failure;
+import dev.rappel.modules.SafetyQuery;
 import dev.rappel.modules.ScriptFactory;
 import dev.rappel.modules.etcd.cluster.MemberAccessByHost;
 import dev.rappel.modules.etcd.config.MemberConfig;
@@ -28,7 +29,8 @@ import java.util.stream.Stream;
 
 /** Inspects the member on one host. */
 record MemberInspection(HostAccess host, MemberAccessByHost connections, Member member) {
-    private static final String RUNTIME = ScriptFactory.text(MemberInspection.class, "runtime.sh");
+    private static final String RUNTIME =
+            SafetyQuery.withFunctions(ScriptFactory.text(MemberInspection.class, "runtime.sh"));
     private static final String PATHS = ScriptFactory.text(MemberInspection.class, "paths.sh");
 
     private static final long MAX_CRL_BYTES = 64 << 20;

@@ -14,5 +14,6 @@ done < "/proc/$pid/status" || exit
 user=$(getent passwd "$uid" | cut -d : -f 1) group=$(getent group "$gid" | cut -d : -f 1)
 echo "account ${user:-$uid} $uid ${group:-$gid} $gid"
 for name in "$@"; do
-  getent ahosts -- "$name" | while read -r address _; do echo "address $name $address"; done
+  found=$(resolve_name "$name") || exit
+  printf '%s\n' "$found" | while read -r address _; do [ -z "$address" ] || echo "address $name $address"; done
 done
