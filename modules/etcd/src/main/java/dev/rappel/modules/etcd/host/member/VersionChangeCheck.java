@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** Preflight checks on one host for a change of the etcd version. */
@@ -192,12 +193,15 @@ public final class VersionChangeCheck {
     }
 
     private static void checkBinarySpace(Member member, VersionNumber release, List<HostProblem> found) {
-        if (member.installed().equals(Optional.of(release))) {
+        Predicate<VersionNumber> isTarget = version -> release.parts().size() < 3
+                ? MinorVersion.of(version).equals(MinorVersion.of(release))
+                : version.equals(release);
+        if (member.installed().filter(isTarget).isPresent()) {
             return;
         }
         boolean uploads = member.installation().staged().entrySet().stream()
                 .noneMatch(staged -> staged.getValue().containsKey("etcd")
-                        && VersionNumber.parse(staged.getKey()).equals(Optional.of(release)));
+                        && VersionNumber.parse(staged.getKey()).filter(isTarget).isPresent());
         Optional<String> installDirectory = member.hostInstallation().flatMap(Installation.Binaries::installDirectory);
         long needed = uploads ? BINARY_BYTES : INSTALL_BYTES;
         directories(member).map(Directories::freeBytes).orElse(Map.of()).forEach((directory, bytes) -> {

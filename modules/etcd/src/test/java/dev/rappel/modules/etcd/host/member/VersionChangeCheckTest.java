@@ -10,6 +10,10 @@ import org.junit.jupiter.api.Test;
 
 final class VersionChangeCheckTest {
     private static List<String> spaceHelp(String installed, String staged, int freeMib) {
+        return spaceHelp("3.6.14", installed, staged, freeMib);
+    }
+
+    private static List<String> spaceHelp(String release, String installed, String staged, int freeMib) {
         Member member = TestMember.of(
                 TestMember.unit("[Service]\nExecStart=/usr/bin/etcd\n"),
                 "binary etcd 00 " + installed + " - /usr/bin/etcd",
@@ -19,7 +23,7 @@ final class VersionChangeCheckTest {
                         member,
                         new MinorVersion(3, 7),
                         new MinorVersion(3, 6),
-                        VersionNumber.parse("3.6.14").orElseThrow(),
+                        VersionNumber.parse(release).orElseThrow(),
                         1)
                 .stream()
                 .map(HostProblem::help)
@@ -38,5 +42,11 @@ final class VersionChangeCheckTest {
     void another_patch_release_saves_no_space() {
         assertThat(spaceHelp("3.7.1", "3.6.10", 150)).containsExactly("free 250 MiB");
         assertThat(spaceHelp("3.6.10", "3.6.10", 150)).containsExactly("free 250 MiB");
+    }
+
+    @Test
+    void any_patch_release_counts_if_only_the_minor_version_is_known() {
+        assertThat(spaceHelp("3.6", "3.6.14", "3.6.14", 50)).isEmpty();
+        assertThat(spaceHelp("3.6", "3.7.1", "3.7.1", 150)).containsExactly("free 250 MiB");
     }
 }
