@@ -247,6 +247,7 @@ final class SshLoginsIT {
         Person person = site.person(factsWith());
         person.sees("Enter passphrase").types("correct horse\r");
         assertThat(person.sees("Password:").screen()).containsOnlyOnce("Password:");
+        assertThat(logged("Connection from")).as("no host waits at its prompt").isEqualTo(1);
         person.types("123456\r");
         person.awaits(() -> person.screen().matches("(?s).*Password:.*Password:.*"))
                 .types("123456\r");
@@ -456,8 +457,8 @@ final class SshLoginsIT {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"INT", "HUP"})
-    void a_signal_from_the_terminal_leaves_the_connection_through_a_jump_host(String signal) throws Exception {
+    @ValueSource(strings = {"INT", "HUP", "TERM"})
+    void a_signal_to_the_process_group_leaves_the_connection_through_a_jump_host(String signal) throws Exception {
         sshd(SILENT, "");
         configure("IdentityFile plain", "Host target", "ProxyJump jump");
         inventory("target rappel_ssh_transport=ssh");
@@ -545,5 +546,62 @@ final class SshLoginsIT {
         } finally {
             shell("ssh -F config -O exit jump");
         }
+    }
+
+    @Test
+    void a_first_factor_that_asks_nothing_works_without_a_terminal() throws Exception {
+        sshd(SILENT, "-o KbdInteractiveAuthentication=yes -o AuthenticationMethods=keyboard-interactive,publickey");
+        configure("IdentityFile plain");
+        output(ssh(), true);
+        output(facts(), true);
+    }
+
+    @Test
+    void ansible_timeout_allows_a_slow_push_message() throws Exception {
+        sshd("pam_exec.so quiet /bin/sleep 6", TWO_FACTORS);
+        configure("IdentityFile plain", "ServerAliveInterval 1", "ServerAliveCountMax 3");
+        inventory("target rappel_ssh_transport=ssh");
+        assertThat(output(facts(), false)).contains("did not complete", "ansible_timeout");
+        output(facts("-e", "ansible_timeout=90"), true);
+    }
+
+    @Test
+    void a_wrong_passphrase_is_not_repeated_after_another_key_has_worked() throws Exception {
+        sshd(SILENT, "");
+        configure("IdentityFile locked", "IdentityFile rsa", "Host second", "IdentityFile 1");
+        inventory("target rappel_ssh_transport=ssh", "second rappel_ssh_transport=ssh");
+        shell("printf '#!/bin/sh\\necho wrong | tee -a asked\\n' >mistype; chmod +x mistype");
+        output(facts().with("SSH_ASKPASS", directory + "/mistype").with("SSH_ASKPASS_REQUIRE", "force"), true);
+        assertThat(shell("cat asked").lines()).hasSize(2);
+    }
+
+    @Test
+    void ssh_sends_a_wrong_password_to_one_of_several_hosts() throws Exception {
+        sshd(CODE, "-o PasswordAuthentication=yes");
+        configure("Host second", "IdentityFile 1", "Host third", "IdentityFile 2");
+        inventory("target", "second", "third");
+        output(facts("-e", "ansible_password=wrong", "-e", "rappel_ssh_transport=ssh"), false);
+        assertThat(answers()).containsExactly("[wrong]");
+    }
+
+    @Test
+    void a_key_that_is_denied_for_a_while_starts_no_password_check() throws Exception {
+        site.on("host1", "cp ~ops/.ssh/authorized_keys /run/keys; chmod 644 /run/keys");
+        sshd(CODE, "-o PasswordAuthentication=yes -o KbdInteractiveAuthentication=yes -o AuthorizedKeysFile=/run/keys");
+        configure("IdentityFile plain");
+        inventory("target rappel_ssh_transport=ssh");
+        site.write("boot.yml", """
+    - hosts: all
+      gather_facts: false
+      become: true
+      tasks:
+        - ansible.builtin.shell: mv /run/keys /run/later; systemd-run sh -c 'sleep 10; mv /run/later /run/keys'
+        - ansible.builtin.meta: reset_connection
+        - ansible.builtin.command: id
+    """);
+        output(site.rappel("run", "--ansible", "boot.yml", "-i", "hosts.ini", "-y"), true);
+        assertThat(logged("Failed publickey")).isGreaterThan(2);
+        assertThat(logged("method keyboard-interactive") + logged("method password"))
+                .isZero();
     }
 }

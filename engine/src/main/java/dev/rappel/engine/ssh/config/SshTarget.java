@@ -44,7 +44,7 @@ public record SshTarget(
      */
     public record Local(Path directory, boolean exclusive) {}
 
-    static final Duration SIGN_ON_TIMEOUT = Duration.ofSeconds(60);
+    public static final Duration SIGN_ON_TIMEOUT = Duration.ofSeconds(60);
 
     public SshTarget {
         arguments = List.copyOf(arguments);

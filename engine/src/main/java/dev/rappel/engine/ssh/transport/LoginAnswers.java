@@ -13,6 +13,9 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -23,7 +26,12 @@ final class LoginAnswers {
     /** ssh's questions about a key on this machine. Their answers reach no host, and serve for all of them. */
     private static final Pattern ABOUT_KEY = Pattern.compile("Enter (passphrase|PIN) for .*");
 
+    /** How long the other hosts wait for the first, which may be down. */
+    private static final Duration HEAD_START = Duration.ofSeconds(5);
+
     private final LoginConsole console;
+    private final AtomicBoolean begun = new AtomicBoolean();
+    private final CountDownLatch firstLogin = new CountDownLatch(1);
 
     /** Held from a login's first question to its end, so that an answer is judged before the next is sent. Guards the rest. */
     private final ReentrantLock turn = new ReentrantLock(true);
@@ -45,10 +53,16 @@ final class LoginAnswers {
 
     /** @param alone whether the login must not overlap with others, as it may need a push message to be confirmed */
     Dialogue begin(Hop hop, boolean alone) throws InterruptedException {
-        Dialogue dialogue = new Dialogue(hop);
-        // A login that waited for its turn at the prompt would run into sshd's LoginGraceTime.
-        if (alone || needsOperator) {
-            dialogue.takeTurn();
+        // A login that waited for its turn at the prompt would run into sshd's LoginGraceTime. So the first host
+        // shows whether there are prompts.
+        boolean first = !hop.isJump() && !begun.getAndSet(true);
+        if (!first && !hop.isJump() && !firstLogin.await(HEAD_START.toMillis(), TimeUnit.MILLISECONDS)) {
+            firstLogin.countDown();
+        }
+        Dialogue dialogue = new Dialogue(hop, first);
+        dialogue.takeTurn();
+        if (!alone && !needsOperator) {
+            turn.unlock();
         }
         return dialogue;
     }
@@ -85,12 +99,14 @@ final class LoginAnswers {
     /** The questions of one login. */
     final class Dialogue implements AutoCloseable {
         private final Hop hop;
+        private final boolean first;
         private final Map<String, String> unconfirmed = new HashMap<>();
         private boolean sentPassword;
         private boolean typed;
 
-        private Dialogue(Hop hop) {
+        private Dialogue(Hop hop, boolean first) {
             this.hop = hop;
+            this.first = first;
         }
 
         private void takeTurn() throws InterruptedException {
@@ -158,7 +174,7 @@ final class LoginAnswers {
                 throw hop.explainer()
                         .failure(SshReason.LOGIN_DENIED)
                         .why(
-                                "the password was not sent: another host has rejected it, and more failures could lock the account")
+                                "the password was not sent: a login with it has failed on another host, and more failures could lock the account")
                         .help("correct the password, or exclude that host with -l");
             }
             String password =
@@ -183,6 +199,12 @@ final class LoginAnswers {
             return typed;
         }
 
+        /** Another key may yet be accepted, and a wrong PIN that is repeated for each host blocks a smart card. */
+        void forgetKeyAnswers() {
+            unconfirmed.keySet().forEach(keyAnswers::remove);
+            unconfirmed.clear();
+        }
+
         /** Records the host's verdict on the answers. */
         void judged(boolean accepted) {
             if (accepted) {
@@ -197,6 +219,9 @@ final class LoginAnswers {
         public void close() {
             if (turn.isHeldByCurrentThread()) {
                 turn.unlock();
+            }
+            if (first) {
+                firstLogin.countDown();
             }
         }
     }

@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /** Follows one process of the installed ssh until it has logged in. */
 final class OpenSshAttempt {
@@ -50,6 +51,11 @@ final class OpenSshAttempt {
         return (dialogue.wasTyped() || log.isInteractive()) && !log.has(Finding.NO_LOGINS);
     }
 
+    /** Whether the login has needed a password or another factor. */
+    boolean wasInteractive() {
+        return dialogue.wasTyped() || log.wasInteractive();
+    }
+
     private void awaitLogin(OpenSshMaster master, Duration limit) throws Failure, IOException, InterruptedException {
         while (true) {
             switch (master.next(end)) {
@@ -79,6 +85,10 @@ final class OpenSshAttempt {
         }
         boolean wasGreeted = log.has(Finding.GREETED);
         Optional<Finding> finding = log.add(line);
+        if (finding.filter(Set.of(Finding.NO_PASSPHRASE, Finding.KEY_UNUSABLE)::contains)
+                .isPresent()) {
+            dialogue.forgetKeyAnswers();
+        }
         Optional<Failure> objection = failures.hostKeyObjection();
         if (objection.isPresent()) {
             throw objection.get();

@@ -30,6 +30,7 @@ final class OpenSshClient {
     private final LoginAnswers answers;
     private final Map<Object, Rejection> rejections = new ConcurrentHashMap<>();
     private final Set<Object> admitted = ConcurrentHashMap.newKeySet();
+    private final Set<Object> admittedByKey = ConcurrentHashMap.newKeySet();
 
     OpenSshClient(SshConfigQuery configuration, LoginConsole console) {
         this.configuration = configuration;
@@ -47,7 +48,12 @@ final class OpenSshClient {
         return answers.canAsk(hop);
     }
 
-    SshConnection logIn(Hop hop, Questions questions, Duration limit) throws Failure, InterruptedException {
+    SshConnection logIn(Hop hop, Questions wanted, Duration limit) throws Failure, InterruptedException {
+        // A host that is booting may deny the key for a while. ssh must not go on to a password check each time.
+        Questions questions =
+                admittedByKey.contains(hop.account()) && hop.target().password().isEmpty()
+                        ? Questions.FORBIDDEN
+                        : wanted;
         List<String> options = OpenSshOptions.of(hop, configuration, jump(hop), questions);
         try (LoginAnswers.Dialogue dialogue = answers.begin(hop, questions == Questions.EXPECTED);
                 SignOnOutput output = new SignOnOutput(hop.target().name(), console)) {
@@ -60,10 +66,14 @@ final class OpenSshClient {
                 SshConnection connection = attempt.run(options, limit);
                 dialogue.judged(true);
                 admitted.add(hop.account());
+                if (!attempt.wasInteractive()) {
+                    admittedByKey.add(hop.account());
+                }
                 rejections.remove(hop.account());
                 return connection;
             } catch (Failure e) {
-                if (e.is(SshReason.LOGIN_DENIED)) {
+                // PAM may ask for a code before it judges the password.
+                if (e.is(SshReason.LOGIN_DENIED) || e.is(SshReason.PASSWORD_REQUIRED)) {
                     dialogue.judged(false);
                 }
                 // A denied key locks no account, and a host that is booting may accept it later.

@@ -79,6 +79,8 @@ record OpenSshFailures(ConnectFailureExplainer explainer, OpenSshLog log, SignOn
                     .help("allow a common algorithm in your ssh configuration or the host's sshd_config");
         } else if (log.has(Finding.REJECTED_KEY)) {
             return rejectedKey();
+        } else if (log.has(Finding.SILENT)) {
+            return explainer.slowLogin(OpenSshOptions.silenceLimit(explainer.settings()));
         }
         return log.has(Finding.DENIED) ? denied() : explainer.connectionLost(lastLine());
     }

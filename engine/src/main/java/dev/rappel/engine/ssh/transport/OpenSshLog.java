@@ -29,12 +29,14 @@ final class OpenSshLog {
         METHOD("debug1: Next authentication method: (.*)"),
         KEY_FILE("debug1: (?:Trying private key: |Server accepts key: )(.*?)(?: \\S+ SHA256:.*)?"),
         NO_PASSPHRASE("debug2: (?:no|bad) passphrase given.*"),
+        KEY_UNUSABLE("(?:PKCS#11 login failed|C_Login failed|sign_and_send_pubkey: signing failed).*"),
         PARTIAL_SUCCESS("Authenticated (?:using \\S+ )?with partial success\\."),
         CONTINUED("debug1: Authentications that can continue: (.*)"),
         CHALLENGED("debug2: input_userauth_info_req.*"),
         NO_LOGINS(".*(System is (?:booting up|going down)).*"),
         DENIED(".*(?:Permission denied \\([a-z,-]*\\)\\.|Too many authentication failures.*)"),
         READY("debug1: Entering interactive session\\."),
+        SILENT("Connection to .* timed out"),
         UNRESOLVED("ssh: Could not resolve hostname .*"),
         REFUSED("ssh: connect to host .*: Connection refused"),
         NO_ROUTE("ssh: connect to host .*: (.*)"),
@@ -56,6 +58,7 @@ final class OpenSshLog {
     private boolean certificateNamesNoHost;
     private boolean factorRejected;
     private boolean awaitsVerdict;
+    private boolean wasInteractive;
 
     static boolean isForOperator(String line) {
         return !VERBOSE.matcher(line).lookingAt();
@@ -81,7 +84,10 @@ final class OpenSshLog {
             case TRUSTED_CERTIFICATE -> certificateNamesNoHost |= !has(Finding.PRINCIPAL);
             case NO_PASSPHRASE -> found.put(finding, detail(Finding.KEY_FILE));
             case CHALLENGED -> awaitsVerdict = true;
-            case METHOD -> awaitsVerdict = detail(Finding.METHOD).equals("password");
+            case METHOD -> {
+                awaitsVerdict = detail(Finding.METHOD).equals("password");
+                wasInteractive |= isInteractive();
+            }
             case PARTIAL_SUCCESS, READY -> awaitsVerdict = false;
             case CONTINUED, DENIED -> factorRejected |= awaitsVerdict;
             default -> {}
@@ -104,6 +110,11 @@ final class OpenSshLog {
     /** Whether the current method is one in which the host asks, or waits for the operator. */
     boolean isInteractive() {
         return Set.of("password", "keyboard-interactive").contains(detail(Finding.METHOD));
+    }
+
+    /** Whether any method so far has been interactive. */
+    boolean wasInteractive() {
+        return wasInteractive;
     }
 
     /** Whether the host has rejected a password or another factor. */

@@ -2,8 +2,10 @@ package dev.rappel.engine.ssh.transport;
 
 import dev.rappel.engine.ssh.config.SshConfigQuery;
 import dev.rappel.engine.ssh.config.SshSettings;
+import dev.rappel.engine.ssh.config.SshTarget;
 import dev.rappel.engine.ssh.keys.SshAlgorithms;
 import dev.rappel.engine.text.Failure;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.Iterator;
@@ -67,7 +69,7 @@ final class OpenSshOptions {
                 // Rappel has its own deadline, which stands still while the operator answers.
                 "ConnectTimeout=86400",
                 "ServerAliveInterval=" + configured.aliveInterval().toSeconds(),
-                "ServerAliveCountMax=" + configured.aliveCount()));
+                "ServerAliveCountMax=" + aliveCount(hop)));
         if (jump.isPresent()) {
             settings.add("ProxyCommand=" + jump.get().proxyCommandTo(configured).replace("%", "%%"));
             settings.add("ProxyUseFdpass=no");
@@ -85,5 +87,20 @@ final class OpenSshOptions {
             settings.add("BatchMode=no");
         }
         return settings;
+    }
+
+    /** Returns the silence after which ssh gives up, unless a long {@code ansible_timeout} extends it. */
+    static Duration silenceLimit(SshSettings settings) {
+        return settings.aliveInterval().multipliedBy(settings.aliveCount());
+    }
+
+    /** ssh applies its limit of silence to the login too, where a host may wait for a push message to be confirmed. */
+    private static long aliveCount(Hop hop) {
+        Duration signOn = hop.target().signOnTimeout();
+        return signOn.equals(SshTarget.SIGN_ON_TIMEOUT)
+                ? hop.settings().aliveCount()
+                : Math.max(
+                        hop.settings().aliveCount(),
+                        signOn.dividedBy(hop.settings().aliveInterval()) + 1);
     }
 }

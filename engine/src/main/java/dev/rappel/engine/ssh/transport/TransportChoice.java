@@ -130,8 +130,10 @@ final class TransportChoice {
             return Optional.of(OpenSshClient.Questions.POSSIBLE);
         }
         boolean onlyPrompts = PROMPTING_METHODS.containsAll(denied.allowed());
+        // As the first of several methods, this one may be a push message, which needs no terminal.
+        boolean mayBeSilent = denied.allowed().stream().allMatch("keyboard-interactive"::equals);
         // Where a password merely replaces a key, -k asks once for all hosts. It does not apply to a jump host.
-        if ((onlyPrompts || hop.isJump()) && openSsh.canAsk(hop)) {
+        if (mayBeSilent || ((onlyPrompts || hop.isJump()) && openSsh.canAsk(hop))) {
             return Optional.of(OpenSshClient.Questions.EXPECTED);
         }
         return onlyPrompts ? Optional.empty() : Optional.of(OpenSshClient.Questions.FORBIDDEN);

@@ -4,8 +4,8 @@
 askpass=$1
 destination=$2
 shift 2
-# The terminal signals the whole process group, but a run needs its connections to stop safely.
-trap '' HUP INT
+# A terminal, timeout(1) and CI runners signal the whole process group, but a run needs its connections to stop safely.
+trap '' HUP INT TERM
 
 directory=
 # Not XDG_RUNTIME_DIR first: logind removes it when the operator's session ends.
@@ -27,11 +27,12 @@ fi
 
 exec 3<&0 4<>"$directory/answers"
 (
-    trap '' TERM
     while IFS= read -r answer <&3; do printf '%s\n' "$answer" >&4; done
+    signalled=
     read -r children <"/proc/$$/task/$$/children"
-    if [ -S "$directory/socket" ] && kill $$; then
+    if [ -S "$directory/socket" ] && kill -0 $$; then
         # ssh says goodbye. Without that, a proxy could keep the connection open, and with it the host's lock.
+        ssh -F /dev/null -S "$directory/socket" -O exit master &
         for delay in 0.2 0.5 1 1; do
             sleep "$delay"
             kill -0 $$ || break
@@ -39,8 +40,11 @@ exec 3<&0 4<>"$directory/answers"
     fi
     # ssh goes first, because it takes the end of askpass for an empty answer.
     kill -KILL $$
-    for child in $children; do kill "$child"; done
+    for child in $children; do kill "$child" && signalled="$signalled $child"; done
     rm -rf "$directory"
+    # They have inherited the ignored SIGTERM, unless they handle it.
+    [ -z "$signalled" ] || sleep 1
+    for child in $signalled; do kill -KILL "$child"; done
 ) >/dev/null 2>&1 &
 echo "$directory/socket"
 exec </dev/null >/dev/null 3<&- 4<&-
