@@ -237,7 +237,7 @@ final class CreateIT {
             site.host("etcd1").put(urls.certificates().resolve(file), "/srv/" + file, "600", "root");
         }
         String request =
-                "curl -fsS --cacert /etc/etcd/pki/ca.pem --cert %1$s.pem --key %1$s-key.pem https://%2$s/version";
+                "curl -fsS --http1.1 --cacert /etc/etcd/pki/ca.pem --cert %1$s.pem --key %1$s-key.pem https://%2$s/version";
         String moved = urls.address("etcd2", 1);
         exec(roll, "etcd1", request.formatted("/srv/client", moved + ":443"));
         exec(roll, "etcd1", request.formatted("/etc/etcd/pki/peer", moved + ":2380"));
