@@ -604,4 +604,14 @@ final class SshLoginsIT {
         assertThat(logged("method keyboard-interactive") + logged("method password"))
                 .isZero();
     }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"auto", "ssh"})
+    void an_expired_certificate_is_named(String transport) throws Exception {
+        sshd(SILENT, "");
+        shell("cp signed old; cp signed.pub old.pub; ssh-keygen -q -s ca -I ops -n ops -V -2h:-1h old.pub");
+        configure("IdentityFile old");
+        inventory("target rappel_ssh_transport=" + transport);
+        assertThat(output(facts(), false)).contains("it expired at", "have your CA sign the key again");
+    }
 }

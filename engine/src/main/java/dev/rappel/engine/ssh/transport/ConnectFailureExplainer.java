@@ -403,12 +403,14 @@ public record ConnectFailureExplainer(
                 .why(why)
                 .help(
                         !expired.isEmpty()
-                                ? "have your CA sign the key again"
+                                ? SIGN_AGAIN_HELP
                                 : wantsPassword
                                         ? PASSWORD_HELP + (allowed.contains("password") ? "" : "; " + CODE_HELP)
                                         : left > 0 ? SPECIFY_KEY_HELP : loginHelp(keys, tried))
                 .evidence(evidence);
     }
+
+    static final String SIGN_AGAIN_HELP = "have your CA sign the key again";
 
     static final String PASSWORD_HELP = "use -k to prompt for a password, or set ansible_password";
 
@@ -423,7 +425,7 @@ public record ConnectFailureExplainer(
                     + " in the ssh configuration; for an agent key, give its .pub file";
 
     /** Describes the offered certificates that are expired or not yet valid. */
-    private static List<String> invalidCertificates(List<String> tried, Keyring keys) {
+    static List<String> invalidCertificates(List<String> tried, Keyring keys) {
         return keys.offered().stream()
                 .filter(c -> tried.contains(c.name()))
                 .flatMap(c -> CertificateValidity.problem(c.publicKey()).map(d -> c.name() + ": " + d).stream())

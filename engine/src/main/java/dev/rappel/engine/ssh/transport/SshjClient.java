@@ -128,6 +128,13 @@ final class SshjClient {
         return !untried(hop, keyring(hop), denied.refused()).isEmpty();
     }
 
+    /** Describes the certificates in the files and the agent that are expired or not yet valid. */
+    List<String> invalidCertificates(Hop hop) {
+        Keyring ring = keyring(hop);
+        return ConnectFailureExplainer.invalidCertificates(
+                ring.offered().stream().map(LoginKey::name).toList(), ring);
+    }
+
     /** A key that has worked goes first. Once an agent's many keys have used up a connection, the files do. */
     private List<LoginKey> untried(Hop hop, Keyring ring, Set<PublicKeyBlob> refused) {
         PublicKeyBlob accepted = acceptedKeys.get(hop.account());

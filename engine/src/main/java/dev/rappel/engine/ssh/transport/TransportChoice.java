@@ -6,6 +6,7 @@ import dev.rappel.engine.ssh.config.SshConfigQuery;
 import dev.rappel.engine.ssh.keys.KeyPassphraseSource;
 import dev.rappel.engine.text.Failure;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -62,7 +63,15 @@ final class TransportChoice {
     }
 
     SshConnection logInWithOpenSsh(Hop hop, Duration limit) throws Failure, InterruptedException {
-        return openSsh.logIn(hop, OpenSshClient.Questions.POSSIBLE, limit);
+        try {
+            return openSsh.logIn(hop, OpenSshClient.Questions.POSSIBLE, limit);
+        } catch (Failure e) {
+            // ssh offers an expired certificate without a word.
+            List<String> invalid = e.is(SshReason.LOGIN_DENIED) ? sshj.invalidCertificates(hop) : List.of();
+            throw invalid.isEmpty()
+                    ? e
+                    : e.why(e.why() + "; " + String.join("; ", invalid)).help(ConnectFailureExplainer.SIGN_AGAIN_HELP);
+        }
     }
 
     private SshConnection choose(Hop hop, Account account, Duration limit) throws Failure, InterruptedException {
