@@ -243,7 +243,10 @@ record MemberRemedies(ClusterEvidence evidence, DataRemedies data) {
     private boolean isStalled(HostEvidence host) {
         return evidence.cluster()
                         .on(host.host())
-                        .filter(member -> member.status().leader() == 0)
+                        .filter(member -> member.status().leader() == 0
+                                || member.readFailure()
+                                        .filter(failure -> failure.reason() == MemberReason.TIMEOUT)
+                                        .isPresent())
                         .isPresent()
                 || evidence.cluster().unresponsive().stream()
                         .anyMatch(

@@ -25,6 +25,7 @@ final class DiagnosisTest {
             STOPPED STOPPED STOPPED    | NO_QUORUM | h1 start; h2 start; h3 start
             UP STOPPED WIPED           | NO_QUORUM | h2 start
             UP UP BAD_OPTION           | DEGRADED  | person; h3 start
+            UP UP CUT_OFF              | DEGRADED  | person; or h3 start
             UP UP WIPED                | DEGRADED  | replace-member etcd_remove=h3; replace-member
             UP UP UP DAMAGED WIPED     | DEGRADED  | replace-member etcd_remove=h4,h5; replace-member
             UP UP CRASHING             | DEGRADED  | person; h3 start; or replace-member etcd_remove=h3; replace-member

@@ -33,6 +33,8 @@ final class TestEvidence {
         CRASHING,
         EXPIRED,
         AHEAD,
+        /** It still names a leader, but its reads time out. */
+        CUT_OFF,
         UNREADABLE,
         LOGIN,
         UNREACHABLE,
@@ -118,6 +120,18 @@ final class TestEvidence {
                         hasQuorum() ? members : List.of(),
                         List.of(),
                         Optional.empty());
+            case CUT_OFF ->
+                new MemberReport.Answered(
+                        "h" + id,
+                        StatusBuilder.member(id)
+                                .cluster(0xabc)
+                                .leader(1)
+                                .revision(REVISION)
+                                .build(),
+                        "3.6.0",
+                        List.of(),
+                        List.of(),
+                        Optional.of(new MemberReport.ReadFailure(MemberReason.TIMEOUT, "timed out")));
             case LOGIN -> new MemberReport.Unresponsive("h" + id, MemberReason.LOGIN_NEEDED, "", "");
             case UNREADABLE -> new MemberReport.Unresponsive("h" + id, MemberReason.NO_PERMISSION, "", "");
             default -> new MemberReport.Unresponsive("h" + id, MemberReason.NOT_RUNNING, "", "");
@@ -132,7 +146,9 @@ final class TestEvidence {
         return new HostEvidence(
                 "h" + id,
                 "h" + id,
-                host == Host.UP || host == Host.LOGIN ? HostEvidence.Presence.RUNNING : HostEvidence.Presence.DOWN,
+                List.of(Host.UP, Host.LOGIN, Host.CUT_OFF).contains(host)
+                        ? HostEvidence.Presence.RUNNING
+                        : HostEvidence.Presence.DOWN,
                 data(host),
                 host == Host.BAD_OPTION
                         ? List.of(new StartFindings.Finding(
