@@ -16,6 +16,12 @@ import java.util.stream.Collectors;
 
 /** Checks whether a certificate chains to a trusted CA. */
 public final class CertificateChainCheck {
+    /** The extended key usage of TLS servers (RFC 5280, 4.2.1.12). */
+    public static final String SERVER_AUTH = "1.3.6.1.5.5.7.3.1";
+
+    /** The extended key usage of TLS clients. */
+    public static final String CLIENT_AUTH = "1.3.6.1.5.5.7.3.2";
+
     private static final String ANY_USAGE = "2.5.29.37.0";
     private static final int KEY_CERT_SIGN = 5;
 

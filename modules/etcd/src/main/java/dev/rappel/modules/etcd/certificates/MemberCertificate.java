@@ -1,5 +1,8 @@
 package dev.rappel.modules.etcd.certificates;
 
+import static dev.rappel.modules.tls.CertificateChainCheck.CLIENT_AUTH;
+import static dev.rappel.modules.tls.CertificateChainCheck.SERVER_AUTH;
+
 import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.platform.PemReader;
 import dev.rappel.engine.text.Failure;
@@ -28,9 +31,6 @@ import java.util.stream.Stream;
 public record MemberCertificate(PemReader certificate, PemReader key) {
     public static final String DIRECTORY = "/etc/etcd/pki/";
     public static final String CA = "ca.pem";
-
-    static final String SERVER_AUTH = "1.3.6.1.5.5.7.3.1";
-    static final String CLIENT_AUTH = "1.3.6.1.5.5.7.3.2";
 
     /** The two ends at which a member listens. */
     public enum Side {

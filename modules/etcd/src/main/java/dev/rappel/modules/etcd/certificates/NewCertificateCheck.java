@@ -1,5 +1,8 @@
 package dev.rappel.modules.etcd.certificates;
 
+import static dev.rappel.modules.tls.CertificateChainCheck.CLIENT_AUTH;
+import static dev.rappel.modules.tls.CertificateChainCheck.SERVER_AUTH;
+
 import dev.rappel.engine.platform.PemReader;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.modules.CommaSeparated;
@@ -20,11 +23,6 @@ import java.util.stream.Stream;
 /** Validates new certificates before any of them is installed. */
 final class NewCertificateCheck {
     private static final String PEER = "peer-";
-
-    /** The OID of the serverAuth extended key usage (RFC 5280, 4.2.1.12). */
-    private static final String SERVER = "1.3.6.1.5.5.7.3.1";
-
-    private static final String CLIENT = "1.3.6.1.5.5.7.3.2";
 
     private final List<RenewedMember> members;
     private final Instant now;
@@ -152,7 +150,7 @@ final class NewCertificateCheck {
             return;
         }
         if (prefix.isEmpty() || prefix.equals(PEER)) {
-            checkKeyUsage(member, name, chain, prefix, SERVER, "servers");
+            checkKeyUsage(member, name, chain, prefix, SERVER_AUTH, "servers");
             checkNames(member, name, leaf, prefix);
             Optional<String> suites = member.current().option("cipher-suites");
             if (currentCertificate(member, prefix)
@@ -168,7 +166,7 @@ final class NewCertificateCheck {
         if (prefix.endsWith("client-")
                 || (prefix.equals(PEER)
                         && member.current().file("peer-client-cert-file").isEmpty())) {
-            checkKeyUsage(member, name, chain, prefix, CLIENT, "clients");
+            checkKeyUsage(member, name, chain, prefix, CLIENT_AUTH, "clients");
         }
         if (prefix.startsWith(PEER)) {
             checkTrusted(member, name, chain);

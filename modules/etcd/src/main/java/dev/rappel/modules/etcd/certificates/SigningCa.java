@@ -108,8 +108,8 @@ record SigningCa(List<X509Certificate> chain, PrivateKey key) {
     /** Returns why it cannot issue a member's certificate for these names. */
     Optional<HostProblem> refusal(List<String> names) {
         return path().stream()
-                .filter(ca -> !CertificateChainCheck.permits(ca, MemberCertificate.SERVER_AUTH)
-                        || !CertificateChainCheck.permits(ca, MemberCertificate.CLIENT_AUTH))
+                .filter(ca -> !CertificateChainCheck.permits(ca, CertificateChainCheck.SERVER_AUTH)
+                        || !CertificateChainCheck.permits(ca, CertificateChainCheck.CLIENT_AUTH))
                 .findFirst()
                 .map(ca -> new HostProblem(
                         "the extended key usage of %s does not permit both serverAuth and clientAuth, which a member needs"

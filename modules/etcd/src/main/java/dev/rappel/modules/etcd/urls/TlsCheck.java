@@ -1,5 +1,7 @@
 package dev.rappel.modules.etcd.urls;
 
+import static dev.rappel.modules.tls.CertificateChainCheck.CLIENT_AUTH;
+
 import dev.rappel.engine.module.Parallel;
 import dev.rappel.engine.platform.PemReader;
 import dev.rappel.engine.text.Failure;
@@ -35,7 +37,6 @@ record TlsCheck(
         boolean closes,
         MemberAccessByHost connections,
         ClientSettings clients) {
-    private static final String CLIENT_AUTH = "1.3.6.1.5.5.7.3.2";
     private static final String RECONFIGURE =
             "give it https:// endpoints, ca.pem and a client certificate first, and restart it";
     private static final String REISSUE = "issue it with etcd-issue-certificates.yml";
