@@ -70,6 +70,9 @@ record Damage(String name, List<String> scripts, List<Integer> extents, Set<Trai
                             "peer-tls",
                             "create_ca /srv/other; sign_peer_certificate /srv/other 1; remove_drop_in; systemctl daemon-reload")
                     .needs("peer.pem|peer certificate", "restore_file $pki/peer.pem; sleep 2"),
+            of("peer-key-usage", "replace_extensions peer extendedKeyUsage=serverAuth")
+                    .on(1)
+                    .needs("lacks clientAuth", "restore_file $pki/peer.pem; sleep 2"),
             atStart("unforeseen-crash", "drop_in 'ExecStartPre=/bin/ls /srv/licence'")
                     .needs("/srv/licence", "touch /srv/licence"),
             // Certificates.

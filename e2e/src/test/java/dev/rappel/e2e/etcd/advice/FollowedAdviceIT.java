@@ -150,6 +150,34 @@ final class FollowedAdviceIT {
                         + "; systemctl is-enabled etcd");
     }
 
+    @Test
+    void a_certificate_without_the_advertised_address_is_reported_and_renewed() throws Exception {
+        reset(TestSite.NEW);
+        TestRoll roll = lab.roll();
+        Path caKey = ca().resolveSibling("ca-key.pem");
+        Path health = Command.PLAYBOOKS.resolve("etcd-health.yml");
+        String certificates = "etcd_certificates=renamed";
+        site.host("etcd2").put(caKey, "/srv/ca-key.pem", "0600", "root");
+        lab.exec("etcd2", FUNCTIONS + "replace_extensions server subjectAltName=DNS:localhost,IP:127.0.0.1");
+
+        assertThat(Operator.run(roll, 0, health, "-e", "etcd_endpoint=https://127.0.0.1:2379"))
+                .containsPattern(
+                        "etcd2: \\S+ is not valid for .* etcd-issue-certificates.yml, then etcd-renew-certificates.yml");
+        Operator.run(
+                roll,
+                0,
+                Command.PLAYBOOKS.resolve("etcd-issue-certificates.yml"),
+                "-e",
+                certificates,
+                "-e",
+                "etcd_ca_cert=" + ca(),
+                "-e",
+                "etcd_ca_key=" + caKey);
+        Operator.run(roll, 0, Command.PLAYBOOKS.resolve("etcd-renew-certificates.yml"), "-e", certificates);
+
+        assertThat(Operator.run(roll, 0, health)).doesNotContain("is not valid for");
+    }
+
     private void reset(EtcdVersion version) throws Exception {
         if (!lab.roll().cluster().spec().version().equals(version)) {
             lab = create(version);

@@ -27,6 +27,15 @@ expire() {
   openssl x509 -req -in /srv/request -copy_extensions copy -CA "$pki/ca.pem" -CAkey /srv/ca-key.pem -days -1 -out "$pki/$1.pem"
 }
 
+# Signs certificate $1 again, with the extensions that follow instead of its own.
+replace_extensions() {
+  name=$1
+  shift
+  printf '%s\n' "$@" > /srv/extensions
+  openssl x509 -x509toreq -in "$pki/$name.pem" -key "$pki/$name-key.pem" -copy_extensions copy -out /srv/request
+  openssl x509 -req -in /srv/request -copy_extensions copy -extfile /srv/extensions -CA "$pki/ca.pem" -CAkey /srv/ca-key.pem -out "$pki/$name.pem"
+}
+
 expire_ca() {
   openssl x509 -in "$pki/ca.pem" -key /srv/ca-key.pem -days -1 -out /srv/ca.pem
   cat /srv/ca.pem > "$pki/ca.pem"

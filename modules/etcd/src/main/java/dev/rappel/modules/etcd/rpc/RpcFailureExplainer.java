@@ -150,7 +150,7 @@ record RpcFailureExplainer(String host, Endpoint endpoint) {
         if (message.contains("alert: certificate_expired")) {
             return "renew the file in etcd_client_cert, or the member's cert-file if that is not set";
         } else if (message.contains("No subject alternative") || message.contains("No name matching")) {
-            return "set etcd_endpoint to a name that its certificate is valid for";
+            return "set etcd_endpoint to a name that its certificate is valid for; if clients use this one, renew the certificate instead";
         } else if (message.contains("bad_certificate")
                 || message.contains("certificate_required")
                 || message.contains("alert: unknown_ca")) {

@@ -116,7 +116,7 @@ record StatusCollector(HostAccess host, MemberAccessByHost connections, MemberDi
         try {
             certificates = CertificateExpiryCheck.read(on, connections.of(on));
             disks = MemberDisk.of(on, connections);
-            return new MemberRow.HostFiles(certificates, disks, restartWarnings(on));
+            return new MemberRow.HostFiles(certificates, disks, memberWarnings(on));
         } catch (Failure failure) {
             return new MemberRow.HostFiles(
                     certificates,
@@ -141,8 +141,13 @@ record StatusCollector(HostAccess host, MemberAccessByHost connections, MemberDi
                 Stream.concat(files.warnings().stream(), Stream.of(warning)).toList());
     }
 
-    private List<StatusWarning> restartWarnings(HostAccess on) throws Failure, InterruptedException {
+    private List<StatusWarning> memberWarnings(HostAccess on) throws Failure, InterruptedException {
         Member member = discovery.on(on, connections.of(on).unit());
+        return Stream.concat(restartWarnings(on, member).stream(), ServerNameCheck.warning(on, member).stream())
+                .toList();
+    }
+
+    private List<StatusWarning> restartWarnings(HostAccess on, Member member) throws Failure, InterruptedException {
         // The advice for a pending restart is an etcd playbook, so its conditions apply.
         MemberStart start =
                 MemberStart.of(Occasion.HEALTH, member).with(MemberStart.Trait.STRICT, member.hasPendingRestart());

@@ -1,10 +1,13 @@
 package dev.rappel.modules.etcd.host.start;
 
+import static dev.rappel.modules.tls.CertificateChainCheck.CLIENT_AUTH;
+
 import dev.rappel.engine.module.Parallel;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.modules.SafetyQuery;
 import dev.rappel.modules.etcd.host.member.HostProblem;
 import dev.rappel.modules.etcd.host.peer.PeerHandshake;
+import dev.rappel.modules.tls.CertificateChainCheck;
 import java.util.List;
 import java.util.Optional;
 
@@ -52,6 +55,7 @@ final class PeerTlsRule implements StartRule {
                         .filter(refusal -> refusal.cause() != PeerHandshake.Cause.CLOSED || !bindsSourceAddress(start))
                         .map(refusal -> refused(
                                 start,
+                                handshake,
                                 peer.name(),
                                 probe.connections().of(probe.host()).unit(),
                                 refusal)));
@@ -85,7 +89,8 @@ final class PeerTlsRule implements StartRule {
                 .isPresent();
     }
 
-    private static HostProblem refused(MemberStart start, String other, String unit, PeerHandshake.Refusal refusal) {
+    private static HostProblem refused(
+            MemberStart start, PeerHandshake handshake, String other, String unit, PeerHandshake.Refusal refusal) {
         if (refusal.who() == PeerHandshake.Refused.THE_OTHER) {
             return new HostProblem(
                     "%s does not match the certificate of %s (%s): the two members would fail to connect after a restart"
@@ -94,6 +99,15 @@ final class PeerTlsRule implements StartRule {
                                     other,
                                     refusal.why()),
                     RENEWAL_HELP);
+        } else if (!CertificateChainCheck.permits(handshake.chain().getFirst(), CLIENT_AUTH)) {
+            return new HostProblem(
+                    "%s rejects %s, whose extended key usage lacks clientAuth"
+                            .formatted(
+                                    other,
+                                    start.file("peer-client-cert-file")
+                                            .or(() -> start.file("peer-cert-file"))
+                                            .orElse("peer-cert-file")),
+                    "install a peer certificate that permits both serverAuth and clientAuth");
         } else if (refusal.cause() == PeerHandshake.Cause.EXPIRED) {
             // Neither this member's certificate nor the CA on its disk has expired.
             return new HostProblem(

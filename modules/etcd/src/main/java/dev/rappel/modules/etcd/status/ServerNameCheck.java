@@ -1,0 +1,46 @@
+package dev.rappel.modules.etcd.status;
+
+import dev.rappel.engine.module.HostAccess;
+import dev.rappel.engine.platform.PemReader;
+import dev.rappel.engine.text.Failure;
+import dev.rappel.modules.etcd.host.member.Member;
+import dev.rappel.modules.etcd.rpc.Endpoint;
+import dev.rappel.modules.tls.CertificateNames;
+import java.util.List;
+import java.util.Optional;
+
+/** Compares a member's certificate with its advertised client URLs, which Rappel's own connection need not use. */
+final class ServerNameCheck {
+    private ServerNameCheck() {}
+
+    static Optional<StatusWarning> warning(HostAccess host, Member member) throws InterruptedException {
+        Optional<String> path = member.hostPath("cert-file");
+        try {
+            Optional<byte[]> text = path.isEmpty() ? Optional.empty() : host.read(path.get(), PemReader.MAX_FILE_BYTES);
+            if (text.isEmpty()) {
+                return Optional.empty();
+            }
+            CertificateNames names = CertificateNames.of(
+                    new PemReader(path.get(), text.get()).certificates().getFirst());
+            List<Endpoint.Url> advertised =
+                    Endpoint.Url.allIn(member.option("advertise-client-urls").orElse(""));
+            List<String> uncovered =
+                    Endpoint.Url.routableHosts(advertised.stream()
+                                    .filter(Endpoint.Url::tls)
+                                    .toList())
+                            .stream()
+                            .filter(name -> !names.has(name))
+                            .toList();
+            return uncovered.isEmpty()
+                    ? Optional.empty()
+                    : Optional.of(new StatusWarning(
+                            StatusWarning.Kind.CLIENT_URL,
+                            List.of(host.name()),
+                            "%s is not valid for %s, so clients that use its advertised URL reject it"
+                                    .formatted(path.get(), String.join(", ", uncovered)),
+                            "etcd-issue-certificates.yml, then etcd-renew-certificates.yml"));
+        } catch (Failure unreadable) {
+            return Optional.empty(); // The expiry check and the start checks report such a file or option.
+        }
+    }
+}
