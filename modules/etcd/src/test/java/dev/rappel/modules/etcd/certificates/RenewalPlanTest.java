@@ -245,7 +245,12 @@ final class RenewalPlanTest {
         Files.writeString(directory.resolve("ca.pem"), next.certificate());
         give("a", good(next, "a"));
         give("b", good(next, "b"));
-        process = String.join("\n", "pid 7", "exe /usr/bin/etcd", "cwd /", "cmdline /usr/bin/etcd", "process_age 1");
+        process = """
+            pid 7
+            exe /usr/bin/etcd
+            cwd /
+            cmdline /usr/bin/etcd
+            process_age 1""";
         atOnce = true;
         assertThat(renewal(false).problems()).isEmpty();
         excluded = List.of("c");
