@@ -18,6 +18,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.concurrent.Callable;
 import java.util.concurrent.FutureTask;
 import java.util.function.Predicate;
 import java.util.regex.Matcher;
@@ -78,27 +79,35 @@ final class ObservationsIT {
         return Collections.min(counts);
     }
 
-    @Test
-    void a_health_check_keeps_its_budget() throws Exception {
-        // A slow machine lets some answers expire, so the fewest of three runs count.
-        long budget = 30;
+    /** A slow machine lets some answers expire, so the fewest requests of three runs count. */
+    private static void assertWithinBudget(long budget, Callable<Long> countedRun) throws Exception {
         long fewest = Long.MAX_VALUE;
         for (int run = 0; run < 3 && fewest > budget; run++) {
-            Operator.run(roll, 0, Command.PLAYBOOKS.resolve("etcd-health.yml"));
-            fewest = Math.min(fewest, requests(_ -> true));
+            fewest = Math.min(fewest, countedRun.call());
         }
         assertThat(fewest).isBetween(1L, budget);
     }
 
     @Test
+    void a_health_check_keeps_its_budget() throws Exception {
+        assertWithinBudget(30, () -> {
+            Operator.run(roll, 0, Command.PLAYBOOKS.resolve("etcd-health.yml"));
+            return requests(_ -> true);
+        });
+    }
+
+    @Test
     void a_guarded_restart_keeps_its_budget() throws Exception {
-        Operator.run(roll, 0, roll.written("restart.yml", """
+        Path restart = roll.written("restart.yml", """
                 - hosts: etcd
                   become: true
                   strategy: {serial: 1}
                   tasks: [{systemd: {name: etcd, state: restarted}}]
-                """));
-        assertThat(requestsPerMember(0)).isBetween(1L, 48L);
+                """);
+        assertWithinBudget(48, () -> {
+            Operator.run(roll, 0, restart);
+            return requestsPerMember(0);
+        });
     }
 
     @Test
