@@ -115,6 +115,15 @@ final class JoinPlanIT {
                 "mkdir /var/lib/etcd; mount -t tmpfs -o size=20m none /var/lib/etcd",
                 "free at /var/lib/etcd",
                 "umount /var/lib/etcd");
+        exec(roll, "etcd2", """
+            mkdir /srv/disk
+            printf '[Mount]\\nWhat=/srv/disk\\nWhere=/var/lib/etcd\\nType=none\\nOptions=bind\\n' > /etc/systemd/system/var-lib-etcd.mount
+            systemctl daemon-reload
+            """);
+        exec(
+                roll,
+                "etcd2",
+                remedy(run(roll, REFUSED, REPLACE), "mount it with `([^`]+)`").group(1));
         assertBlocked(roll, "systemctl mask etcd", "etcd.service is masked", "systemctl unmask etcd");
         String rule = "to " + peer + " ipproto 6 dport 2380 prohibit";
         assertBlocked(roll, "ip rule add " + rule, "etcd2 cannot connect to etcd1", "ip rule del " + rule);

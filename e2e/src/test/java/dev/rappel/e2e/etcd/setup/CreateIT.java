@@ -311,6 +311,13 @@ final class CreateIT {
             exec(roll, host, "test ! -e /etc/etcd && test ! -e /usr/local/bin/etcd");
         }
 
+        exec(roll, "etcd1", "echo '/dev/absent /var/lib/etcd ext4 nofail' >>/etc/fstab");
+        try {
+            assertThat(run(roll, REFUSED, CREATE)).contains("entry for /var/lib/etcd is not mounted");
+        } finally {
+            exec(roll, "etcd1", "sed -i /absent/d /etc/fstab");
+        }
+
         exec(roll, "etcd3", "mkdir -p /var/lib/etcd/member/snap");
         assertThat(run(roll, REFUSED, CREATE)).contains("etcd data in /var/lib/etcd");
     }

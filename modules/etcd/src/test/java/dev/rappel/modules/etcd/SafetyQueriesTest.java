@@ -3,15 +3,19 @@ package dev.rappel.modules.etcd;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.rappel.engine.module.HostAccess;
+import dev.rappel.engine.text.Failure;
 import dev.rappel.modules.SafetyQuery;
 import dev.rappel.modules.ScriptFactory;
 import dev.rappel.modules.etcd.database.HostDatabase;
 import dev.rappel.modules.etcd.host.member.MemberScripts;
+import dev.rappel.modules.etcd.host.member.MissingMount;
 import dev.rappel.modules.etcd.host.member.V2KeysCheck;
 import dev.rappel.modules.etcd.probe.ProbeScripts;
 import dev.rappel.modules.systemd.ProcessFinder;
 import dev.rappel.testkit.QueryFaults;
 import java.nio.file.Path;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
@@ -49,6 +53,10 @@ final class SafetyQueriesTest {
             put data/db; put etc/fstab; tool stat 'echo ext4'; tool systemctl 'echo FragmentPath='
             tool systemd-escape 'echo data.mount'; tool systemd-detect-virt 'exit 1'
             tool findmnt 'case $* in *fstab*) exit 1 ;; *TARGET*) echo "$PWD/data" ;; *) echo ext4 ;; esac'
+            """;
+    private static final String UNMOUNTED = """
+            put etc/fstab; tool findmnt 'exit 1'; tool mountpoint 'exit 32'; tool systemctl 'echo FragmentPath='
+            tool systemd-escape 'echo "${4##*/}.mount"'
             """;
     private static final String API_SERVER = """
             process 9 kube-apiserver --etcd-servers https://a:2379
@@ -126,6 +134,30 @@ final class SafetyQueriesTest {
                                 .answer(host)
                                 .replaceAll("free \\d+", "free"),
                         "directory opt\nproblem noexec\nproblem shared\nfree",
+                        true),
+                row(
+                        "mount in fstab",
+                        UNMOUNTED + "tool findmnt 'echo /; echo \"$PWD/disk/\"'",
+                        SafetyQueriesTest::missingMounts,
+                        "mount /disk",
+                        true),
+                row(
+                        "mount unit",
+                        UNMOUNTED + mountUnit("loaded", "/lib/disk.mount"),
+                        SafetyQueriesTest::missingMounts,
+                        "systemctl start disk.mount",
+                        true),
+                row(
+                        "masked mount",
+                        UNMOUNTED + mountUnit("masked", "/dev/null"),
+                        SafetyQueriesTest::missingMounts,
+                        "",
+                        true),
+                row(
+                        "mounted unit",
+                        UNMOUNTED + mountUnit("loaded", "/lib/disk.mount") + "tool mountpoint 'exit 0'",
+                        SafetyQueriesTest::missingMounts,
+                        "",
                         true),
                 row("changed files", MEMBER, script("host/start/changed-since.sh", "1", "opt/etcd"), "opt/etcd", true),
                 row(
@@ -318,6 +350,17 @@ final class SafetyQueriesTest {
         assertThat(new QueryFaults(root, fixture).violations(query, answer, killPrograms))
                 .as(name)
                 .isEmpty();
+    }
+
+    private static String mountUnit(String state, String file) {
+        return "tool systemctl 'case $* in *disk.mount) echo LoadState=%s; echo FragmentPath=%s ;; esac'\n"
+                .formatted(state, file);
+    }
+
+    private static String missingMounts(HostAccess host) throws Failure, InterruptedException {
+        return MissingMount.above(host, "disk/data", "disk/wal", "").stream()
+                .map(MissingMount::command)
+                .collect(Collectors.joining(";"));
     }
 
     private static Arguments row(

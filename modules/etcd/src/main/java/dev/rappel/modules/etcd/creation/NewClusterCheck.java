@@ -12,6 +12,7 @@ import dev.rappel.modules.etcd.cluster.ClusterProblem;
 import dev.rappel.modules.etcd.cluster.InitialCluster;
 import dev.rappel.modules.etcd.config.ReferencedFiles;
 import dev.rappel.modules.etcd.host.member.HostProblem;
+import dev.rappel.modules.etcd.host.member.MissingMount;
 import dev.rappel.modules.etcd.host.peer.PeerReachability;
 import dev.rappel.modules.etcd.host.start.MemberStart;
 import dev.rappel.modules.etcd.host.start.StartCheck;
@@ -114,8 +115,14 @@ record NewClusterCheck(List<Candidate> candidates, NewCluster cluster, List<Stri
                 .filter(path -> !installed.contains(path))
                 .toList();
         HostDirectories directories = HostDirectories.on(candidate.host(), member.settings(), named);
-        return directories
-                .problem(missing)
+        return MissingMount.above(
+                        candidate.host(),
+                        member.settings().dataDir(),
+                        member.settings().option("wal-dir").orElse(""))
+                .stream()
+                .findFirst()
+                .map(MissingMount::problem)
+                .or(() -> directories.problem(missing))
                 .or(() -> named.stream()
                         .flatMap(path -> directories
                                 .accessProblem(path, referenced.logs().contains(path))

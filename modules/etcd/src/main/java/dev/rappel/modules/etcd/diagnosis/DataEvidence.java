@@ -2,13 +2,13 @@ package dev.rappel.modules.etcd.diagnosis;
 
 import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.text.Failure;
-import dev.rappel.engine.text.syntax.ShellWords;
 import dev.rappel.modules.KeywordLines;
 import dev.rappel.modules.SafetyQuery;
 import dev.rappel.modules.ScriptFactory;
 import dev.rappel.modules.etcd.database.BackendProgress;
 import dev.rappel.modules.etcd.database.BackendSummary;
 import dev.rappel.modules.etcd.database.HostDatabase;
+import dev.rappel.modules.etcd.host.member.MissingMount;
 import dev.rappel.modules.etcd.host.start.MemberStart;
 import dev.rappel.modules.etcd.rpc.ListedMember;
 import dev.rappel.modules.etcd.version.MinorVersion;
@@ -18,7 +18,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * What a member would start with.
@@ -35,24 +34,13 @@ public record DataEvidence(
         long revision,
         Set<Long> members,
         Optional<MinorVersion> version,
-        List<Mount> unmounted,
+        List<MissingMount> unmounted,
         List<String> elsewhere,
         boolean searchUnfinished) {
     static final DataEvidence UNKNOWN =
             new DataEvidence(State.UNKNOWN, "", 0, Set.of(), Optional.empty(), List.of(), List.of(), false);
 
     private static final String SCRIPT = ScriptFactory.text(DataEvidence.class, "find-data.sh");
-
-    /** @param name a mount point in fstab, or a mount unit */
-    record Mount(String name, String command) {
-        static Mount inFstab(String target) {
-            return new Mount(target, "mount " + ShellWords.quote(target));
-        }
-
-        static Mount ofUnit(String unit) {
-            return new Mount(unit, "systemctl start " + ShellWords.quote(unit));
-        }
-    }
 
     enum State {
         PRESENT,
@@ -101,11 +89,7 @@ public record DataEvidence(
                         .map(ListedMember::id)
                         .collect(Collectors.toSet()),
                 database.flatMap(stored -> stored.getValue().version()),
-                Stream.concat(
-                                lines.all("unmounted").stream().map(Mount::inFstab),
-                                lines.all("inactive").stream().map(Mount::ofUnit))
-                        .distinct()
-                        .toList(),
+                MissingMount.above(host, directories.data(), directories.wal()),
                 lines.all("elsewhere"),
                 lines.first("unfinished").isPresent());
     }

@@ -23,6 +23,7 @@ import dev.rappel.modules.etcd.host.member.Member;
 import dev.rappel.modules.etcd.host.member.MemberContainer;
 import dev.rappel.modules.etcd.host.member.MemberDiscovery;
 import dev.rappel.modules.etcd.host.member.MemberTimeouts;
+import dev.rappel.modules.etcd.host.member.MissingMount;
 import dev.rappel.modules.etcd.host.peer.PeerUrlCheck;
 import dev.rappel.modules.etcd.host.start.BinaryTrial;
 import dev.rappel.modules.etcd.host.start.MemberStart;
@@ -323,6 +324,12 @@ record JoinPlanner(
             throws Failure, InterruptedException {
         // A learner of an earlier run may have filled that space already.
         if (identity.listed().isEmpty()) {
+            List<MissingMount> missing = MissingMount.above(host, directories.data(), directories.wal());
+            if (!missing.isEmpty()) {
+                HostProblem problem = missing.getFirst().problem();
+                throw Failure.of(Failure.Kind.REFUSED, problem.what())
+                        .help("on " + host.name() + ", " + problem.help());
+            }
             needs.addStorage(directories, JoinModule.largestDatabase(cluster));
         }
         needs.check(host);

@@ -14,6 +14,7 @@ import dev.rappel.modules.etcd.host.member.DirectoryProblem;
 import dev.rappel.modules.etcd.host.member.HostProblem;
 import dev.rappel.modules.etcd.host.member.Member;
 import dev.rappel.modules.etcd.host.member.MemberScripts;
+import dev.rappel.modules.etcd.host.member.MissingMount;
 import dev.rappel.modules.etcd.host.peer.PeerHandshake;
 import dev.rappel.modules.etcd.host.start.MemberStart;
 import dev.rappel.modules.etcd.host.start.StartChecks;
@@ -93,6 +94,10 @@ final class RestoredStartCheck {
 
     private static List<HostProblem> directories(HostAccess host, MemberToRestore member)
             throws Failure, InterruptedException {
+        List<MissingMount> missing = MissingMount.above(host, member.dataDir(), member.walDir());
+        if (!missing.isEmpty()) {
+            return missing.stream().map(MissingMount::problem).toList();
+        }
         String script = MemberScripts.DIRECTORY_FUNCTIONS
                 + ScriptFactory.text(RestoredStartCheck.class, "directory-problems.sh");
         return SafetyQuery.of(

@@ -7,6 +7,7 @@ import dev.rappel.modules.etcd.cluster.MemberReason;
 import dev.rappel.modules.etcd.cluster.MemberReport;
 import dev.rappel.modules.etcd.consistency.DataComparison;
 import dev.rappel.modules.etcd.host.member.HostProblem;
+import dev.rappel.modules.etcd.host.member.MissingMount;
 import dev.rappel.modules.etcd.host.start.StartCheck;
 import dev.rappel.modules.etcd.host.start.StartFindings;
 import dev.rappel.modules.etcd.rpc.ListedMember;
@@ -173,7 +174,7 @@ final class TestEvidence {
                 present ? REVISION : 0,
                 members.stream().filter(_ -> present).map(ListedMember::id).collect(Collectors.toSet()),
                 Optional.empty(),
-                host == Host.UNMOUNTED ? List.of(DataEvidence.Mount.inFstab("/data")) : List.of(),
+                host == Host.UNMOUNTED ? List.of(new MissingMount("/data", false)) : List.of(),
                 host == Host.MOVED ? List.of("/old") : List.of(),
                 host == Host.NOT_SEARCHED);
     }

@@ -13,10 +13,6 @@ public final class DirectoryProblem {
                 new HostProblem(
                         "its unit runs as the user " + subject + ", which does not exist",
                         "create the user: useradd --system " + subject);
-            case "unmounted" ->
-                new HostProblem(
-                        "the /etc/fstab entry for " + subject + " is not mounted, and would hide the member's data",
-                        "mount it, or remove the entry");
             case "not_directory" -> new HostProblem(subject + " is not a directory", "move it aside");
             case "read_only" ->
                 new HostProblem(subject + " is not writable", "check whether its file system is mounted read-only");

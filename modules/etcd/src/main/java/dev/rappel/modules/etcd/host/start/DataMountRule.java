@@ -58,6 +58,10 @@ final class DataMountRule implements StartRule {
                 new HostProblem(
                         lost + "the source of " + mountPoint + " in /etc/fstab differs from the one mounted now",
                         "correct /etc/fstab" + override);
+            case "unit" ->
+                new HostProblem(
+                        lost + "the mount unit for " + mountPoint + " is not active now and would hide the data",
+                        "disable the unit, or move the data to that file system" + override);
             default ->
                 new HostProblem(
                         lost + "the /etc/fstab entry for " + mountPoint + " is not mounted now and would hide the data",

@@ -127,11 +127,6 @@ directory_problem() (
   read_account "$1" "$2"
   case $unit_user in '' | [0-9]*) ;; *) getent passwd "$unit_user" > /dev/null || report no_user "$unit_user" ;; esac
   path=$(readlink -m -- "$2")
-  above=$path
-  while [ -n "$above" ]; do
-    if yes_or_no findmnt --fstab --mountpoint "$above" > /dev/null 2>&1 && ! mountpoint -q -- "$above"; then report unmounted "$above"; fi
-    above=${above%/*}
-  done
   find_existing "$path"
   [ -d "$existing" ] || report not_directory "$existing"
   [ -w "$existing" ] || report read_only "$existing"

@@ -5,6 +5,7 @@
 #   manual    nothing mounts its file system at boot
 #   source    /etc/fstab mounts something else there
 #   hidden    /etc/fstab mounts a file system over it that is not mounted now
+#   unit      a mount unit does
 need readlink stat findmnt
 report() {
   printf '%s\n' "$1" "$2" "$dir"
@@ -73,6 +74,7 @@ check() {
   point=$value
   while [ -n "$path" ] && [ "$path" != "$point" ]; do
     if in_fstab "$path"; then report hidden "$path"; fi
+    if has_unit "$path"; then report unit "$path"; fi
     path=${path%/*}
   done
   [ "$point" != / ] || return 0

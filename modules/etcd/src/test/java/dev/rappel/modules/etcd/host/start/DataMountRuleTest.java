@@ -11,6 +11,7 @@ import dev.rappel.testkit.LocalHost;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
@@ -20,6 +21,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 @Tag("shell")
 final class DataMountRuleTest {
+    private String unitProperties = ":";
+
     @TempDir
     Path temporary;
 
@@ -34,8 +37,11 @@ final class DataMountRuleTest {
     void data_in_memory_is_refused_whatever_the_operator_assumes() throws Exception {
         assertThat(loss(new LocalHost(), TestMember.of("data - 0 20480 open /dev/shm"), true))
                 .hasValueSatisfying(loss -> assertThat(loss.what()).contains("in memory (/dev/shm)", "lost on reboot"));
-        assertThat(loss(new LocalHost(), TestMember.of("data - 0 0 - /dev/shm", "data - 0 1 open /etc"), false))
-                .isEmpty();
+        try (UnitHere host = new UnitHere(Files.createTempDirectory(temporary, "host"), Map.of())) {
+            host.binaries("systemctl() { :; }\nPATH=" + systemdTools() + ":$PATH\n");
+            assertThat(loss(host, TestMember.of("data - 0 0 - /dev/shm", "data - 0 1 open /etc"), false))
+                    .isEmpty();
+        }
     }
 
     @Test
@@ -56,11 +62,20 @@ final class DataMountRuleTest {
                 .contains("entry for " + data, "would hide the data");
     }
 
+    @Test
+    void an_enabled_mount_unit_would_hide_the_data() throws Exception {
+        unitProperties = "case $3 in FragmentPath) echo a=/lib/a.mount ;; WantedBy*) echo a=local-fs.target ;; esac";
+        assertThat(problem(Path.of("/"), "/other", "defaults", false))
+                .contains("mount unit for " + data, "would hide the data");
+        unitProperties = "case $3 in FragmentPath) echo a=/lib/a.mount ;; esac";
+        assertThat(problem(Path.of("/"), "/other", "defaults", false)).isEmpty();
+    }
+
     /** The data is on {@code mounted}, and fstab has one entry. */
     private String problem(Path mounted, String inFstab, String options, boolean assumeMounted) throws Exception {
         try (UnitHere host = new UnitHere(Files.createTempDirectory(temporary, "host"), Map.of())) {
             host.binaries("""
-                systemctl() { :; }
+                systemctl() { %5$s; }
                 stat() { echo ext4; }
                 PATH=%4$s:$PATH
                 findmnt() {
@@ -72,17 +87,21 @@ final class DataMountRuleTest {
                   *FSTYPE*) echo ext4 ;;
                   esac
                 }
-                """.formatted(mounted, inFstab, options, notAContainer()));
+                """.formatted(mounted, inFstab, options, systemdTools(), unitProperties));
             return loss(host, TestMember.of("data - 0 1 open " + data), assumeMounted)
                     .map(HostProblem::what)
                     .orElse("");
         }
     }
 
-    private Path notAContainer() throws Exception {
+    /** Returns a directory with the tools of a host that is not a container. */
+    private Path systemdTools() throws Exception {
         Path bin = Files.createTempDirectory(temporary, "bin");
-        Path tool = Files.writeString(bin.resolve("systemd-detect-virt"), "#!/bin/sh\nexit 1\n");
-        Files.setPosixFilePermissions(tool, PosixFilePermissions.fromString("rwx------"));
+        for (Path tool : List.of(
+                Files.writeString(bin.resolve("systemd-detect-virt"), "#!/bin/sh\nexit 1\n"),
+                Files.writeString(bin.resolve("systemd-escape"), "#!/bin/sh\necho a.mount\n"))) {
+            Files.setPosixFilePermissions(tool, PosixFilePermissions.fromString("rwx------"));
+        }
         return bin;
     }
 
