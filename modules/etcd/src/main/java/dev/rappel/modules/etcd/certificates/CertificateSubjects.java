@@ -6,7 +6,6 @@ import dev.rappel.engine.module.Parallel;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.modules.CommaSeparated;
 import dev.rappel.modules.etcd.cluster.AddressSettings;
-import dev.rappel.modules.etcd.cluster.CommonName;
 import dev.rappel.modules.etcd.config.ConfigSetting;
 import dev.rappel.modules.etcd.host.member.Member;
 import dev.rappel.modules.etcd.host.member.MemberDiscovery;
@@ -189,8 +188,7 @@ final class CertificateSubjects {
             Path keyFile = localFile(subject, key, paths.values());
             SequencedSet<Path> files = new LinkedHashSet<>(List.of(localFile(subject, certificate, paths.values())));
             SequencedSet<String> own = new LinkedHashSet<>(names);
-            Optional<X509Certificate> present =
-                    subject.tls().file(prefix + "cert-file").flatMap(HostFile::leaf);
+            Optional<X509Certificate> present = subject.tls().leaf(prefix + "cert-file");
             boolean isPeer = prefix.startsWith("peer-");
             List<String> allowed = isPeer ? allowedPeerNames() : List.of();
             X500Principal name = newSubject(allowed.stream()
@@ -203,8 +201,7 @@ final class CertificateSubjects {
             if (present.isPresent()) {
                 own.addAll(CertificateNames.of(present.get()).names());
                 X500Principal old = present.get().getSubjectX500Principal();
-                boolean usable =
-                        !old.getName().isEmpty() && (allowed.isEmpty() || allowed.contains(CommonName.of(old)));
+                boolean usable = !old.getName().isEmpty() && WantedCertificate.isAllowed(old, allowed);
                 name = usable ? old : name;
             }
             own.remove("0:0:0:0:0:0:0:1"); // how Java reads ::1
@@ -215,8 +212,7 @@ final class CertificateSubjects {
             }
             KeyType keyType = model(subject)
                     .tls()
-                    .file(prefix + "cert-file")
-                    .flatMap(HostFile::leaf)
+                    .leaf(prefix + "cert-file")
                     .map(KeyType::of)
                     .orElse(KeyType.ECDSA);
             Optional<String> suites = option(subject, "cipher-suites");

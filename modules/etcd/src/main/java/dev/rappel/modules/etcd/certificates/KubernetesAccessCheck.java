@@ -75,8 +75,7 @@ final class KubernetesAccessCheck {
     }
 
     private void checkServerNames() throws Failure {
-        Optional<CertificateNames> before =
-                current.file("cert-file").flatMap(HostFile::leaf).map(CertificateNames::of);
+        Optional<CertificateNames> before = current.leaf("cert-file").map(CertificateNames::of);
         CertificateNames after =
                 CertificateNames.of(member.certificates("cert-file").getFirst());
         for (String url : current.kubernetes().etcdServers()) {

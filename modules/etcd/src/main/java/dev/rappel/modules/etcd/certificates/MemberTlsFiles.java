@@ -222,6 +222,11 @@ record MemberTlsFiles(
         return Optional.ofNullable(files.get(option));
     }
 
+    /** Returns the first certificate in an option's file; empty if that is missing or damaged. */
+    Optional<X509Certificate> leaf(String option) {
+        return file(option).flatMap(HostFile::leaf);
+    }
+
     /** Whether a CA file was modified after etcd started, so that the change needs a restart. */
     boolean waitsForRestart() {
         return member.process()

@@ -188,7 +188,7 @@ final class NewCertificateCheck {
     }
 
     private static Optional<X509Certificate> currentCertificate(RenewedMember member, String prefix) {
-        return member.current().file(prefix + "cert-file").flatMap(HostFile::leaf);
+        return member.current().leaf(prefix + "cert-file");
     }
 
     private void checkValidity(RenewedMember member, String name, X509Certificate leaf) {

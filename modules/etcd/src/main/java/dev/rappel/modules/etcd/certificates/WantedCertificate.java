@@ -56,7 +56,7 @@ record WantedCertificate(
                 allowedCommonNames);
     }
 
-    private boolean isAllowed(X500Principal name) {
+    static boolean isAllowed(X500Principal name, List<String> allowedCommonNames) {
         return allowedCommonNames.isEmpty() || allowedCommonNames.contains(CommonName.of(name));
     }
 
@@ -76,7 +76,7 @@ record WantedCertificate(
                                 .map("is invalid: "::concat))
                         .or(() -> KeyType.mismatch(leaf, cipherSuites))
                         .or(() -> Optional.of("has a common name that the peers do not accept")
-                                .filter(_ -> isAllowed(subject) && !isAllowed(leaf.getSubjectX500Principal())))
+                                .filter(_ -> !isAllowed(leaf.getSubjectX500Principal(), allowedCommonNames)))
                         // A certificate that ends with its CA cannot be extended.
                         .or(() -> Optional.of("expires on " + end)
                                 .filter(_ -> end.isBefore(renewUntil) && end.isBefore(ca.end())));
