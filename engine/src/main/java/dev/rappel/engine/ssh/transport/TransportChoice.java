@@ -63,8 +63,13 @@ final class TransportChoice {
     }
 
     SshConnection logInWithOpenSsh(Hop hop, Duration limit) throws Failure, InterruptedException {
+        return withOpenSsh(hop, OpenSshClient.Questions.POSSIBLE, limit);
+    }
+
+    private SshConnection withOpenSsh(Hop hop, OpenSshClient.Questions questions, Duration limit)
+            throws Failure, InterruptedException {
         try {
-            return openSsh.logIn(hop, OpenSshClient.Questions.POSSIBLE, limit);
+            return openSsh.logIn(hop, questions, limit);
         } catch (Failure e) {
             // ssh offers an expired certificate without a word.
             List<String> invalid = e.is(SshReason.LOGIN_DENIED) ? sshj.invalidCertificates(hop) : List.of();
@@ -78,7 +83,7 @@ final class TransportChoice {
         boolean automatic = hop.target().transport() == SshTransport.AUTO;
         Optional<String> option = hop.settings().needsOpenSsh();
         if (automatic && account.needsOpenSsh.isPresent()) {
-            return openSsh.logIn(hop, account.needsOpenSsh.get(), limit);
+            return withOpenSsh(hop, account.needsOpenSsh.get(), limit);
         } else if (isConfiguredForOpenSsh(hop)) {
             if (automatic) {
                 announce(hop, option.orElseThrow() + " needs it");
@@ -159,7 +164,7 @@ final class TransportChoice {
         if (questions == OpenSshClient.Questions.EXPECTED) {
             account.needsOpenSsh = Optional.of(questions);
             announce(hop, "a key is not enough");
-            return openSsh.logIn(hop, questions, limit);
+            return withOpenSsh(hop, questions, limit);
         }
         if (account.fellBack.getAndSet(true)) {
             throw cause;
