@@ -126,7 +126,7 @@ final class DivergedDataIT {
         awaitNewAlarm(roll);
 
         assertThat(run(roll, REFUSED, HEALTH))
-                .contains("rappel run etcd-replace-member")
+                .contains("rappel run " + REPLACE)
                 .doesNotContain("etcd_remove");
         String remove = remedy(run(roll, REFUSED, REPLACE), REMOVE).group(1);
         assertThat(remove).isEqualTo("etcd_remove=etcd1");
@@ -183,7 +183,7 @@ final class DivergedDataIT {
         Files.write(
                 roll.directory().resolve("SNAPSHOT"),
                 Base64.getMimeDecoder().decode(exec(roll, "etcd2", "base64 /tmp/FILE")));
-        MatchResult restore = remedy(blocked, "rappel run etcd-restore -i \\S+ -e (\\S+) -e (\\w+=true)");
+        MatchResult restore = remedy(blocked, "etcd-restore.yml -i \\S+ -e (\\S+) -e (\\w+=true)");
         run(roll, 0, RESTORE, "-e", restore.group(1), "-e", restore.group(2));
 
         assertKeptDamagedData(roll, "etcd1");
