@@ -1,6 +1,7 @@
 package dev.rappel.e2e.etcd.restore;
 
 import static dev.rappel.testkit.ExitCodes.REFUSED;
+import static dev.rappel.testkit.ExitCodes.STALE_PLAN;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rappel.e2e.etcd.Command;
@@ -163,11 +164,15 @@ final class RestoreSafetyIT {
         assertThat(resumable(status(roll, first))).isEqualTo(first);
         Operator.exec(roll, "etcd3", "systemctl start etcd");
         String _ = roll.leader();
-        assertOvertaken(roll, other, 5);
+        assertOvertaken(roll, other);
 
         restore(roll, 0, "run", snapshot, "-y", "-e", WHILE_SERVING);
 
-        assertOvertaken(roll, first, 4);
+        assertThat(status(roll, first))
+                .contains("has since repeated it")
+                .doesNotContain("rappel resume " + first, "rappel undo " + first, "rappel plan");
+        LocalCommand.Result resumed = roll.resume(first);
+        assertThat(resumed.status()).as(resumed.out() + resumed.err()).isEqualTo(REFUSED);
     }
 
     @Test
@@ -183,7 +188,7 @@ final class RestoreSafetyIT {
 
         LocalCommand.Result undone = new Command(roll.directory()).run(List.of("undo", "-y"));
         assertThat(undone.status()).as(undone.out() + undone.err()).isEqualTo(REFUSED);
-        assertOvertaken(roll, other, 5);
+        assertOvertaken(roll, other);
     }
 
     /** Returns the name of a run that is bound to the cluster, and can be resumed. */
@@ -202,14 +207,14 @@ final class RestoreSafetyIT {
     }
 
     /** The run offers a plan that works, and no {@code resume}, which is refused. */
-    private static void assertOvertaken(TestRoll roll, String run, int refusal) throws Exception {
+    private static void assertOvertaken(TestRoll roll, String run) throws Exception {
         String status = status(roll, run);
         assertThat(status).doesNotContain("rappel resume " + run, "rappel undo " + run);
         String plan = Operator.remedy(status, "rappel (plan .*)").group(1);
         LocalCommand.Result planned = new Command(roll.directory()).run(List.of(plan.split(" ")));
         assertThat(planned.status()).as(planned.out() + planned.err()).isZero();
         LocalCommand.Result resumed = roll.resume(run);
-        assertThat(resumed.status()).as(resumed.out() + resumed.err()).isEqualTo(refusal);
+        assertThat(resumed.status()).as(resumed.out() + resumed.err()).isEqualTo(STALE_PLAN);
     }
 
     private static Path takeSnapshot(TestRoll roll) throws Exception {
