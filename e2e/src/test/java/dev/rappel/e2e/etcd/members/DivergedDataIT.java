@@ -125,9 +125,7 @@ final class DivergedDataIT {
         roll.lead("etcd1");
         awaitNewAlarm(roll);
 
-        assertThat(run(roll, REFUSED, HEALTH))
-                .contains("rappel run " + REPLACE)
-                .doesNotContain("etcd_remove");
+        assertThat(run(roll, REFUSED, HEALTH)).contains("rappel run " + REPLACE).doesNotContain("etcd_remove");
         String remove = remedy(run(roll, REFUSED, REPLACE), REMOVE).group(1);
         assertThat(remove).isEqualTo("etcd_remove=etcd1");
         assertThat(run(roll, REFUSED, REPLACE, "-e", "etcd_remove=etcd2")).contains("same data as the majority");
