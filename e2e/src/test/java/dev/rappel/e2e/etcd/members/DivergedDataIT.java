@@ -181,7 +181,7 @@ final class DivergedDataIT {
         Files.write(
                 roll.directory().resolve("SNAPSHOT"),
                 Base64.getMimeDecoder().decode(exec(roll, "etcd2", "base64 /tmp/FILE")));
-        MatchResult restore = remedy(blocked, "etcd-restore.yml -i \\S+ -e (\\S+) -e (\\w+=true)");
+        MatchResult restore = remedy(blocked, "rappel run \\S+/etcd-restore.yml -i \\S+ -e (\\S+) -e (\\w+=true)");
         run(roll, 0, RESTORE, "-e", restore.group(1), "-e", restore.group(2));
 
         assertKeptDamagedData(roll, "etcd1");
