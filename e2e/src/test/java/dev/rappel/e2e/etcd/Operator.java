@@ -30,6 +30,14 @@ public final class Operator {
         return result.out().strip();
     }
 
+    /** Plans a playbook, which must not be blocked, and returns the output on one line. */
+    public static String plan(TestRoll roll, Path playbook, String... arguments) throws Exception {
+        LocalCommand.Result result = roll.rappel("plan", playbook, arguments);
+        String output = result.out() + result.err();
+        assertThat(result.status()).as(output).isZero();
+        return output.replaceAll("\\s+", " ");
+    }
+
     /** Returns the first match of a remedy in a run's output. */
     public static MatchResult remedy(String output, String regex) {
         return Pattern.compile(regex)

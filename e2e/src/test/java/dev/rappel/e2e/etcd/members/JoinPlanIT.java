@@ -1,6 +1,7 @@
 package dev.rappel.e2e.etcd.members;
 
 import static dev.rappel.e2e.etcd.Operator.exec;
+import static dev.rappel.e2e.etcd.Operator.plan;
 import static dev.rappel.e2e.etcd.Operator.remedy;
 import static dev.rappel.e2e.etcd.Operator.run;
 import static dev.rappel.testkit.ExitCodes.REFUSED;
@@ -120,6 +121,8 @@ final class JoinPlanIT {
             printf '[Mount]\\nWhat=/srv/disk\\nWhere=/var/lib/etcd\\nType=none\\nOptions=bind\\n' > /etc/systemd/system/var-lib-etcd.mount
             systemctl daemon-reload
             """);
+        assertThat(plan(roll, REPLACE)).contains("var-lib-etcd.mount is not mounted");
+        exec(roll, "etcd2", "systemctl add-wants local-fs.target var-lib-etcd.mount");
         exec(
                 roll,
                 "etcd2",

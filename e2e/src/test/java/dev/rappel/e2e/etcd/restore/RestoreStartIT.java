@@ -133,6 +133,16 @@ final class RestoreStartIT {
             }
             assertThat(roll.processes()).isEqualTo(processes);
 
+            var _ = Operator.exec(
+                    roll,
+                    "etcd3",
+                    "cp -a /var/lib/etcd /srv/disk; echo '/srv/disk /var/lib/etcd none bind,noauto' >>/etc/fstab");
+            String refusal = Operator.run(roll, REFUSED, RESTORE, "-e", snapshot, "-e", WHILE_SERVING);
+            var _ = Operator.exec(
+                    roll,
+                    "etcd3",
+                    Operator.remedy(refusal, "mount it with `([^`]+)`").group(1));
+
             var _ = Operator.run(roll, 0, RESTORE, "-e", snapshot, "-e", WHILE_SERVING);
             cluster.assertServes(roll.hosts(), "saved");
 

@@ -305,17 +305,26 @@ final class CreateIT {
         } finally {
             HostFaults.undo(site.host("etcd3"), closed);
         }
+
+        exec(roll, "etcd1", "mkdir -p /srv/disk; echo '/srv/disk /var/lib/etcd none bind,noauto' >>/etc/fstab");
+        try {
+            String notMounted = "entry for /var/lib/etcd is not mounted";
+            assertThat(Operator.plan(roll, CREATE)).contains("warning: etcd1: the /etc/fstab " + notMounted);
+            exec(roll, "etcd1", "sed -i s/bind,noauto/bind/ /etc/fstab");
+            exec(
+                    roll,
+                    "etcd1",
+                    Operator.remedy(run(roll, REFUSED, CREATE), "mount it with `([^`]+)`")
+                            .group(1));
+            assertThat(Operator.plan(roll, CREATE)).doesNotContain(notMounted);
+        } finally {
+            exec(roll, "etcd1", "sed -i /srv.disk/d /etc/fstab; umount /var/lib/etcd || :");
+        }
+
         urls.assign(1, List.of("etcd2"));
         assertThat(run(roll, REFUSED, CREATE)).contains("etcd-issue-certificates.yml", urls.address("etcd2", 1));
         for (String host : roll.hosts()) {
             exec(roll, host, "test ! -e /etc/etcd && test ! -e /usr/local/bin/etcd");
-        }
-
-        exec(roll, "etcd1", "echo '/dev/absent /var/lib/etcd ext4 nofail' >>/etc/fstab");
-        try {
-            assertThat(run(roll, REFUSED, CREATE)).contains("entry for /var/lib/etcd is not mounted");
-        } finally {
-            exec(roll, "etcd1", "sed -i /absent/d /etc/fstab");
         }
 
         exec(roll, "etcd3", "mkdir -p /var/lib/etcd/member/snap");

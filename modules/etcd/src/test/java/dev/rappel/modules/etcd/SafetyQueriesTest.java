@@ -97,7 +97,12 @@ final class SafetyQueriesTest {
                 row("addresses", NETWORK, script("cluster/addresses.sh"), "192.0.2.1\n2001:db8::1", true),
                 row("names", NETWORK, script("restore/addresses.sh", "a"), "own 192.*name a 192.0.2.1", true),
                 row("routes", NETWORK, script("cluster/routes.sh", "a"), "192.0.2.1 local .*", true),
-                row("manual mount", MOUNT, script("host/start/mounts.sh", "data"), "manual\n/data\ndata", true),
+                row(
+                        "manual mount",
+                        MOUNT,
+                        after(MemberScripts.MOUNT_FUNCTIONS, "host/start/mounts.sh", "data"),
+                        "manual\n/data\ndata",
+                        true),
                 row(
                         "stores",
                         MEMBER,
@@ -137,25 +142,37 @@ final class SafetyQueriesTest {
                         true),
                 row(
                         "mount in fstab",
-                        UNMOUNTED + "tool findmnt 'echo /; echo \"$PWD/disk/\"'",
+                        UNMOUNTED + fstabEntry("defaults"),
                         SafetyQueriesTest::missingMounts,
-                        "mount /disk",
+                        "automatic: mkdir -p /disk && mount /disk",
+                        true),
+                row(
+                        "noauto mount",
+                        UNMOUNTED + fstabEntry("noauto") + "mkdir disk",
+                        SafetyQueriesTest::missingMounts,
+                        "manual: mount /disk",
                         true),
                 row(
                         "mount unit",
-                        UNMOUNTED + mountUnit("loaded", "/lib/disk.mount"),
+                        UNMOUNTED + mountUnit("loaded", "local-fs.target"),
                         SafetyQueriesTest::missingMounts,
-                        "systemctl start disk.mount",
+                        "automatic: systemctl start disk.mount",
+                        true),
+                row(
+                        "disabled mount unit",
+                        UNMOUNTED + mountUnit("loaded", ""),
+                        SafetyQueriesTest::missingMounts,
+                        "manual: systemctl start disk.mount",
                         true),
                 row(
                         "masked mount",
-                        UNMOUNTED + mountUnit("masked", "/dev/null"),
+                        UNMOUNTED + mountUnit("masked", "local-fs.target"),
                         SafetyQueriesTest::missingMounts,
                         "",
                         true),
                 row(
                         "mounted unit",
-                        UNMOUNTED + mountUnit("loaded", "/lib/disk.mount") + "tool mountpoint 'exit 0'",
+                        UNMOUNTED + mountUnit("loaded", "local-fs.target") + "tool mountpoint 'exit 0'",
                         SafetyQueriesTest::missingMounts,
                         "",
                         true),
@@ -352,14 +369,23 @@ final class SafetyQueriesTest {
                 .isEmpty();
     }
 
-    private static String mountUnit(String state, String file) {
-        return "tool systemctl 'case $* in *disk.mount) echo LoadState=%s; echo FragmentPath=%s ;; esac'\n"
-                .formatted(state, file);
+    private static String fstabEntry(String options) {
+        return "tool findmnt 'case $* in */disk) echo %s ;; *) exit 1 ;; esac'\n".formatted(options);
+    }
+
+    private static String mountUnit(String state, String wantedBy) {
+        return """
+            tool systemctl 'case "$3 $5" in
+              "LoadState disk.mount") echo LoadState=%s ;;
+              "FragmentPath disk.mount") echo FragmentPath=/lib/disk.mount ;;
+              Wanted*" disk.mount") echo WantedBy=%s ;;
+            esac'
+            """.formatted(state, wantedBy);
     }
 
     private static String missingMounts(HostAccess host) throws Failure, InterruptedException {
         return MissingMount.above(host, "disk/data", "disk/wal", "").stream()
-                .map(MissingMount::command)
+                .map(mount -> (mount.isAutomatic() ? "automatic: " : "manual: ") + mount.command())
                 .collect(Collectors.joining(";"));
     }
 

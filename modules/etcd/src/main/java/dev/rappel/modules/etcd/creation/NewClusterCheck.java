@@ -115,11 +115,8 @@ record NewClusterCheck(List<Candidate> candidates, NewCluster cluster, List<Stri
                 .filter(path -> !installed.contains(path))
                 .toList();
         HostDirectories directories = HostDirectories.on(candidate.host(), member.settings(), named);
-        return MissingMount.above(
-                        candidate.host(),
-                        member.settings().dataDir(),
-                        member.settings().option("wal-dir").orElse(""))
-                .stream()
+        return missingMounts(candidate)
+                .filter(MissingMount::isAutomatic)
                 .findFirst()
                 .map(MissingMount::problem)
                 .or(() -> directories.problem(missing))
@@ -128,6 +125,13 @@ record NewClusterCheck(List<Candidate> candidates, NewCluster cluster, List<Stri
                                 .accessProblem(path, referenced.logs().contains(path))
                                 .stream())
                         .findFirst());
+    }
+
+    private static Stream<MissingMount> missingMounts(Candidate candidate) throws Failure, InterruptedException {
+        var settings = candidate.member().settings();
+        return MissingMount.above(
+                candidate.host(), settings.dataDir(), settings.option("wal-dir").orElse(""))
+                .stream();
     }
 
     List<String> warnings() throws Failure, InterruptedException {
@@ -147,6 +151,9 @@ record NewClusterCheck(List<Candidate> candidates, NewCluster cluster, List<Stri
         NewMember member = candidate.member();
         List<String> warnings =
                 new ArrayList<>(checkStart(candidate).warnings(candidate.args().waivers()));
+        missingMounts(candidate)
+                .filter(mount -> !mount.isAutomatic())
+                .forEach(mount -> warnings.add(mount.problem().toString()));
         EtcdVersions.inconsistencyWarning(cluster.release().version())
                 .ifPresent(warning -> warnings.add(warning + "; use the latest patch release"));
         if (member.settings().option("auto-compaction-retention").isEmpty()) {

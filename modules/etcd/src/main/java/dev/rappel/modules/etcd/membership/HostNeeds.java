@@ -7,11 +7,13 @@ import dev.rappel.modules.SafetyQuery;
 import dev.rappel.modules.ScriptFactory;
 import dev.rappel.modules.etcd.config.UnitSandbox;
 import dev.rappel.modules.etcd.config.UnitSettings;
+import dev.rappel.modules.etcd.host.member.HostProblem;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Collects what a join needs of its host and cannot provide itself, and checks it all in one round trip. */
@@ -51,9 +53,15 @@ final class HostNeeds {
     private record Need(Kind kind, String subject, long bytes) {}
 
     private final Set<Need> needs = new LinkedHashSet<>();
+    private final List<HostProblem> unmet = new ArrayList<>();
 
     void add(Kind kind, String subject) {
         needs.add(new Need(kind, subject, 0));
+    }
+
+    /** Adds a need that is already known not to be met. */
+    void addUnmet(HostProblem problem) {
+        unmet.add(problem);
     }
 
     /** Adds the space for a database of this size and for the WAL. */
@@ -101,8 +109,7 @@ final class HostNeeds {
         String[] arguments = all.stream()
                 .flatMap(need -> Stream.of(need.kind.name(), need.subject, Long.toString(need.bytes)))
                 .toArray(String[]::new);
-        List<String> problems = new ArrayList<>();
-        List<String> helps = new ArrayList<>();
+        List<HostProblem> problems = new ArrayList<>(unmet);
         for (String line : SafetyQuery.of(
                         "the requirements of the new member",
                         ScriptFactory.text(HostNeeds.class, "needs.sh"),
@@ -110,13 +117,17 @@ final class HostNeeds {
                 .lines(host)) {
             String[] fields = line.split(" ", 2);
             Need need = all.get(Integer.parseInt(fields[0]));
-            problems.add(need.kind.problem.formatted(
-                    need.subject, QuantityText.size(Long.parseLong(fields[1])), QuantityText.size(need.bytes)));
-            helps.add(need.kind.help.formatted(need.subject));
+            problems.add(new HostProblem(
+                    need.kind.problem.formatted(
+                            need.subject, QuantityText.size(Long.parseLong(fields[1])), QuantityText.size(need.bytes)),
+                    need.kind.help.formatted(need.subject)));
         }
         if (!problems.isEmpty()) {
-            throw Failure.of(Failure.Kind.REFUSED, String.join("; ", problems))
-                    .help("on " + host.name() + ", " + String.join("; ", helps));
+            throw Failure.of(
+                            Failure.Kind.REFUSED,
+                            problems.stream().map(HostProblem::what).collect(Collectors.joining("; ")))
+                    .help("on " + host.name() + ", "
+                            + problems.stream().map(HostProblem::help).collect(Collectors.joining("; ")));
         }
     }
 }

@@ -162,7 +162,7 @@ record JoinPlanner(
                     "stop it and move its data aside with " + leaving.retireFirst(host.name()));
         }
         List<Act> acts = new ArrayList<>(rejoining.configure(identity));
-        checkHost(new HostNeeds(), identity, DataDirectories.of(pod));
+        acts.addAll(0, checkHost(new HostNeeds(), identity, DataDirectories.of(pod)));
         acts.addAll(0, checkStart(MemberStart.ofNewMember(pod, pod.config(minor), minor), host));
         new JoinConnections(host, identity, cluster).check(option -> rejoining.pem(host, option));
         acts.addAll(membershipActs(identity, JoinStep.Start.ofPod(pod.unit())));
@@ -241,7 +241,7 @@ record JoinPlanner(
         acts.addAll(copy.acts(written));
         acts.addAll(0, checkStart(MemberStart.ofNewMember(newHost, written.config(), minor), source));
         checkFlags(source, member, written);
-        checkHost(copy.needs(), identity, directories);
+        acts.addAll(0, checkHost(copy.needs(), identity, directories));
         new JoinConnections(host, identity, cluster).check(option -> {
             Optional<String> path = references.path(option);
             return path.isEmpty() ? Optional.empty() : copy.pem(path.get());
@@ -319,20 +319,23 @@ record JoinPlanner(
         }
     }
 
-    /** Checks the host's disks, besides the given needs. */
-    private void checkHost(HostNeeds needs, JoiningMember identity, DataDirectories directories)
+    /** Checks the host's disks, besides the given needs, and returns the warnings for the plan. */
+    private List<Act> checkHost(HostNeeds needs, JoiningMember identity, DataDirectories directories)
             throws Failure, InterruptedException {
+        List<Act> notices = new ArrayList<>();
         // A learner of an earlier run may have filled that space already.
         if (identity.listed().isEmpty()) {
-            List<MissingMount> missing = MissingMount.above(host, directories.data(), directories.wal());
-            if (!missing.isEmpty()) {
-                HostProblem problem = missing.getFirst().problem();
-                throw Failure.of(Failure.Kind.REFUSED, problem.what())
-                        .help("on " + host.name() + ", " + problem.help());
+            for (MissingMount mount : MissingMount.above(host, directories.data(), directories.wal())) {
+                if (mount.isAutomatic()) {
+                    needs.addUnmet(mount.problem());
+                } else {
+                    notices.add(mount.notice(host.name()));
+                }
             }
             needs.addStorage(directories, JoinModule.largestDatabase(cluster));
         }
         needs.check(host);
+        return notices;
     }
 
     /**

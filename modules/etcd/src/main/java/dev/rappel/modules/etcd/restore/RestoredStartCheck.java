@@ -73,7 +73,17 @@ final class RestoredStartCheck {
             return new Findings(restored, List.of(), List.of(), Optional.empty());
         }
         Member member = restored.member();
-        List<HostProblem> problems = new ArrayList<>(directories(host, restored));
+        List<HostProblem> problems = new ArrayList<>();
+        List<Act> notices = new ArrayList<>();
+        for (MissingMount mount : MissingMount.above(host, restored.dataDir(), restored.walDir())) {
+            // A noauto entry blocks too: its disk may hold the data that the restore is meant to replace.
+            if (mount.isAutomatic() || !mount.isUnit()) {
+                problems.add(mount.problem());
+            } else {
+                notices.add(mount.notice(host.name()));
+            }
+        }
+        problems.addAll(directories(host, restored));
         boolean hasPeers = cluster.members().size() > 1;
         MemberStart start = MemberStart.ofRestore(member, hasPeers);
         if (restored.otherMinor().isEmpty()) {
@@ -89,15 +99,12 @@ final class RestoredStartCheck {
                 .serving()
                 .filter(_ -> hasPeers && restored.peerUrls().contains("https://"));
         peerTls.flatMap(own -> uncovered(restored, own)).ifPresent(problems::add);
-        return new Findings(restored, problems, findings.notices(host.name(), waivers), peerTls);
+        notices.addAll(findings.notices(host.name(), waivers));
+        return new Findings(restored, problems, notices, peerTls);
     }
 
     private static List<HostProblem> directories(HostAccess host, MemberToRestore member)
             throws Failure, InterruptedException {
-        List<MissingMount> missing = MissingMount.above(host, member.dataDir(), member.walDir());
-        if (!missing.isEmpty()) {
-            return missing.stream().map(MissingMount::problem).toList();
-        }
         String script = MemberScripts.DIRECTORY_FUNCTIONS
                 + ScriptFactory.text(RestoredStartCheck.class, "directory-problems.sh");
         return SafetyQuery.of(

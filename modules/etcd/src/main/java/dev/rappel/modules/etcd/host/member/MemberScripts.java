@@ -28,6 +28,9 @@ public final class MemberScripts {
     /** The shell functions that create and check a member's directories. */
     public static final String DIRECTORY_FUNCTIONS = MemberDiscovery.text("directories.sh");
 
+    /** The shell functions that read {@code /etc/fstab} and the mount units. */
+    public static final String MOUNT_FUNCTIONS = MemberDiscovery.text("mount-functions.sh");
+
     private MemberScripts() {}
 
     /** Returns a step that runs a script resource of this package. */

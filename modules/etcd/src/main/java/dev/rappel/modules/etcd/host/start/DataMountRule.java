@@ -5,6 +5,7 @@ import dev.rappel.modules.SafetyQuery;
 import dev.rappel.modules.ScriptFactory;
 import dev.rappel.modules.etcd.host.member.HostProblem;
 import dev.rappel.modules.etcd.host.member.Member;
+import dev.rappel.modules.etcd.host.member.MemberScripts;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -14,7 +15,8 @@ import java.util.stream.Stream;
  * without data, and a single member then forms a new cluster.
  */
 final class DataMountRule implements StartRule {
-    private static final String SCRIPT = ScriptFactory.text(DataMountRule.class, "mounts.sh");
+    private static final String SCRIPT =
+            MemberScripts.MOUNT_FUNCTIONS + ScriptFactory.text(DataMountRule.class, "mounts.sh");
 
     @Override
     public List<SafetyQuery> queries(MemberStart start) {

@@ -1,23 +1,28 @@
-# shellcheck shell=sh
+# shellcheck shell=sh disable=SC2154 # mount-functions.sh sets unit and value
 # Prints each file system that is configured at or above one of the directories $@, and is not mounted:
-# "fstab MOUNT_POINT" or "unit NAME"
+# "WHEN KIND NAME", with a kind of MissingMount. WHEN is "automatic" if the host mounts it at boot or on demand.
 need readlink findmnt mountpoint systemctl systemd-escape
-listed=
-if [ -e /etc/fstab ]; then listed=$(findmnt --fstab -n -l -o TARGET) || [ $? = 1 ] || exit; fi
+
+# Whether mount point $1 has a unit file that somebody could start. Sets unit.
+has_unit_file() {
+  set_unit mount "$1"
+  property LoadState "$unit"
+  [ "$value" != masked ] && property FragmentPath "$unit" || return 1
+  # A generated unit is left over from an entry of fstab, until the next reload.
+  case $value in /run/systemd/generator/*) return 1 ;; esac
+}
 
 describe() {
-  while IFS= read -r target; do
-    [ "${target%/}" != "$1" ] || { printf 'fstab %s\n' "$1" && return; }
-  done <<X
-$listed
-X
-  unit=$(systemd-escape --path --suffix=mount -- "$1") || exit
-  properties=$(systemctl show -p LoadState -p FragmentPath -- "$unit") || exit
-  case $properties in
-  *LoadState=masked*) ;;
-  *FragmentPath=/run/systemd/generator/*) ;; # left over from an entry of fstab, until the next reload
-  *FragmentPath=/*) printf 'unit %s\n' "$unit" ;;
-  esac
+  if [ -e "$1" ]; then entry=FSTAB; else entry=FSTAB_WITHOUT_MOUNT_POINT; fi
+  if in_fstab "$1"; then
+    printf 'automatic %s %s\n' "$entry" "$1"
+  elif has_unit "$1"; then
+    printf 'automatic UNIT %s\n' "$unit"
+  elif fstab TARGET "$1"; then
+    printf 'manual %s %s\n' "$entry" "$1"
+  elif has_unit_file "$1"; then
+    printf 'manual UNIT %s\n' "$unit"
+  fi
 }
 
 for directory; do

@@ -1,4 +1,4 @@
-# shellcheck shell=sh
+# shellcheck shell=sh disable=SC2154 # mount-functions.sh sets unit
 # Checks that directories $1… hold the same files after a reboot. Prints the first problem of each, as three lines: KIND,
 # the mount point and the directory:
 #   memory    the directory is on tmpfs or ramfs
@@ -11,48 +11,11 @@ report() {
   printf '%s\n' "$1" "$2" "$dir"
   exit 0
 }
-# These set value. They run outside of command substitutions, so that a program that fails ends the check.
-fstab() {
-  [ -e /etc/fstab ] || return 1
-  value=$(findmnt --fstab -n -f -o "$1" --mountpoint "$2") || { [ $? = 1 ] || exit; return 1; }
-}
-# Of several mounts on one point, the last is visible.
+# Of several mounts on one point, the last is visible. Sets value.
 topmost() {
   value=$(findmnt -n "$@") || exit
   value=${value##*'
 '}
-}
-# Succeeds if one of the properties $1 of unit $2 has a value.
-property() {
-  value=$(systemctl show -p "$1" -- "$2") || exit
-  while IFS='=' read -r _ value; do [ -z "$value" ] || return 0; done <<X
-$value
-X
-  return 1
-}
-set_unit() { unit=$(systemd-escape --path --suffix="$1" -- "$2") || exit; }
-
-# Whether fstab has mount point $1, and it is mounted at boot or on demand.
-in_fstab() {
-  fstab OPTIONS "$1" || return 1
-  case ,$value, in
-  *,x-systemd.automount,*) ;;
-  *,noauto,*) set_unit mount "$1" && property WantedBy,RequiredBy "$unit" ;;
-  esac
-}
-
-# Whether a mount unit that survives a reboot is pulled in for mount point $1.
-has_unit() {
-  for suffix in mount automount; do
-    set_unit "$suffix" "$1"
-    property FragmentPath "$unit"
-    case $value in
-    /run/systemd/generator*) property SourcePath "$unit"; [ "$value" = /etc/fstab ] || return 0 ;;
-    '' | /run/*) ;;
-    *) ! property WantedBy,RequiredBy "$unit" || return 0 ;;
-    esac
-  done
-  return 1
 }
 
 # Whether the host is a container whose runtime set up mount point $1 before it booted.
