@@ -121,12 +121,13 @@ final class JoinPlanIT {
             printf '[Mount]\\nWhat=/srv/disk\\nWhere=/var/lib/etcd\\nType=none\\nOptions=bind\\n' > /etc/systemd/system/var-lib-etcd.mount
             systemctl daemon-reload
             """);
-        assertThat(plan(roll, REPLACE)).contains("var-lib-etcd.mount is not mounted");
-        exec(roll, "etcd2", "systemctl add-wants local-fs.target var-lib-etcd.mount");
+        assertThat(plan(roll, REPLACE, "-e", "etcd_waive_checks=data-mount"))
+                .contains("waived: var-lib-etcd.mount is not mounted");
         exec(
                 roll,
                 "etcd2",
-                remedy(run(roll, REFUSED, REPLACE), "mount it with `([^`]+)`").group(1));
+                remedy(run(roll, REFUSED, REPLACE), "mount the unit with `([^`]+)`")
+                        .group(1));
         assertBlocked(roll, "systemctl mask etcd", "etcd.service is masked", "systemctl unmask etcd");
         String rule = "to " + peer + " ipproto 6 dport 2380 prohibit";
         assertBlocked(roll, "ip rule add " + rule, "etcd2 cannot connect to etcd1", "ip rule del " + rule);

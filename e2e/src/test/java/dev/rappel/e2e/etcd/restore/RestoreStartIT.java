@@ -141,7 +141,7 @@ final class RestoreStartIT {
             var _ = Operator.exec(
                     roll,
                     "etcd3",
-                    Operator.remedy(refusal, "mount it with `([^`]+)`").group(1));
+                    Operator.remedy(refusal, "mount the entry with `([^`]+)`").group(1));
 
             var _ = Operator.run(roll, 0, RESTORE, "-e", snapshot, "-e", WHILE_SERVING);
             cluster.assertServes(roll.hosts(), "saved");

@@ -309,12 +309,12 @@ final class CreateIT {
         exec(roll, "etcd1", "mkdir -p /srv/disk; echo '/srv/disk /var/lib/etcd none bind,noauto' >>/etc/fstab");
         try {
             String notMounted = "entry for /var/lib/etcd is not mounted";
-            assertThat(Operator.plan(roll, CREATE)).contains("warning: etcd1: the /etc/fstab " + notMounted);
-            exec(roll, "etcd1", "sed -i s/bind,noauto/bind/ /etc/fstab");
+            assertThat(Operator.plan(roll, CREATE, "-e", "etcd_waive_checks=data-mount"))
+                    .contains("waived: the /etc/fstab " + notMounted);
             exec(
                     roll,
                     "etcd1",
-                    Operator.remedy(run(roll, REFUSED, CREATE), "mount it with `([^`]+)`")
+                    Operator.remedy(run(roll, REFUSED, CREATE), "mount the entry with `([^`]+)`")
                             .group(1));
             assertThat(Operator.plan(roll, CREATE)).doesNotContain(notMounted);
         } finally {

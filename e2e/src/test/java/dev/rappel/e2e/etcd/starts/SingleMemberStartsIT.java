@@ -58,6 +58,24 @@ final class SingleMemberStartsIT {
                         Play.of("reboot: {}"),
                         "serves_without kept"),
                 new HarmfulStart(
+                        "data-mount",
+                        "a required noauto entry, restart",
+                        "require_empty_disk; echo /srv/disk /var/lib/etcd none bind,noauto >> /etc/fstab; systemctl daemon-reload",
+                        Play.of(RESTART),
+                        "serves_without kept"),
+                new HarmfulStart(
+                        "data-mount",
+                        "a required entry that systemd has yet to read, reload and restart",
+                        "require_empty_disk; echo /srv/disk /var/lib/etcd none bind >> /etc/fstab",
+                        Play.of("command: systemctl daemon-reload", RESTART),
+                        "serves_without kept"),
+                new HarmfulStart(
+                        "data-mount",
+                        "a required mount unit that is disabled, stop and start",
+                        "require_empty_disk; add_mount_unit",
+                        Play.of(STOP, START),
+                        "serves_without kept"),
+                new HarmfulStart(
                         "disk-space",
                         "a full disk, start",
                         "mount_data -t tmpfs -o size=80m,mode=700 disk; not cp /dev/zero /var/lib/etcd/filler",

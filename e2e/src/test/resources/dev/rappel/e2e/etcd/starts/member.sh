@@ -50,6 +50,16 @@ run_as_nobody() {
   start
 }
 
+require_empty_disk() {
+  install -d -m 700 -o "$(stat -c %U /var/lib/etcd)" /srv/disk
+  drop_in '[Unit]' RequiresMountsFor=/var/lib/etcd
+}
+
+add_mount_unit() {
+  printf '%s\n' '[Mount]' What=/srv/disk Where=/var/lib/etcd Type=none Options=bind > /etc/systemd/system/var-lib-etcd.mount
+  systemctl daemon-reload
+}
+
 # Stops the member, and moves its data to a file system that /etc/fstab does not list. $@ the arguments of mount
 mount_data() {
   stop
@@ -120,6 +130,8 @@ save_checkpoint() {
 restore_checkpoint() {
   release_port
   if mountpoint -q /var/lib/etcd; then umount /var/lib/etcd; fi
+  sed -i '\,^/srv/disk ,d' /etc/fstab
+  rm -f /etc/systemd/system/var-lib-etcd.mount
   rm -rf /var/lib/etcd /var/lib/rappel /etc/etcd* /usr/local/bin/etcd* /srv/* $dropins
   cp -a $checkpoint/var/lib/etcd /var/lib/
   cp -a $checkpoint/etc/* /etc/

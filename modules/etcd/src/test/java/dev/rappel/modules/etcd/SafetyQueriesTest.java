@@ -58,6 +58,16 @@ final class SafetyQueriesTest {
             put etc/fstab; tool findmnt 'exit 1'; tool mountpoint 'exit 32'; tool systemctl 'echo FragmentPath='
             tool systemd-escape 'echo "${4##*/}.mount"'
             """;
+    private static final String FSTAB_ENTRY =
+            "tool findmnt 'case $* in */disk) echo \"$PWD/disk\" ;; *) exit 1 ;; esac'\n";
+    private static final String REQUIRED_UNIT = """
+            tool mountpoint 'exit 32'
+            tool systemctl 'case $3 in Where) echo "Where=$PWD/disk" ;; *) echo Requires=-.mount disk.mount a.slice ;; esac'
+            """;
+    private static final String REQUIRED_ENTRY = """
+            put etc/fstab; tool mountpoint 'exit 32'; tool findmnt 'echo /; echo none; echo "$PWD/disk/"'
+            tool systemctl 'echo "RequiresMountsFor=/var/tmp $PWD/disk/data"'
+            """;
     private static final String API_SERVER = """
             process 9 kube-apiserver --etcd-servers https://a:2379
             """;
@@ -142,27 +152,27 @@ final class SafetyQueriesTest {
                         true),
                 row(
                         "mount in fstab",
-                        UNMOUNTED + fstabEntry("defaults"),
+                        UNMOUNTED + FSTAB_ENTRY,
                         SafetyQueriesTest::missingMounts,
-                        "automatic: mkdir -p /disk && mount /disk",
+                        "mkdir -p /disk && mount /disk",
                         true),
                 row(
-                        "noauto mount",
-                        UNMOUNTED + fstabEntry("noauto") + "mkdir disk",
+                        "mount point exists",
+                        UNMOUNTED + FSTAB_ENTRY + "mkdir disk",
                         SafetyQueriesTest::missingMounts,
-                        "manual: mount /disk",
+                        "mount /disk",
                         true),
                 row(
                         "mount unit",
                         UNMOUNTED + mountUnit("loaded", "local-fs.target"),
                         SafetyQueriesTest::missingMounts,
-                        "automatic: systemctl start disk.mount",
+                        "systemctl start disk.mount",
                         true),
                 row(
                         "disabled mount unit",
                         UNMOUNTED + mountUnit("loaded", ""),
                         SafetyQueriesTest::missingMounts,
-                        "manual: systemctl start disk.mount",
+                        "systemctl start disk.mount",
                         true),
                 row(
                         "masked mount",
@@ -174,6 +184,26 @@ final class SafetyQueriesTest {
                         "mounted unit",
                         UNMOUNTED + mountUnit("loaded", "local-fs.target") + "tool mountpoint 'exit 0'",
                         SafetyQueriesTest::missingMounts,
+                        "",
+                        true),
+                row(
+                        "required mount unit",
+                        REQUIRED_UNIT,
+                        requiredMounts("disk/data"),
+                        "required\n/disk\ndisk/data",
+                        true),
+                row("required entry", REQUIRED_ENTRY, requiredMounts("disk/data"), "required\n/disk\ndisk/data", true),
+                row("required mount beside the data", REQUIRED_UNIT, requiredMounts("disk2/data"), "", true),
+                row(
+                        "required and mounted",
+                        REQUIRED_ENTRY + "tool mountpoint 'exit 0'",
+                        requiredMounts("disk/data"),
+                        "",
+                        true),
+                row(
+                        "entry that is not required",
+                        REQUIRED_ENTRY + "tool systemctl 'echo RequiresMountsFor=/var/tmp'",
+                        requiredMounts("disk/data"),
                         "",
                         true),
                 row("changed files", MEMBER, script("host/start/changed-since.sh", "1", "opt/etcd"), "opt/etcd", true),
@@ -369,8 +399,8 @@ final class SafetyQueriesTest {
                 .isEmpty();
     }
 
-    private static String fstabEntry(String options) {
-        return "tool findmnt 'case $* in */disk) echo %s ;; *) exit 1 ;; esac'\n".formatted(options);
+    private static QueryFaults.Query requiredMounts(String directory) {
+        return script("host/start/required-mounts.sh", "etcd.service", directory);
     }
 
     private static String mountUnit(String state, String wantedBy) {
@@ -385,7 +415,7 @@ final class SafetyQueriesTest {
 
     private static String missingMounts(HostAccess host) throws Failure, InterruptedException {
         return MissingMount.above(host, "disk/data", "disk/wal", "").stream()
-                .map(mount -> (mount.isAutomatic() ? "automatic: " : "manual: ") + mount.command())
+                .map(MissingMount::command)
                 .collect(Collectors.joining(";"));
     }
 

@@ -12,7 +12,6 @@ import dev.rappel.modules.etcd.cluster.ClusterProblem;
 import dev.rappel.modules.etcd.cluster.InitialCluster;
 import dev.rappel.modules.etcd.config.ReferencedFiles;
 import dev.rappel.modules.etcd.host.member.HostProblem;
-import dev.rappel.modules.etcd.host.member.MissingMount;
 import dev.rappel.modules.etcd.host.peer.PeerReachability;
 import dev.rappel.modules.etcd.host.start.MemberStart;
 import dev.rappel.modules.etcd.host.start.StartCheck;
@@ -115,10 +114,8 @@ record NewClusterCheck(List<Candidate> candidates, NewCluster cluster, List<Stri
                 .filter(path -> !installed.contains(path))
                 .toList();
         HostDirectories directories = HostDirectories.on(candidate.host(), member.settings(), named);
-        return missingMounts(candidate)
-                .filter(MissingMount::isAutomatic)
-                .findFirst()
-                .map(MissingMount::problem)
+        return checkMounts(candidate)
+                .blocker(candidate.args().waivers())
                 .or(() -> directories.problem(missing))
                 .or(() -> named.stream()
                         .flatMap(path -> directories
@@ -127,11 +124,10 @@ record NewClusterCheck(List<Candidate> candidates, NewCluster cluster, List<Stri
                         .findFirst());
     }
 
-    private static Stream<MissingMount> missingMounts(Candidate candidate) throws Failure, InterruptedException {
+    private static StartFindings checkMounts(Candidate candidate) throws Failure, InterruptedException {
         var settings = candidate.member().settings();
-        return MissingMount.above(
-                candidate.host(), settings.dataDir(), settings.option("wal-dir").orElse(""))
-                .stream();
+        return StartChecks.ofNewData(
+                candidate.host(), settings.dataDir(), settings.option("wal-dir").orElse(""));
     }
 
     List<String> warnings() throws Failure, InterruptedException {
@@ -149,11 +145,9 @@ record NewClusterCheck(List<Candidate> candidates, NewCluster cluster, List<Stri
 
     private List<ClusterProblem> warnings(Candidate candidate) throws Failure, InterruptedException {
         NewMember member = candidate.member();
-        List<String> warnings =
-                new ArrayList<>(checkStart(candidate).warnings(candidate.args().waivers()));
-        missingMounts(candidate)
-                .filter(mount -> !mount.isAutomatic())
-                .forEach(mount -> warnings.add(mount.problem().toString()));
+        List<String> warnings = new ArrayList<>(checkStart(candidate)
+                .and(checkMounts(candidate))
+                .warnings(candidate.args().waivers()));
         EtcdVersions.inconsistencyWarning(cluster.release().version())
                 .ifPresent(warning -> warnings.add(warning + "; use the latest patch release"));
         if (member.settings().option("auto-compaction-retention").isEmpty()) {

@@ -23,7 +23,6 @@ import dev.rappel.modules.etcd.host.member.Member;
 import dev.rappel.modules.etcd.host.member.MemberContainer;
 import dev.rappel.modules.etcd.host.member.MemberDiscovery;
 import dev.rappel.modules.etcd.host.member.MemberTimeouts;
-import dev.rappel.modules.etcd.host.member.MissingMount;
 import dev.rappel.modules.etcd.host.peer.PeerUrlCheck;
 import dev.rappel.modules.etcd.host.start.BinaryTrial;
 import dev.rappel.modules.etcd.host.start.MemberStart;
@@ -322,20 +321,15 @@ record JoinPlanner(
     /** Checks the host's disks, besides the given needs, and returns the warnings for the plan. */
     private List<Act> checkHost(HostNeeds needs, JoiningMember identity, DataDirectories directories)
             throws Failure, InterruptedException {
-        List<Act> notices = new ArrayList<>();
+        StartFindings mounts = StartFindings.NONE;
         // A learner of an earlier run may have filled that space already.
         if (identity.listed().isEmpty()) {
-            for (MissingMount mount : MissingMount.above(host, directories.data(), directories.wal())) {
-                if (mount.isAutomatic()) {
-                    needs.addUnmet(mount.problem());
-                } else {
-                    notices.add(mount.notice(host.name()));
-                }
-            }
+            mounts = StartChecks.ofNewData(host, directories.data(), directories.wal());
+            mounts.blocker(call.args().waivers()).ifPresent(needs::addUnmet);
             needs.addStorage(directories, JoinModule.largestDatabase(cluster));
         }
         needs.check(host);
-        return notices;
+        return mounts.notices(host.name(), call.args().waivers());
     }
 
     /**

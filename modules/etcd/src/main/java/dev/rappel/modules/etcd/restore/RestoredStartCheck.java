@@ -14,7 +14,6 @@ import dev.rappel.modules.etcd.host.member.DirectoryProblem;
 import dev.rappel.modules.etcd.host.member.HostProblem;
 import dev.rappel.modules.etcd.host.member.Member;
 import dev.rappel.modules.etcd.host.member.MemberScripts;
-import dev.rappel.modules.etcd.host.member.MissingMount;
 import dev.rappel.modules.etcd.host.peer.PeerHandshake;
 import dev.rappel.modules.etcd.host.start.MemberStart;
 import dev.rappel.modules.etcd.host.start.StartChecks;
@@ -73,17 +72,7 @@ final class RestoredStartCheck {
             return new Findings(restored, List.of(), List.of(), Optional.empty());
         }
         Member member = restored.member();
-        List<HostProblem> problems = new ArrayList<>();
-        List<Act> notices = new ArrayList<>();
-        for (MissingMount mount : MissingMount.above(host, restored.dataDir(), restored.walDir())) {
-            // A noauto entry blocks too: its disk may hold the data that the restore is meant to replace.
-            if (mount.isAutomatic() || !mount.isUnit()) {
-                problems.add(mount.problem());
-            } else {
-                notices.add(mount.notice(host.name()));
-            }
-        }
-        problems.addAll(directories(host, restored));
+        List<HostProblem> problems = new ArrayList<>(directories(host, restored));
         boolean hasPeers = cluster.members().size() > 1;
         MemberStart start = MemberStart.ofRestore(member, hasPeers);
         if (restored.otherMinor().isEmpty()) {
@@ -92,15 +81,14 @@ final class RestoredStartCheck {
             start = start.withKeptVersion();
         }
         Waivers waivers = call.on(host.name()).waivers();
-        StartFindings findings =
-                StartChecks.run(host, start, MemberAccessByHost.of(call, RestorePreflightArguments::access));
+        StartFindings findings = StartChecks.ofNewData(host, restored.dataDir(), restored.walDir())
+                .and(StartChecks.run(host, start, MemberAccessByHost.of(call, RestorePreflightArguments::access)));
         problems.addAll(findings.blockers(waivers));
         Optional<PeerHandshake> peerTls = TlsFiles.load(host, start)
                 .serving()
                 .filter(_ -> hasPeers && restored.peerUrls().contains("https://"));
         peerTls.flatMap(own -> uncovered(restored, own)).ifPresent(problems::add);
-        notices.addAll(findings.notices(host.name(), waivers));
-        return new Findings(restored, problems, notices, peerTls);
+        return new Findings(restored, problems, findings.notices(host.name(), waivers), peerTls);
     }
 
     private static List<HostProblem> directories(HostAccess host, MemberToRestore member)

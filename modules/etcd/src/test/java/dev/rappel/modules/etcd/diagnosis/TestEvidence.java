@@ -174,7 +174,7 @@ final class TestEvidence {
                 present ? REVISION : 0,
                 members.stream().filter(_ -> present).map(ListedMember::id).collect(Collectors.toSet()),
                 Optional.empty(),
-                host == Host.UNMOUNTED ? List.of(new MissingMount("/data", MissingMount.Kind.FSTAB, true)) : List.of(),
+                host == Host.UNMOUNTED ? List.of(new MissingMount("/data", MissingMount.Kind.FSTAB)) : List.of(),
                 host == Host.MOVED ? List.of("/old") : List.of(),
                 host == Host.NOT_SEARCHED);
     }

@@ -1,6 +1,5 @@
 package dev.rappel.modules.etcd.host.member;
 
-import dev.rappel.engine.module.Act;
 import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.text.syntax.ShellWords;
@@ -10,13 +9,12 @@ import java.util.stream.Stream;
 
 /**
  * A file system that is configured for a member's directory, and is not mounted. It may hold the member's data, and
- * would hide any that is written there now.
+ * would hide any that is written there now. That holds for a {@code noauto} entry and a disabled unit too: systemd
+ * mounts them when it starts a service that requires the directory.
  *
  * @param name a mount point in fstab, or a mount unit
- * @param isAutomatic whether the host mounts it at boot or on demand. Otherwise it may be unused, so it is a warning
- *     for a new member
  */
-public record MissingMount(String name, Kind kind, boolean isAutomatic) {
+public record MissingMount(String name, Kind kind) {
     private static final String SCRIPT = MemberScripts.MOUNT_FUNCTIONS + MemberDiscovery.text("missing-mounts.sh");
 
     /** Where the file system is configured. */
@@ -32,8 +30,8 @@ public record MissingMount(String name, Kind kind, boolean isAutomatic) {
         String[] named = Stream.of(directories).filter(path -> !path.isEmpty()).toArray(String[]::new);
         return SafetyQuery.of("the mounts of the member's directories", SCRIPT, named).lines(host).stream()
                 .distinct()
-                .map(line -> line.split(" ", 3))
-                .map(fields -> new MissingMount(fields[2], Kind.valueOf(fields[1]), fields[0].equals("automatic")))
+                .map(line -> line.split(" ", 2))
+                .map(fields -> new MissingMount(fields[1], Kind.valueOf(fields[0])))
                 .toList();
     }
 
@@ -47,20 +45,13 @@ public record MissingMount(String name, Kind kind, boolean isAutomatic) {
         };
     }
 
-    public boolean isUnit() {
-        return kind == Kind.UNIT;
-    }
-
-    /** Returns the warning for a plan that writes there nonetheless. */
-    public Act notice(String host) {
-        return Act.quiet(Act.Kind.CHECK, host, problem().toString());
-    }
-
     /** Returns why no data should be written there. */
     public HostProblem problem() {
-        return new HostProblem(
-                (isUnit() ? name : "the /etc/fstab entry for " + name)
-                        + " is not mounted, and would hide the member's data",
-                "mount it with `%s`, or remove the %s".formatted(command(), isUnit() ? "unit" : "entry"));
+        String harm = " is not mounted, and would hide the member's data";
+        return kind == Kind.UNIT
+                ? new HostProblem(name + harm, "mount the unit with `%s`, or remove it".formatted(command()))
+                : new HostProblem(
+                        "the /etc/fstab entry for " + name + harm,
+                        "mount the entry with `%s`, or remove it".formatted(command()));
     }
 }

@@ -3,42 +3,67 @@ package dev.rappel.modules.etcd.host.start;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.modules.SafetyQuery;
 import dev.rappel.modules.ScriptFactory;
+import dev.rappel.modules.etcd.host.member.DataDirectory;
 import dev.rappel.modules.etcd.host.member.HostProblem;
 import dev.rappel.modules.etcd.host.member.Member;
 import dev.rappel.modules.etcd.host.member.MemberScripts;
 import java.util.List;
-import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Checks that a member's data and WAL will still be available after a reboot. If a mount is missing, etcd starts
- * without data, and a single member then forms a new cluster.
+ * Checks that a member's data and WAL will still be available after a reboot, and that a start mounts nothing over
+ * them. Otherwise etcd starts without data, and a single member then forms a new cluster.
  */
 final class DataMountRule implements StartRule {
-    private static final String SCRIPT =
+    private static final String BEFORE_REBOOT =
             MemberScripts.MOUNT_FUNCTIONS + ScriptFactory.text(DataMountRule.class, "mounts.sh");
+    private static final String BEFORE_START = ScriptFactory.text(DataMountRule.class, "required-mounts.sh");
+    private static final String SUBJECT = "the mounts of the member's data";
 
     @Override
     public List<SafetyQuery> queries(MemberStart start) {
         Member member = start.member();
-        // Only root can see which of the configured directories holds the database.
+        if (start.occasion() == Occasion.REBOOT) {
+            // Only root can see which of the configured directories holds the database.
+            return List.of(SafetyQuery.of(
+                    SUBJECT,
+                    BEFORE_REBOOT,
+                    directories(start, !member.host().isRoot()).toArray(String[]::new)));
+        }
+        // Without data in view, the file system that the start mounts may be the one that has it.
+        if (member.deployment().unit().isEmpty() || member.data().stream().noneMatch(dir -> holdsData(member, dir))) {
+            return List.of();
+        }
+        return List.of(SafetyQuery.of(
+                SUBJECT,
+                BEFORE_START,
+                Stream.concat(Stream.of(member.unit()), directories(start, false))
+                        .toArray(String[]::new)));
+    }
+
+    private static Stream<String> directories(MemberStart start, boolean evenWithoutData) {
+        Member member = start.member();
         Stream<String> data = member.data().stream()
-                .filter(dir -> dir.isOpen()
-                        || !member.host().isRoot()
-                        || (member.process().isEmpty() && dir.dbBytes() > 0))
+                .filter(dir -> evenWithoutData || holdsData(member, dir))
                 .flatMap(dir -> Stream.of(dir.path(), dir.path() + "/member/snap", dir.path() + "/member/wal"));
-        Optional<String> wal = start.option("wal-dir").map(member::locate);
-        String[] directories = Stream.concat(data, wal.stream()).toArray(String[]::new);
-        return List.of(SafetyQuery.of("the mounts of the member's data", SCRIPT, directories));
+        return Stream.concat(data, start.option("wal-dir").map(member::locate).stream());
+    }
+
+    private static boolean holdsData(Member member, DataDirectory directory) {
+        return directory.isOpen() || (member.process().isEmpty() && directory.dbBytes() > 0);
     }
 
     /** Data in memory is refused even if the operator vouches for the mounts. */
     @Override
     public List<Fault> evaluate(MemberStart start, StartProbe probe) throws Failure, InterruptedException {
-        List<String> lines = probe.answer(queries(start).getFirst()).lines().toList();
+        List<SafetyQuery> queries = queries(start);
+        List<String> lines = queries.isEmpty()
+                ? List.of()
+                : probe.answer(queries.getFirst()).lines().toList();
         for (int i = 0; i + 2 < lines.size(); i += 3) {
             if (lines.get(i).equals("memory") || !start.has(MemberStart.Trait.ASSUME_MOUNTED)) {
-                return List.of(Fault.harm(problem(lines.get(i), lines.get(i + 1), lines.get(i + 2))));
+                Fault fault = Fault.harm(problem(lines.get(i), lines.get(i + 1), lines.get(i + 2)));
+                return List.of(start.occasion() == Occasion.REBOOT ? fault : fault.restingOn(StartInput.DATA));
             }
         }
         return List.of();
@@ -52,6 +77,11 @@ final class DataMountRule implements StartRule {
                 new HostProblem(
                         "the member's data is in memory (" + directory + ") and would be lost on reboot",
                         "move it to a disk first, or replace the member: etcd-replace-member.yml");
+            case "required" ->
+                new HostProblem(
+                        "starting the member would mount %s over its data in %s, because its unit requires that mount"
+                                .formatted(mountPoint, directory),
+                        "remove the /etc/fstab entry or the mount unit; or stop the member, move its data to that file system, and mount it");
             case "manual" ->
                 new HostProblem(
                         lost + "neither /etc/fstab nor a mount unit mounts " + mountPoint + " at boot",
@@ -63,11 +93,11 @@ final class DataMountRule implements StartRule {
             case "unit" ->
                 new HostProblem(
                         lost + "the mount unit for " + mountPoint + " is not active now and would hide the data",
-                        "disable the unit, or move the data to that file system" + override);
+                        "remove the unit, or move the data to that file system");
             default ->
                 new HostProblem(
                         lost + "the /etc/fstab entry for " + mountPoint + " is not mounted now and would hide the data",
-                        "remove the entry, or move the data to that file system" + override);
+                        "remove the entry, or move the data to that file system");
         };
     }
 }

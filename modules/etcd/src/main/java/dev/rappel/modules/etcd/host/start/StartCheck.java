@@ -64,11 +64,10 @@ public enum StartCheck {
         return switch (this) {
             case FORCE_NEW_CLUSTER, OPTIONS, UNIT, LISTEN_URLS, FILES, CRL, PEER_TLS -> true;
             case BINARY -> occasion != Occasion.PREFLIGHT;
-            case DATA_DIR, WAL_DIR, V2_DATA, DISK_SPACE -> keepsData;
+            case DATA_DIR, WAL_DIR, DATA_MOUNT, V2_DATA, DISK_SPACE -> keepsData;
             case VERSION, WAL_ENTRIES, ACCESS_CONTROL -> keepsData && occasion != Occasion.PREFLIGHT;
             // These two query the cluster, which accepts no connection once its CA has expired.
             case PEER_URL, POD_PROBE -> keepsData && occasion != Occasion.OUTAGE;
-            case DATA_MOUNT -> occasion == Occasion.REBOOT;
             case RELEASE -> occasion == Occasion.START || occasion == Occasion.REBOOT;
         };
     }

@@ -12,6 +12,7 @@ import dev.rappel.modules.etcd.host.member.HostProblem;
 import dev.rappel.modules.etcd.host.member.Member;
 import dev.rappel.modules.etcd.host.member.MemberDiscovery;
 import dev.rappel.modules.etcd.host.member.MemberFile;
+import dev.rappel.modules.etcd.host.member.MissingMount;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -38,6 +39,13 @@ public final class StartChecks {
                             ? evaluate(host, next.withMember(next.member().stopped(), next.config()), connections)
                             : findings;
                 });
+    }
+
+    /** Makes the check {@code data-mount} for the directories into which a new or restored member's data will go. */
+    public static StartFindings ofNewData(HostAccess host, String... directories) throws Failure, InterruptedException {
+        return new StartFindings(MissingMount.above(host, directories).stream()
+                .map(mount -> new StartFindings.Finding(StartCheck.DATA_MOUNT, mount.problem(), true, true))
+                .toList());
     }
 
     private static StartFindings evaluate(HostAccess host, MemberStart start, MemberAccessByHost connections)

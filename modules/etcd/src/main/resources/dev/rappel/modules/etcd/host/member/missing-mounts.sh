@@ -1,6 +1,6 @@
 # shellcheck shell=sh disable=SC2154 # mount-functions.sh sets unit and value
 # Prints each file system that is configured at or above one of the directories $@, and is not mounted:
-# "WHEN KIND NAME", with a kind of MissingMount. WHEN is "automatic" if the host mounts it at boot or on demand.
+# "KIND NAME", with a kind of MissingMount.
 need readlink findmnt mountpoint systemctl systemd-escape
 
 # Whether mount point $1 has a unit file that somebody could start. Sets unit.
@@ -13,15 +13,10 @@ has_unit_file() {
 }
 
 describe() {
-  if [ -e "$1" ]; then entry=FSTAB; else entry=FSTAB_WITHOUT_MOUNT_POINT; fi
-  if in_fstab "$1"; then
-    printf 'automatic %s %s\n' "$entry" "$1"
-  elif has_unit "$1"; then
-    printf 'automatic UNIT %s\n' "$unit"
-  elif fstab TARGET "$1"; then
-    printf 'manual %s %s\n' "$entry" "$1"
-  elif has_unit_file "$1"; then
-    printf 'manual UNIT %s\n' "$unit"
+  if fstab TARGET "$1"; then
+    if [ -e "$1" ]; then printf 'FSTAB %s\n' "$1"; else printf 'FSTAB_WITHOUT_MOUNT_POINT %s\n' "$1"; fi
+  elif has_unit "$1" || has_unit_file "$1"; then
+    printf 'UNIT %s\n' "$unit"
   fi
 }
 

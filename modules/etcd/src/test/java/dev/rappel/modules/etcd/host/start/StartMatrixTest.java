@@ -36,7 +36,7 @@ final class StartMatrixTest {
             force-new-cluster  B   B   B   B   B   B   B   B   B   B   B   B   B   B   B   B
             data-dir           B   B   B   B   B   B   B   B   B   B   B   B   B   -   -   -
             wal-dir            B   B   B   B   B   B   B   B   B   B   B   B   B   -   -   -
-            data-mount         -   -   -   -   B   -   -   -   B   -   -   -   -   -   -   -
+            data-mount         B   B   B   B   B   B   -   B   B   B   B   B   B   -   -   -
             binary             B   B   B   B   B   W   -   B   B   B   B   B   -   B   -   B
             version            B   B   B   B   B   B   B   B   B   B   B   B   -   -   -   -
             v2-data            B   B   B   B   B   B   B   B   B   B   B   B   B   -   -   -
@@ -174,7 +174,8 @@ final class StartMatrixTest {
             }
             case DATA_MOUNT -> {
                 host.answers.put("host/start/mounts.sh", "manual\n/d\n/d/data");
-                yield "mounts /d at boot";
+                host.answers.put("host/start/required-mounts.sh", "required\n/d\n/d/data");
+                yield "its data in /d/data";
             }
             case BINARY -> {
                 host.versions("3.6.14", "-").answers.put("host/start/try-binary.sh", "Exec format error");
