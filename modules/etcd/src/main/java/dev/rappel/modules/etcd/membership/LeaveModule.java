@@ -194,7 +194,7 @@ public record LeaveModule(MemberDiscovery discovery) implements ResultlessModule
      * Returns the number of voters after the removal. Learners and hosts that have yet to join count as voters,
      * because they are not promoted during planning.
      */
-    private static int votersAfterRemoval(ClusterState cluster, MembersToRemove leaving) {
+    static int votersAfterRemoval(ClusterState cluster, MembersToRemove leaving) {
         long others = cluster.listed().stream()
                 .filter(m -> !leaving.listed().contains(m))
                 .count();
@@ -203,7 +203,11 @@ public record LeaveModule(MemberDiscovery discovery) implements ResultlessModule
                 .filter(h -> !leaving.includesHost(h))
                 .filter(h -> cluster.listed().stream().noneMatch(m -> m.name().equals(h)))
                 .count();
-        return (int) (others + joining);
+        // A member that has never started has no name, and is listed already.
+        long unnamed = cluster.listed().stream()
+                .filter(m -> m.name().isEmpty() && !leaving.listed().contains(m))
+                .count();
+        return (int) (others + Math.max(0, joining - unnamed));
     }
 
     @Override

@@ -10,10 +10,14 @@ import dev.rappel.engine.module.ModuleCall;
 import dev.rappel.modules.etcd.ClusterStates;
 import dev.rappel.modules.etcd.cluster.ClusterProblem;
 import dev.rappel.modules.etcd.cluster.ClusterState;
+import dev.rappel.modules.etcd.cluster.MemberReason;
+import dev.rappel.modules.etcd.cluster.MemberReport;
 import dev.rappel.modules.etcd.host.TestMember;
 import dev.rappel.modules.etcd.rpc.ListedMember;
 import dev.rappel.testkit.LocalHost;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
@@ -74,6 +78,24 @@ final class LeaveModuleTest {
                 .isEqualTo("h1");
         assertThat(MembershipChange.coordinator(pair, List.of(called("h2"))).name())
                 .isEqualTo("h2");
+    }
+
+    @Test
+    void a_joining_host_counts_once_before_and_after_its_learner_is_added() throws Exception {
+        ClusterState three = LostMemberSearchTest.cluster(3, Set.of());
+        List<ListedMember> withLearner = new ArrayList<>(three.listed());
+        withLearner.add(new ListedMember(4, "", List.of(), List.of(), true));
+
+        assertThat(votersWhenH4ReplacesM3(three, three.listed())).isEqualTo(3);
+        assertThat(votersWhenH4ReplacesM3(three, withLearner)).isEqualTo(3);
+    }
+
+    private static int votersWhenH4ReplacesM3(ClusterState serving, List<ListedMember> listed) throws Exception {
+        List<MemberReport> reports = new ArrayList<>();
+        serving.answered().forEach(member -> reports.add(ClusterStates.withList(member, listed)));
+        reports.add(new MemberReport.Unresponsive("h4", MemberReason.TIMEOUT, "it does not answer", ""));
+        ClusterState cluster = new ClusterState(reports, Map.of());
+        return LeaveModule.votersAfterRemoval(cluster, MembersToRemove.find(List.of("m3"), cluster, Map.of()));
     }
 
     private static HostAccess called(String name) {
