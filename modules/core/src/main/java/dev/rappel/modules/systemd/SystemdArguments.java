@@ -46,7 +46,7 @@ public record SystemdArguments(
         boolean daemonReload,
 
         @Doc("How long starting or stopping may take. Default: derived from the unit's `TimeoutStopSec` and"
-                + " `TimeoutStartSec`.")
+                + " `TimeoutStartSec`; 24 hours if one is infinite.")
         @ExampleValue("5m")
         Optional<Duration> deadline) {
 
