@@ -44,6 +44,9 @@ record Damage(String name, List<String> scripts, List<Integer> extents, Set<Trai
             of("stopped-and-limited", "halt").with(Trait.LIMITED),
             of("unmounted", "halt; unmount_data"),
             of("mount-unit-inactive", "halt; unmount_data_unit"),
+            // The fix fails if the search has unmounted it for the host.
+            of("mounted-over", "halt; mount -t tmpfs -o mode=700 disk $data")
+                    .needs("/var/lib/etcd hides a WAL.*unmount", "umount $data"),
             // What the start checks find.
             of("force-new-cluster", "halt; set_option FORCE_NEW_CLUSTER true")
                     .needs("FORCE_NEW_CLUSTER.*remove", ENVIRONMENT),

@@ -27,6 +27,7 @@ import java.util.stream.Collectors;
  * @param members the IDs in that database's member list
  * @param unmounted the file systems that should hold the data
  * @param elsewhere the host's other directories with a WAL, if the member's own data is incomplete
+ * @param beneath the mount points beneath which the WAL directory has a WAL, in the same case
  */
 public record DataEvidence(
         State state,
@@ -36,9 +37,10 @@ public record DataEvidence(
         Optional<MinorVersion> version,
         List<MissingMount> unmounted,
         List<String> elsewhere,
+        List<String> beneath,
         boolean searchUnfinished) {
     static final DataEvidence UNKNOWN =
-            new DataEvidence(State.UNKNOWN, "", 0, Set.of(), Optional.empty(), List.of(), List.of(), false);
+            new DataEvidence(State.UNKNOWN, "", 0, Set.of(), Optional.empty(), List.of(), List.of(), List.of(), false);
 
     private static final String SCRIPT = ScriptFactory.text(DataEvidence.class, "find-data.sh");
 
@@ -91,6 +93,7 @@ public record DataEvidence(
                 database.flatMap(stored -> stored.getValue().version()),
                 MissingMount.above(host, directories.data(), directories.wal()),
                 lines.all("elsewhere"),
+                lines.all("beneath"),
                 lines.first("unfinished").isPresent());
     }
 
@@ -99,6 +102,7 @@ public record DataEvidence(
         return (state == State.MISSING || state == State.DAMAGED)
                 && unmounted.isEmpty()
                 && elsewhere.isEmpty()
+                && beneath.isEmpty()
                 && !searchUnfinished;
     }
 

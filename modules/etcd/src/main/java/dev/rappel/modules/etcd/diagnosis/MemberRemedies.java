@@ -66,18 +66,8 @@ record MemberRemedies(ClusterEvidence evidence, DataRemedies data) {
             stored.unmounted()
                     .forEach(mount -> obstacles.add(new Obstacle(
                             mount.name() + " is not mounted", new Remedy.OnHost(host.host(), mount.command()))));
-            if (stored.unmounted().isEmpty() && stored.elsewhere().isEmpty()) {
-                obstacles.add(new Obstacle(
-                        "its data is not in " + stored.directory()
-                                + ", and the search for it did not finish within etcd_search_timeout",
-                        host.byHand("find its data and move it back; otherwise do not start the member")));
-            } else if (stored.unmounted().isEmpty()) {
-                obstacles.add(
-                        new Obstacle(
-                                "its data is not in " + stored.directory() + ", but there is a WAL in "
-                                        + list(stored.elsewhere()),
-                                host.byHand(
-                                        "if that is the member's latest data, move it back, or correct data-dir and wal-dir; otherwise do not start the member")));
+            if (stored.unmounted().isEmpty()) {
+                obstacles.add(misplacedData(host));
             }
         }
         host.faults()
@@ -97,6 +87,26 @@ record MemberRemedies(ClusterEvidence evidence, DataRemedies data) {
                                     + host.controls().log()))));
         }
         return obstacles;
+    }
+
+    private static Obstacle misplacedData(HostEvidence host) {
+        DataEvidence stored = host.data();
+        String missing = "its data is not in " + stored.directory();
+        String ifLatest = "if that is the member's latest data, %s; otherwise do not start the member";
+        if (!stored.beneath().isEmpty()) {
+            return new Obstacle(
+                    missing + ", but the file system on " + list(stored.beneath()) + " hides a WAL",
+                    host.byHand(
+                            ifLatest.formatted(
+                                    "unmount that file system, and move the data onto it or keep it from being mounted again")));
+        } else if (!stored.elsewhere().isEmpty()) {
+            return new Obstacle(
+                    missing + ", but there is a WAL in " + list(stored.elsewhere()),
+                    host.byHand(ifLatest.formatted("move it back, or correct data-dir and wal-dir")));
+        }
+        return new Obstacle(
+                missing + ", and the search for it failed, or did not finish within etcd_search_timeout",
+                host.byHand("find its data and move it back; otherwise do not start the member"));
     }
 
     /** A start check's own help is for a member that still runs, and may name a playbook that needs it. */

@@ -1,7 +1,7 @@
 # shellcheck shell=sh
 # Describes a member's data, and where it may be if it is missing. $1 the data directory, $2 the WAL directory,
 # $3 the seconds that the search may take
-need sed sort
+need sed sort readlink mountpoint
 exists() { [ -e "$1" ]; }
 database='' wal=''
 [ ! -s "$1/member/snap/db" ] || database=yes
@@ -21,5 +21,21 @@ found=$(timeout "$3" find "${1%/*}/" "$1/" /var/lib/ /var/tmp/ /srv/ /mnt/* /dat
 printf '%s\n' "$found" | sed -n 's,/[^/]*\.wal$,,p' | sort -u | while read -r other; do
   # shellcheck disable=SC3013 # dash, bash and busybox have it
   [ "$other" -ef "$2" ] || echo "elsewhere $other"
+done
+
+# The search cannot see beneath a file system that was mounted over the data. Each is detached in a private mount
+# namespace, which leaves the mounts of the host as they are.
+directory=$(readlink -m -- "$2") || exit
+point=$directory
+while [ -n "$point" ]; do
+  if mountpoint -q -- "$point" 2>/dev/null; then
+    # shellcheck disable=SC2016 # the inner shell expands them
+    timeout "$3" unshare --mount --propagation private sh -c '
+      while mountpoint -q -- "$1"; do
+        umount -n -i -l -- "$1" || exit
+        for file in "$2"/*.wal; do [ ! -e "$file" ] || { printf "beneath %s\n" "$1"; exit 0; }; done
+      done' sh "$point" "$directory" 2>/dev/null || echo "unfinished yes"
+  fi
+  point=${point%/*}
 done
 exit 0

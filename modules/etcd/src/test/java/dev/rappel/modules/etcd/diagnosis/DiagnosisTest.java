@@ -32,6 +32,7 @@ final class DiagnosisTest {
             UP WIPED CRASHING          | NO_QUORUM | person; h3 start; or health etcd_lost_hosts=h3
             UP WIPED UNMOUNTED         | NO_QUORUM | h3 mount /data; h3 start; or health etcd_lost_hosts=h3
             UP WIPED MOVED             | NO_QUORUM | person; h3 start; or health etcd_lost_hosts=h3
+            UP WIPED COVERED           | NO_QUORUM | person; h3 start; or health etcd_lost_hosts=h3
             UP WIPED NOT_SEARCHED      | NO_QUORUM | person; h3 start; or health etcd_lost_hosts=h3
             UP WIPED DAMAGED           | NO_QUORUM | h1 stop; restore etcd_snapshot=SNAPSHOT
             WIPED                      | NO_QUORUM | restore etcd_snapshot=SNAPSHOT

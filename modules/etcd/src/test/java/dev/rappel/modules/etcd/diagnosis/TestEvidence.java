@@ -29,6 +29,8 @@ final class TestEvidence {
         DAMAGED,
         UNMOUNTED,
         MOVED,
+        /** An empty file system is mounted over its data. */
+        COVERED,
         NOT_SEARCHED,
         BAD_OPTION,
         CRASHING,
@@ -163,7 +165,7 @@ final class TestEvidence {
 
     private DataEvidence data(Host host) {
         DataEvidence.State state = switch (host) {
-            case WIPED, UNMOUNTED, MOVED, NOT_SEARCHED -> DataEvidence.State.MISSING;
+            case WIPED, UNMOUNTED, MOVED, COVERED, NOT_SEARCHED -> DataEvidence.State.MISSING;
             case DAMAGED -> DataEvidence.State.DAMAGED;
             default -> DataEvidence.State.PRESENT;
         };
@@ -176,6 +178,7 @@ final class TestEvidence {
                 Optional.empty(),
                 host == Host.UNMOUNTED ? List.of(new MissingMount("/data", MissingMount.Kind.FSTAB)) : List.of(),
                 host == Host.MOVED ? List.of("/old") : List.of(),
+                host == Host.COVERED ? List.of("/data") : List.of(),
                 host == Host.NOT_SEARCHED);
     }
 }
