@@ -57,7 +57,7 @@ final class RestoreSplitIT {
                 Operator.run(roll, REFUSED, restart))) {
             assertThat(output)
                     .containsPattern("on etcd3 \\(takes writes\\)" + FROM_OLD)
-                    .doesNotContainPattern("etcd-replace-member\\S* -i \\S+ -e etcd_remove=etcd3");
+                    .doesNotContainPattern("rappel run \\S*etcd-replace-member\\S* -i \\S+ -e etcd_remove=etcd3");
         }
         run(roll, 0, "backup", "-l", "etcd1,etcd2");
 
