@@ -68,6 +68,17 @@ final class SafetyQueriesTest {
             put etc/fstab; tool mountpoint 'exit 32'; tool findmnt 'echo /; echo none; echo "$PWD/disk/"'
             tool systemctl 'echo "RequiresMountsFor=/var/tmp $PWD/disk/data"'
             """;
+    private static final String MISSING_DATA = """
+            mkdir -p disk/wal; tool find 'exit 1'; tool mountpoint 'exit 32'
+            """;
+
+    /** Two file systems on {@code disk}, and a WAL beneath the lower one. Each namespace starts with both mounted. */
+    private static final String COVERED_DATA = MISSING_DATA + """
+            tool mountpoint 'case $3 in */disk) [ ! -e lower ] || exit 32 ;; *) exit 32 ;; esac'
+            tool umount 'if [ -e upper ]; then : > lower; : > disk/wal/0.wal; else : > upper; fi'
+            tool unshare 'shift 3; "$@"; status=$?; /bin/rm -f upper lower disk/wal/0.wal; exit $status'
+            """;
+
     private static final String API_SERVER = """
             process 9 kube-apiserver --etcd-servers https://a:2379
             """;
@@ -205,6 +216,25 @@ final class SafetyQueriesTest {
                         REQUIRED_ENTRY + "tool systemctl 'echo RequiresMountsFor=/var/tmp'",
                         requiredMounts("disk/data"),
                         "",
+                        true),
+                row("lost data", MISSING_DATA, SafetyQueriesTest::search, "database no\nwal no", true),
+                row(
+                        "data elsewhere",
+                        MISSING_DATA + "tool find 'echo /srv/a/0.wal; echo /srv/a/1.wal; exit 1'",
+                        SafetyQueriesTest::search,
+                        "database no\nwal no\nelsewhere /srv/a",
+                        true),
+                row(
+                        "data beneath two mounts",
+                        COVERED_DATA,
+                        SafetyQueriesTest::search,
+                        "database no\nwal no\nbeneath /disk",
+                        true),
+                row(
+                        "nothing beneath a mount",
+                        COVERED_DATA + "tool umount ': > lower'",
+                        SafetyQueriesTest::search,
+                        "database no\nwal no",
                         true),
                 row("changed files", MEMBER, script("host/start/changed-since.sh", "1", "opt/etcd"), "opt/etcd", true),
                 row(
@@ -401,6 +431,16 @@ final class SafetyQueriesTest {
 
     private static QueryFaults.Query requiredMounts(String directory) {
         return script("host/start/required-mounts.sh", "etcd.service", directory);
+    }
+
+    /** A search that says that it is unfinished has given no answer. */
+    private static String search(HostAccess host) throws Failure, InterruptedException {
+        String answer =
+                script("diagnosis/find-data.sh", "disk", "disk/wal", "60").answer(host);
+        if (answer.lines().anyMatch("unfinished yes"::equals)) {
+            throw Failure.of(Failure.Kind.FAILED, "the search is unfinished");
+        }
+        return answer;
     }
 
     private static String mountUnit(String state, String wantedBy) {

@@ -18,24 +18,37 @@ found=$(timeout "$3" find "${1%/*}/" "$1/" /var/lib/ /var/tmp/ /srv/ /mnt/* /dat
   -o -name '????????????????-????????????????.wal' -print 2>/dev/null)
 # find exits with 1 because some of these directories do not exist.
 [ $? -le 1 ] || echo "unfinished yes"
-printf '%s\n' "$found" | sed -n 's,/[^/]*\.wal$,,p' | sort -u | while read -r other; do
+found=$(printf '%s\n' "$found" | sed -n 's,/[^/]*\.wal$,,p') || exit
+found=$(printf '%s\n' "$found" | sort -u) || exit
+printf '%s\n' "$found" | while IFS= read -r other; do
   # shellcheck disable=SC3013 # dash, bash and busybox have it
-  [ "$other" -ef "$2" ] || echo "elsewhere $other"
+  [ -z "$other" ] || [ "$other" -ef "$2" ] || printf 'elsewhere %s\n' "$other"
 done
+
+directory=$(readlink -m -- "$2") || exit
+seconds=$3
+set --
+point=$directory
+while [ -n "$point" ]; do
+  mountpoint -q -- "$point" 2>/dev/null
+  case $? in 0) set -- "$@" "$point" ;; 1 | 32) ;; *) exit 1 ;; esac
+  point=${point%/*}
+done
+[ $# -gt 0 ] || exit 0
 
 # The search cannot see beneath a file system that was mounted over the data. Each is detached in a private mount
 # namespace, which leaves the mounts of the host as they are.
-directory=$(readlink -m -- "$2") || exit
-point=$directory
-while [ -n "$point" ]; do
-  if mountpoint -q -- "$point" 2>/dev/null; then
-    # shellcheck disable=SC2016 # the inner shell expands them
-    timeout "$3" unshare --mount --propagation private sh -c '
-      while mountpoint -q -- "$1"; do
-        umount -n -i -l -- "$1" || exit
-        for file in "$2"/*.wal; do [ ! -e "$file" ] || { printf "beneath %s\n" "$1"; exit 0; }; done
-      done' sh "$point" "$directory" 2>/dev/null || echo "unfinished yes"
-  fi
-  point=${point%/*}
-done
-exit 0
+# shellcheck disable=SC2016 # the inner shell expands them
+timeout "$seconds" unshare --mount --propagation private sh -c '
+  directory=$1
+  shift
+  for point; do
+    while :; do
+      mountpoint -q -- "$point"
+      case $? in 0) ;; 1 | 32) break ;; *) exit 1 ;; esac
+      umount -n -i -l -- "$point" || exit
+      for file in "$directory"/*.wal; do
+        if [ -e "$file" ]; then printf "beneath %s\n" "$point" && break 2; fi
+      done
+    done
+  done' sh "$directory" "$@" 2>/dev/null || echo "unfinished yes"
