@@ -8,6 +8,7 @@ import dev.rappel.engine.value.Value;
 import dev.rappel.modules.etcd.config.EtcdOptions;
 import dev.rappel.modules.etcd.probe.EtcdContainer;
 import dev.rappel.modules.etcd.probe.ProbeOutput;
+import dev.rappel.modules.etcd.probe.ProbeRetry;
 import dev.rappel.modules.etcd.probe.ProbeScripts;
 import dev.rappel.modules.etcd.rpc.Endpoint;
 import java.nio.charset.StandardCharsets;
@@ -68,7 +69,6 @@ record RunningMemberOptions(
      */
     static RunningMemberOptions of(HostAccess host, String unit, Function<RunningMemberOptions, List<String>> files)
             throws Failure, InterruptedException {
-        Script script = query(unit);
         Latest latest =
                 host.connectionCache().get(List.of(Latest.class, unit), unit, Latest.class, _ -> true, Latest::new);
         List<String> expected = Stream.concat(
@@ -76,9 +76,9 @@ record RunningMemberOptions(
                         latest.options.map(files).stream().flatMap(List::stream))
                 .toList();
         if (!expected.isEmpty()) {
-            host.prefetch(List.of(script), expected);
+            host.prefetch(List.of(query(unit)), expected);
         }
-        RunningMemberOptions running = parse(host, unit, host.run(script));
+        RunningMemberOptions running = parse(host, unit, probe(host, unit));
         Optional<String> file = running.path("config-file");
         latest.configFile = file;
         if (file.isPresent()) {
@@ -90,8 +90,16 @@ record RunningMemberOptions(
     }
 
     static Script query(String unit) {
+        return query(unit, CACHE_TTL);
+    }
+
+    private static Script query(String unit, Duration age) {
         return Script.of(ProbeScripts.PROCESS, SCRIPT, new Value.Text(unit))
-                .withImpact(new Script.Impact.Shared("how runs " + unit, CACHE_TTL));
+                .withImpact(new Script.Impact.Shared("how runs " + unit, age));
+    }
+
+    private static ScriptResult probe(HostAccess host, String unit) throws Failure, InterruptedException {
+        return ProbeRetry.run(host, query(unit), query(unit, Duration.ZERO));
     }
 
     /** What was found for a unit most recently. It only tells which files to prefetch. */

@@ -50,17 +50,20 @@ record QuorumProbe(String host, Finding finding, String detail) {
      */
     static final Duration RECHECK_TIMEOUT = Duration.ofSeconds(3);
 
-    /** The errors that a member in a crash loop causes briefly between two starts. */
+    /**
+     * The errors that a member causes between two starts of a crash loop, and while it stops. A stopping member closes
+     * its ports, and then waits for its clients for as long as for a request (server/embed/etcd.go, Close).
+     */
     private static final Set<MemberReason> TRANSIENT =
             Set.of(MemberReason.CONNECTION_REFUSED, MemberReason.CONNECTION_CLOSED, MemberReason.PROCESS_NOT_FOUND);
 
-    private static final int MAX_ATTEMPTS = 3;
+    private static final int MIN_ATTEMPTS = 3;
 
     /** The delay between attempts. It must be at least as long as the options of a running member are cached. */
     private static final Duration RETRY_INTERVAL = Duration.ofSeconds(2);
 
     /**
-     * @param timeout how long each read may take
+     * @param timeout how long each read may take, and how long a transient error may last
      */
     static QuorumProbe at(HostAccess host, MemberAccess access, Duration timeout) throws InterruptedException {
         Optional<Failure> failure = read(host, access, timeout);
@@ -74,8 +77,9 @@ record QuorumProbe(String host, Finding finding, String detail) {
                     && timeout.compareTo(FULL_TIMEOUT) < 0;
             return waitLonger ? at(host, access, FULL_TIMEOUT) : own;
         }
+        long attempts = Math.max(MIN_ATTEMPTS, 1 + timeout.dividedBy(RETRY_INTERVAL));
         for (int attempt = 1;
-                attempt < MAX_ATTEMPTS
+                attempt < attempts
                         && failure.map(MemberReason::of)
                                 .filter(TRANSIENT::contains)
                                 .isPresent();

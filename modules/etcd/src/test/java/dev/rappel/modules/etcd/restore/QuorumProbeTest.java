@@ -95,6 +95,42 @@ final class QuorumProbeTest {
         assertThat(probe(host).finding()).isEqualTo(QuorumProbe.Finding.UNKNOWN);
     }
 
+    /** As when a restore is resumed right after a kill. */
+    @Test
+    void a_stopping_member_is_asked_until_it_has_stopped() throws Exception {
+        VirtualTimeHost running = running();
+        server.shutdownNow().awaitTermination();
+        HostAccess stopping = new VirtualTimeHost() {
+            private boolean exited;
+
+            @Override
+            public ScriptResult run(Script script) throws InterruptedException {
+                if (monotonicTime().toSeconds() < 7) {
+                    return running.run(script);
+                }
+                String facts = exited ? "property MainPID=0\nproperty ActiveState=inactive" : "user 0\npid 7\nexited 7";
+                exited = true;
+                return new ScriptResult(0, facts, "");
+            }
+        };
+
+        assertThat(QuorumProbe.at(stopping, MemberAccess.DEFAULTS, QuorumProbe.FULL_TIMEOUT)
+                        .finding())
+                .isEqualTo(QuorumProbe.Finding.LOST);
+    }
+
+    @Test
+    void a_member_that_exits_during_every_query_is_no_evidence() throws Exception {
+        HostAccess crashing = new VirtualTimeHost() {
+            @Override
+            public ScriptResult run(Script script) {
+                return new ScriptResult(0, "user 0\npid 7\nexited 7", "");
+            }
+        };
+
+        assertThat(probe(crashing).finding()).isEqualTo(QuorumProbe.Finding.UNKNOWN);
+    }
+
     @Test
     void the_wording_of_a_failure_decides_nothing() {
         Failure failure = Failure.of(Failure.Kind.FAILED, "no read");
@@ -139,7 +175,7 @@ final class QuorumProbeTest {
     }
 
     /** A host whose systemd tells how the member runs. */
-    private HostAccess running() {
+    private VirtualTimeHost running() {
         String url = "http://127.0.0.1:" + server.getPort();
         return new VirtualTimeHost() {
             @Override

@@ -7,6 +7,7 @@ import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.value.Value;
 import dev.rappel.modules.ScriptFactory;
 import dev.rappel.modules.etcd.probe.ProbeOutput;
+import dev.rappel.modules.etcd.probe.ProbeRetry;
 import dev.rappel.modules.etcd.probe.ProbeScripts;
 import java.time.Duration;
 import java.util.Map;
@@ -19,7 +20,6 @@ public final class MemberDiscovery {
     /** How long a result is shared, unless the host may have changed. */
     public static final Duration LIFETIME = Duration.ofSeconds(5);
 
-    private static final int MAX_ATTEMPTS = 4;
     private static final Map<String, String> SCRIPTS = new ConcurrentHashMap<>();
 
     private final BinaryVersionCache digests;
@@ -63,15 +63,7 @@ public final class MemberDiscovery {
 
     /** Runs discovery on a host. */
     public Member on(HostAccess host, String unit) throws Failure, InterruptedException {
-        ScriptResult reply = host.run(query(unit));
-        // A member in a crash loop can exit while its process is read, which leaves its options incomplete.
-        for (int attempt = 1;
-                attempt < MAX_ATTEMPTS
-                        && (!reply.ok() || ProbeOutput.parse(reply.out()).has("exited"));
-                attempt++) {
-            reply = host.run(askNow(unit));
-        }
-        return answer(unit, reply);
+        return answer(unit, ProbeRetry.run(host, query(unit), askNow(unit)));
     }
 
     /** Parses the result of {@link #query}. */
