@@ -18,6 +18,7 @@ import dev.rappel.testkit.LabName;
 import dev.rappel.testkit.LabTest;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -32,6 +33,10 @@ import org.junit.jupiter.api.io.TempDir;
 final class FleetJobIT {
     private static final Path MANIFEST = Path.of("../dist/src/main/kubernetes/fleet-job.yml");
     private static final Path PACKAGES = Path.of("../dist/target/packages");
+
+    /** For importing the image, and for deleting a pod, which first finishes its host. */
+    private static final Duration TIMEOUT = Duration.ofMinutes(8);
+
     private static final String SET_UP = """
         set -e
         cd /srv
@@ -63,16 +68,17 @@ final class FleetJobIT {
             upload(site, node, fleet);
             fleet.startLoad();
 
-            node.script(SET_UP).expect();
+            node.script(SET_UP).within(TIMEOUT).expect();
             kubernetes.await(
                     node.name(),
                     "grep -q 'act_started.*Restart the member' /srv/work/state/fleets/*/runs/*/journal.jsonl");
-            String deleted = Operator.exec(roll, node.name(), """
+            String deleted = node.script("""
+                set -e
                 shard=$(sed -n 's/.*"state":"running","wave":1,"shard":\\([0-9]\\).*/\\1/p' /srv/work/state/fleets/*/fleet.jsonl)
                 pod=$(kubectl get pods -o name -l batch.kubernetes.io/job-completion-index=$shard)
                 kubectl logs -f $pod > /srv/deleted.log & sleep 0.5
                 kubectl delete $pod; wait; cat /srv/deleted.log
-                """);
+                """).within(TIMEOUT).expect().out();
             assertThat(deleted).contains("interrupted", "Stopped.");
             kubernetes.await(
                     node.name(),
