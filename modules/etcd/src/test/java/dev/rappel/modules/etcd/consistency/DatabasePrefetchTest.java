@@ -70,7 +70,7 @@ final class DatabasePrefetchTest {
 
         prefetch(member, LARGE);
 
-        assertThat(member.scripts()).hasSize(1);
+        assertThat(member.scripts()).containsOnly(member.options);
         assertThat(member.statuses).isEmpty();
     }
 
