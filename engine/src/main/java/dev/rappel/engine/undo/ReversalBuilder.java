@@ -11,6 +11,7 @@ import dev.rappel.engine.module.Step;
 import dev.rappel.engine.module.Undo;
 import dev.rappel.engine.undo.Reversal.Line;
 import dev.rappel.engine.undo.UnitDecisions.UnitDecision;
+import dev.rappel.engine.value.Value;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -169,19 +170,40 @@ final class ReversalBuilder {
             }
             return;
         }
-        boolean restartedOtherwise = unit.load().equals(Optional.of(UnitVerb.RESTART))
-                || chain.stream()
-                        .anyMatch(change -> UnitDecisions.isProgram(change) && !UnitDecisions.onlyReloads(change));
         UnitVerb verb = unit.isDown() ? UnitVerb.START : UnitVerb.RESTART;
         if (unit.name().endsWith(".socket")) {
             // The recorded steps fail once a client has activated the socket's service, which can happen at any moment.
             recorded.forEach(change -> replaceRestart(change, List.of(), List.of()));
-        } else if (recorded.getFirst().acts().stream().noneMatch(Act::startsService)
-                && !(restartedOtherwise && recorded.stream().allMatch(Entry::onlyReloads))) {
-            return; // Otherwise the recorded step would stop it, as something else had taken it down, or only reload
-            // it.
+        } else if (recordedStepsSuffice(unit, recorded)) {
+            return;
         }
         replaceRestart(recorded.getFirst(), List.of(verb.step(unit.name())), List.of(act(unit, verb, "")));
+    }
+
+    /** Whether the recorded steps leave the unit running with the restored files. */
+    private static boolean recordedStepsSuffice(UnitDecision unit, List<Entry> recorded) {
+        if (recorded.getFirst().acts().stream().anyMatch(Act::startsService)) {
+            return false; // They would stop it, as something else had taken it down.
+        }
+        Optional<Entry> interruption =
+                recorded.stream().filter(change -> !change.onlyReloads()).findFirst();
+        if (interruption.isPresent()) {
+            return !spares(interruption.get(), unit.invocationSinceEdit());
+        }
+        return !unit.load().equals(Optional.of(UnitVerb.RESTART))
+                && unit.history().changes().stream()
+                        .noneMatch(change -> UnitDecisions.isProgram(change) && !UnitDecisions.onlyReloads(change));
+    }
+
+    /**
+     * A restart step that is given an InvocationID leaves that process alone, because it has survived a failed stop or
+     * restart. The step does not know that the process may have started with an edit, as after a boot.
+     */
+    private static boolean spares(Entry change, String invocation) {
+        return !invocation.isEmpty()
+                && change.restartSteps().stream()
+                        .anyMatch(step -> step instanceof Step.Run(Script script)
+                                && script.parameters().contains(new Value.Text(invocation)));
     }
 
     private static Act act(UnitDecision unit, UnitVerb verb, String why) {

@@ -36,6 +36,7 @@ final class UnitDecisions {
      * @param revertedSources those of its sources that are reverted
      * @param invocationIfOnlyPackageLoaded its InvocationID if it needs a restart only because of its own package, whose
      *     scripts may restart it anyway; otherwise empty
+     * @param invocationSinceEdit its InvocationID if it is active, and has started since the first edit; otherwise empty
      * @param activated the running services that it has activated, if it is a socket
      * @param mayBeStartedByPackage false if it is disabled, which the scripts of a package respect
      */
@@ -47,6 +48,7 @@ final class UnitDecisions {
             Optional<UnitVerb> load,
             List<SubjectHistory> revertedSources,
             String invocationIfOnlyPackageLoaded,
+            String invocationSinceEdit,
             List<String> activated,
             boolean mayBeStartedByPackage) {
         String name() {
@@ -169,6 +171,7 @@ final class UnitDecisions {
                 && reloads.isEmpty()
                 && !sources.isEmpty()
                 && sources.stream().allMatch(source -> source.subject() instanceof Subject.OsPackage);
+        String invocation = unit.get(states.now(), "InvocationID");
         return new UnitDecision(
                 unit,
                 source(unit, sources),
@@ -176,7 +179,8 @@ final class UnitDecisions {
                 isDown(now),
                 UnitRules.load(facts),
                 sources,
-                onlyPackage ? unit.get(states.now(), "InvocationID") : "",
+                onlyPackage ? invocation : "",
+                now.equals("active") && outside.hasStarted(unit) ? invocation : "",
                 States.words(unit.get(states.now(), "Triggers")).stream()
                         .filter(service -> unit.name().endsWith(".socket")
                                 && states.now().of(Aspect.UNITS).get(service).equals("active"))

@@ -192,6 +192,22 @@ final class RareScenariosTest {
         assertThat(new Simulation(scenario, directory).undoAfterEachKill()).isEmpty();
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"stopped", "restarted"})
+    void a_booted_member_that_survives_a_failed_task_does_not_keep_a_reverted_edit(String state) throws Exception {
+        PlaySpec play = play(
+                1,
+                call("t1", "put", "path: a, content: one"),
+                call("t2", "unit", "state: " + state),
+                call("t3", "unit", "state: started"));
+        Scenario scenario = scenario("h3", false, List.of(play), new Fault(Fault.Kind.TASK_FAILS, "t2", "h1", ""));
+
+        assertThat(new HostCrashSimulation(scenario, directory)
+                        .runUntil(result -> !result.violations().isEmpty())
+                        .violations())
+                .isEmpty();
+    }
+
     @Test
     void a_kill_does_not_cut_the_soak_short() throws Exception {
         simulate(

@@ -238,15 +238,20 @@ final class SimulatedCluster implements Hosts {
             } else if (words.get(i).equals(States.Aspect.INVOCATIONS.key())) {
                 states.append(
                         "%d sshd.service boot-%d\n".formatted(i, now.unit().boots()));
-                states.append(now.isRunning() ? "%d db.service %08d\n".formatted(i, now.invocation()) : "");
+                states.append(now.isRunning() ? "%d db.service %s\n".formatted(i, invocationId(now.invocation())) : "");
             } else if (words.get(i).equals(States.Aspect.NAMED_PATHS.key())) {
                 states.append("%d db.service %s\n".formatted(i, HostState.CONFIG));
             } else if (words.get(i).startsWith("unit db")) {
-                states.append("%1$d Id db.service\n%1$d ActiveState %2$s\n%1$d InvocationID %3$08d\n"
-                        .formatted(i, active, now.invocation()));
+                states.append("%1$d Id db.service\n%1$d ActiveState %2$s\n%1$d InvocationID %3$s\n"
+                        .formatted(i, active, invocationId(now.invocation())));
             }
         }
         return output(states.toString());
+    }
+
+    /** Has a fixed length, because the engine records and compares only the start of an ID. */
+    static String invocationId(int invocation) {
+        return "%08d".formatted(invocation);
     }
 
     private static ScriptResult output(String text) {

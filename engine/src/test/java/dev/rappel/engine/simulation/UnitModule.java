@@ -120,6 +120,8 @@ final class UnitModule extends SimulatedModule<UnitModule.Arguments, UnitModule.
     @Override
     public Undo undo(Status before, ModuleCall<Arguments> call, Change.Some<Status> change) {
         return new Undo.Steps(
-                List.of(), List.of(Verb.RESTORE_SERVICE.step(call.args().task(), String.valueOf(before.invocation()))));
+                List.of(),
+                List.of(Verb.RESTORE_SERVICE.step(
+                        call.args().task(), SimulatedCluster.invocationId(before.invocation()))));
     }
 }

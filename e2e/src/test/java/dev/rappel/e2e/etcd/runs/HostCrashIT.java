@@ -58,7 +58,7 @@ final class HostCrashIT {
     void cleanUp(TestSite site) throws Exception {
         assertThat(site.host(HOST).exec("""
                 systemctl disable --now planned naming bystander
-                rm -f /etc/go /etc/slow /etc/app.conf /usr/local/sbin/mv /run/*.loaded
+                rm -f /etc/go /etc/slow /etc/app.conf /usr/local/sbin/mv /usr/local/sbin/systemctl /run/*.loaded
                 """).ok()).isTrue();
     }
 
@@ -79,6 +79,29 @@ final class HostCrashIT {
         assertEnds(run.get(), ROLLED_BACK);
         assertThat(exec(roll, HOST, LOADED)).isEqualTo("old old new");
         assertThat(run.get().out() + run.get().err()).contains("planned is running", "naming is running");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void a_process_that_survives_a_failed_stop_is_restarted_only_if_it_has_loaded_the_edit(
+            boolean hasLoaded, TestSite site) throws Exception {
+        TestRoll roll = withServices(site);
+        roll.host(HOST).putText("""
+                #!/bin/sh
+                case " $* " in *" stop "*) exit 1 ;; esac
+                exec /usr/bin/systemctl "$@"
+                """, "/usr/local/sbin/systemctl", "0755", "root:root");
+        var run = roll.begin(play(roll, EDIT, WAIT, "{systemd: {name: planned, state: stopped}}"));
+        awaitWait(roll, run);
+        if (hasLoaded) {
+            exec(roll, HOST, "systemctl restart planned; until grep -q new /run/planned.loaded; do sleep 0.1; done");
+        }
+        String invocation = "systemctl show -p InvocationID planned";
+        String survivor = exec(roll, HOST, invocation + "; touch /etc/go");
+
+        assertEnds(run.get(), ROLLED_BACK);
+        assertThat(exec(roll, HOST, LOADED)).isEqualTo("old old old");
+        assertThat(exec(roll, HOST, invocation).equals(survivor)).isEqualTo(!hasLoaded);
     }
 
     @Test
