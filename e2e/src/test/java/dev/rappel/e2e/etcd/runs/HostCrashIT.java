@@ -162,8 +162,10 @@ final class HostCrashIT {
         assertThat(exec(roll, HOST, LOADED)).isEqualTo("old old old");
     }
 
-    @Test
-    void no_task_works_on_a_stopped_service_that_a_boot_has_started(TestSite site) throws Exception {
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void no_task_works_on_a_stopped_service_that_a_boot_or_a_person_has_started(boolean boots, TestSite site)
+            throws Exception {
         TestRoll roll = withServices(site);
         var run = roll.begin(play(
                 roll,
@@ -172,7 +174,11 @@ final class HostCrashIT {
                 EDIT,
                 "{systemd: {name: planned, state: started}}"));
         awaitWait(roll, run);
-        crash(roll);
+        if (boots) {
+            crash(roll);
+        } else {
+            exec(roll, HOST, "systemctl start planned");
+        }
         exec(roll, HOST, "touch /etc/go");
 
         assertEnds(run.get(), ROLLED_BACK);

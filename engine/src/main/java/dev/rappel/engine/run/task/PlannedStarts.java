@@ -45,6 +45,13 @@ record PlannedStarts(RunPlaybook playbook, String host) {
         return users;
     }
 
+    /** Whether a later task is to start a unit. A guard's own modules check the process that they start. */
+    boolean startsAfter(String unit, Place place) {
+        return tasks().filter(index -> compare(index, place) > 0)
+                .anyMatch(index -> playbook.module(playbook.writtenTask(index)) instanceof UnitController<?, ?>
+                        && units(index).contains(unit));
+    }
+
     /** Whether a task between two others was to start a unit, or may have found it running already. */
     boolean mayStartBetween(String unit, Place first, Place last) {
         return tasks().filter(index -> compare(index, first) > 0 && compare(index, last) < 0)

@@ -21,21 +21,46 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * Requires a unit that a task has stopped to be still down while the following tasks work on its host. A crash between
- * two tasks costs the run only a reconnect, but the boot starts the unit: a command would then move the data of a running
- * service, and {@code state: started} would leave it with its old files.
+ * two tasks costs the run only a reconnect, but the boot starts the unit, and so may a socket or a colleague: a command
+ * would then move the data of a running service, and {@code state: started} would leave it with its old files.
  */
-public record StoppedUnitCheck(RunLog log, RunPlaybook playbook, RunHosts hosts) {
+public final class StoppedUnitCheck {
+    private final RunLog log;
+    private final RunPlaybook playbook;
+    private final RunHosts hosts;
 
-    /** Queries the host only if it was out of sight: its connection was lost, or a killed run has made the stop. */
+    /** By machine, the units that this run has stopped and is to start again. It spares other acts a scan of the ledger. */
+    private final Map<String, Set<String>> pausedUnits = new ConcurrentHashMap<>();
+
+    public StoppedUnitCheck(RunLog log, RunPlaybook playbook, RunHosts hosts) {
+        this.log = log;
+        this.playbook = playbook;
+        this.hosts = hosts;
+    }
+
+    /**
+     * Queries the host if a later task is to start the unit again, or if the host was out of sight: its connection was
+     * lost, or a killed run has made the stop.
+     */
     void require(Attempt<?, ?> attempt, Act act, HostAccess host) throws Failure, InterruptedException {
         Place place = attempt.place();
         boolean wasLost = hosts.lostConnections(attempt.on()) > 0;
         Ledger resumed = playbook.plan().resumed();
+        PlannedStarts starts = new PlannedStarts(playbook, place.host());
+        Set<String> paused = pausedUnits.computeIfAbsent(attempt.on(), _ -> ConcurrentHashMap.newKeySet());
+        Subjects.units(act).forEach(paused::remove);
+        boolean hasPaused = !paused.isEmpty();
+        if (Entry.stopsService(act)) {
+            Subjects.units(act).stream()
+                    .filter(unit -> starts.startsAfter(unit, place))
+                    .forEach(paused::add);
+        }
         if (!act.kind().changes()
-                || (!wasLost && resumed.entries().isEmpty())
+                || (!wasLost && !hasPaused && resumed.entries().isEmpty())
                 || log.ledger().isHandlingFailure(place.host())
                 || log.ledger().isUndo()
                 || attempt.task().hook().isPresent()) {
@@ -44,9 +69,10 @@ public record StoppedUnitCheck(RunLog log, RunPlaybook playbook, RunHosts hosts)
         List<Entry> changes = log.changesOn(attempt.on());
         Map<String, Entry> stops = lastingStops(changes);
         Subjects.units(act).forEach(stops::remove);
-        stops.values()
-                .removeIf(stop -> !stop.place().isBefore(place) || (log.ledger().isSincePlan(stop) && !wasLost));
-        PlannedStarts starts = new PlannedStarts(playbook, place.host());
+        stops.values().removeIf(stop -> !stop.place().isBefore(place));
+        stops.entrySet()
+                .removeIf(stop ->
+                        log.ledger().isSincePlan(stop.getValue()) && !wasLost && !paused.contains(stop.getKey()));
         stops.entrySet()
                 .removeIf(stop ->
                         starts.mayStartBetween(stop.getKey(), stop.getValue().place(), place));
@@ -61,8 +87,9 @@ public record StoppedUnitCheck(RunLog log, RunPlaybook playbook, RunHosts hosts)
         for (var stop : stops.entrySet()) {
             if (hasStarted(now.of(new Subject.Unit(stop.getKey()))) && !mayBeIntended(stop.getValue(), changes, now)) {
                 throw Failure.of(Failure.Kind.REFUSED, stop.getKey() + " has started again on " + attempt.on())
-                        .why("\"%s\" had stopped it; the host may have rebooted"
-                                .formatted(stop.getValue().place().title()))
+                        .why(
+                                "\"%s\" had stopped it; the host may have rebooted, or a socket, another unit or a person has started it"
+                                        .formatted(stop.getValue().place().title()))
                         .help(
                                 stop.getValue().isIrreversible()
                                         ? "a finished command is not repeated: stop the unit again before you resume"
