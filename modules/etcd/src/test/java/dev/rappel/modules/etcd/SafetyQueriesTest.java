@@ -435,8 +435,8 @@ final class SafetyQueriesTest {
 
     /** A search that says that it is unfinished has given no answer. */
     private static String search(HostAccess host) throws Failure, InterruptedException {
-        String answer =
-                script("diagnosis/find-data.sh", "disk", "disk/wal", "60").answer(host);
+        String answer = after(MemberScripts.HIDDEN_WAL_FUNCTION, "diagnosis/find-data.sh", "disk", "disk/wal", "60")
+                .answer(host);
         if (answer.lines().anyMatch("unfinished yes"::equals)) {
             throw Failure.of(Failure.Kind.FAILED, "the search is unfinished");
         }

@@ -8,6 +8,7 @@ import dev.rappel.modules.ScriptFactory;
 import dev.rappel.modules.etcd.database.BackendProgress;
 import dev.rappel.modules.etcd.database.BackendSummary;
 import dev.rappel.modules.etcd.database.HostDatabase;
+import dev.rappel.modules.etcd.host.member.MemberScripts;
 import dev.rappel.modules.etcd.host.member.MissingMount;
 import dev.rappel.modules.etcd.host.start.MemberStart;
 import dev.rappel.modules.etcd.rpc.ListedMember;
@@ -42,7 +43,8 @@ public record DataEvidence(
     static final DataEvidence UNKNOWN =
             new DataEvidence(State.UNKNOWN, "", 0, Set.of(), Optional.empty(), List.of(), List.of(), List.of(), false);
 
-    private static final String SCRIPT = ScriptFactory.text(DataEvidence.class, "find-data.sh");
+    private static final String SCRIPT =
+            MemberScripts.HIDDEN_WAL_FUNCTION + ScriptFactory.text(DataEvidence.class, "find-data.sh");
 
     enum State {
         PRESENT,

@@ -1,7 +1,7 @@
 # shellcheck shell=sh
 # Describes a member's data, and where it may be if it is missing. $1 the data directory, $2 the WAL directory,
 # $3 the seconds that the search may take
-need sed sort readlink mountpoint
+need sed sort
 exists() { [ -e "$1" ]; }
 database='' wal=''
 [ ! -s "$1/member/snap/db" ] || database=yes
@@ -25,30 +25,5 @@ printf '%s\n' "$found" | while IFS= read -r other; do
   [ -z "$other" ] || [ "$other" -ef "$2" ] || printf 'elsewhere %s\n' "$other"
 done
 
-directory=$(readlink -m -- "$2") || exit
-seconds=$3
-set --
-point=$directory
-while [ -n "$point" ]; do
-  mountpoint -q -- "$point" 2>/dev/null
-  case $? in 0) set -- "$@" "$point" ;; 1 | 32) ;; *) exit 1 ;; esac
-  point=${point%/*}
-done
-[ $# -gt 0 ] || exit 0
-
-# The search cannot see beneath a file system that was mounted over the data. Each is detached in a private mount
-# namespace, which leaves the mounts of the host as they are.
-# shellcheck disable=SC2016 # the inner shell expands them
-timeout "$seconds" unshare --mount --propagation private sh -c '
-  directory=$1
-  shift
-  for point; do
-    while :; do
-      mountpoint -q -- "$point"
-      case $? in 0) ;; 1 | 32) break ;; *) exit 1 ;; esac
-      umount -n -i -l -- "$point" || exit
-      for file in "$directory"/*.wal; do
-        if [ -e "$file" ]; then printf "beneath %s\n" "$point" && break 2; fi
-      done
-    done
-  done' sh "$directory" "$@" 2>/dev/null || echo "unfinished yes"
+# A search cannot see beneath a file system that was mounted over the data.
+find_hidden_wal "$2" "$3"

@@ -31,6 +31,9 @@ public final class MemberScripts {
     /** The shell functions that read {@code /etc/fstab} and the mount units. */
     public static final String MOUNT_FUNCTIONS = MemberDiscovery.text("mount-functions.sh");
 
+    /** The shell function that looks for a WAL beneath the file systems that are mounted over its directory. */
+    public static final String HIDDEN_WAL_FUNCTION = MemberDiscovery.text("hidden-wal.sh");
+
     private MemberScripts() {}
 
     /** Returns a step that runs a script resource of this package. */

@@ -1,12 +1,16 @@
 package dev.rappel.modules.etcd.host.start;
 
+import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.text.Failure;
+import dev.rappel.modules.KeywordLines;
 import dev.rappel.modules.SafetyQuery;
 import dev.rappel.modules.ScriptFactory;
 import dev.rappel.modules.etcd.host.member.DataDirectory;
 import dev.rappel.modules.etcd.host.member.HostProblem;
 import dev.rappel.modules.etcd.host.member.Member;
 import dev.rappel.modules.etcd.host.member.MemberScripts;
+import dev.rappel.modules.etcd.host.member.MissingMount;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -18,6 +22,10 @@ final class DataMountRule implements StartRule {
     private static final String BEFORE_REBOOT =
             MemberScripts.MOUNT_FUNCTIONS + ScriptFactory.text(DataMountRule.class, "mounts.sh");
     private static final String BEFORE_START = ScriptFactory.text(DataMountRule.class, "required-mounts.sh");
+    private static final String BENEATH_NEW_DATA = MemberScripts.HIDDEN_WAL_FUNCTION + """
+            for file in "$1"/*.wal; do [ ! -e "$file" ] || exit 0; done
+            find_hidden_wal "$1" 20
+            """;
     private static final String SUBJECT = "the mounts of the member's data";
 
     @Override
@@ -69,6 +77,27 @@ final class DataMountRule implements StartRule {
         return List.of();
     }
 
+    /** Checks the directories into which the data of a new or restored member will go. */
+    static List<Fault> ofNewData(HostAccess host, String data, String wal) throws Failure, InterruptedException {
+        List<Fault> faults = new ArrayList<>();
+        MissingMount.above(host, data, wal).forEach(mount -> faults.add(Fault.harm(mount.problem())));
+        // An unfinished search is no finding: a host without unshare must still be restorable.
+        String hiding = SafetyQuery.of(SUBJECT, BENEATH_NEW_DATA, wal).output(host);
+        for (String point : KeywordLines.parse(hiding).all("beneath")) {
+            String hides = "the file system on " + point + " hides a WAL";
+            String help = "if that is the member's latest data, unmount the file system";
+            faults.add(
+                    SafetyQuery.of(SUBJECT, BEFORE_REBOOT, point).lines(host).isEmpty()
+                            ? Fault.advice(new HostProblem(hides, help))
+                            : Fault.harm(
+                                    new HostProblem(
+                                            hides + ", and a reboot would replace the new data with that",
+                                            help
+                                                    + "; otherwise remove the hidden data, and have a disk mounted there at boot")));
+        }
+        return faults;
+    }
+
     private static HostProblem problem(String kind, String mountPoint, String directory) {
         String lost = "after a reboot the member would start without its data in " + directory + ": ";
         String override = "; if the data is mounted at boot in another way, set etcd_assume_mounted=true";
@@ -81,7 +110,7 @@ final class DataMountRule implements StartRule {
                 new HostProblem(
                         "starting the member would mount %s over its data in %s, because its unit requires that mount"
                                 .formatted(mountPoint, directory),
-                        "remove the /etc/fstab entry or the mount unit; or stop the member, move its data to that file system, and mount it");
+                        "find out which of the two has the member's latest data. If it is that file system, mount it while the member is stopped; otherwise remove the /etc/fstab entry or the mount unit, or move the data there");
             case "manual" ->
                 new HostProblem(
                         lost + "neither /etc/fstab nor a mount unit mounts " + mountPoint + " at boot",

@@ -12,7 +12,6 @@ import dev.rappel.modules.etcd.host.member.HostProblem;
 import dev.rappel.modules.etcd.host.member.Member;
 import dev.rappel.modules.etcd.host.member.MemberDiscovery;
 import dev.rappel.modules.etcd.host.member.MemberFile;
-import dev.rappel.modules.etcd.host.member.MissingMount;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -41,11 +40,18 @@ public final class StartChecks {
                 });
     }
 
-    /** Makes the check {@code data-mount} for the directories into which a new or restored member's data will go. */
-    public static StartFindings ofNewData(HostAccess host, String... directories) throws Failure, InterruptedException {
-        return new StartFindings(MissingMount.above(host, directories).stream()
-                .map(mount -> new StartFindings.Finding(StartCheck.DATA_MOUNT, mount.problem(), true, true))
-                .toList());
+    /**
+     * Makes the check {@code data-mount} for the directories into which a new or restored member's data will go.
+     *
+     * @param wal empty if the WAL is in the data directory
+     */
+    public static StartFindings ofNewData(HostAccess host, String data, String wal)
+            throws Failure, InterruptedException {
+        return new StartFindings(
+                DataMountRule.ofNewData(host, data, wal.isEmpty() ? data + "/member/wal" : wal).stream()
+                        .map(fault -> new StartFindings.Finding(
+                                StartCheck.DATA_MOUNT, fault.problem(), true, fault.severity() == Fault.Severity.HARM))
+                        .toList());
     }
 
     private static StartFindings evaluate(HostAccess host, MemberStart start, MemberAccessByHost connections)
