@@ -44,6 +44,8 @@ record Damage(String name, List<String> scripts, List<Integer> extents, Set<Trai
             of("stopped-and-limited", "halt").with(Trait.LIMITED),
             of("unmounted", "halt; unmount_data"),
             of("mount-unit-inactive", "halt; unmount_data_unit"),
+            of("unmounted-over-a-copy", "halt; unmount_data; cp -a /srv/disk/member $data")
+                    .needs("may be an old copy.*run `mount /var/lib/etcd`", "mount /var/lib/etcd"),
             // The fix fails if the search has unmounted it for the host.
             of("mounted-over", "halt; mount -t tmpfs -o mode=700 disk $data")
                     .needs("/var/lib/etcd hides a WAL.*unmount", "umount $data"),

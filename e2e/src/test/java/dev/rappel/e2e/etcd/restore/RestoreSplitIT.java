@@ -88,6 +88,26 @@ final class RestoreSplitIT {
     }
 
     @Test
+    void a_restored_cluster_without_a_quorum_is_restored_again() throws Exception {
+        TestRoll roll = site.cluster(ClusterSpec.of(3, TestSite.NEW));
+        String snapshot = backUp(roll);
+        stopAll(roll);
+        run(roll, 0, "restore", "-e", snapshot);
+        Operator.exec(roll, "etcd3", "etcdctl put k restored");
+        for (String host : List.of("etcd1", "etcd2")) {
+            Operator.exec(roll, host, "systemctl stop etcd; cd /var/lib/etcd; rm -r member; mv member.before-* member");
+        }
+        startOld(roll);
+
+        assertThat(run(roll, REFUSED, "health")).contains(SPLIT, "has no quorum without etcd1, etcd2");
+        assertThat(new AdviceFollower(roll, new Command(roll.directory()), new AdviceFollower.Person() {}, false)
+                        .repair(List.of()))
+                .isOne();
+        assertThat(Operator.exec(roll, "etcd1", "etcdctl get k --print-value-only"))
+                .isEqualTo("restored");
+    }
+
+    @Test
     void the_later_of_two_restores_is_kept() throws Exception {
         TestRoll roll = site.cluster(ClusterSpec.of(3, TestSite.NEW));
         String snapshot = backUp(roll);

@@ -49,10 +49,22 @@ record DataRemedies(ClusterEvidence evidence, ClusterCondition condition) {
             actions.add(new Remedy.ByHand("continue the restore with `rappel resume`, on the machine that began it"));
             return repair(List.of(), "the restore is unfinished on " + list(abandoned), actions);
         }
-        split.restoredHosts().stream()
-                .map(evidence::on)
-                .filter(HostEvidence::isDown)
-                .forEach(host -> actions.add(host.start()));
+        List<HostEvidence> restored =
+                split.restoredHosts().stream().map(evidence::on).toList();
+        if (!mayReachQuorum(restored, abandoned)) {
+            Remedy again = restore(
+                    "the restored cluster has no quorum without " + list(abandoned)
+                            + "; unless their restored data is on a disk that is not mounted, keep it by restoring it on all hosts."
+                            + " Nothing serves meanwhile, and what the abandoned one has accepted since the snapshot is only kept aside",
+                    restored);
+            actions.addAll(again.actions());
+            return new Remedy(
+                    again.kind(),
+                    again.finding(),
+                    again.hosts(),
+                    actions.stream().distinct().toList());
+        }
+        restored.stream().filter(HostEvidence::isDown).forEach(host -> actions.add(host.start()));
         Collections.addAll(actions, Actions.remove(abandoned), run(Actions.REPLACE));
         return new Remedy(
                 Remedy.Kind.LOSES_DATA,
@@ -60,6 +72,14 @@ record DataRemedies(ClusterEvidence evidence, ClusterCondition condition) {
                         + " to it; what the abandoned one has accepted since the snapshot is only kept aside",
                 List.of(),
                 actions);
+    }
+
+    /** Any host but the abandoned ones may have a member of the restored cluster. */
+    private boolean mayReachQuorum(List<HostEvidence> restored, List<String> abandoned) {
+        int candidates = evidence.hosts().size() + evidence.reach().unexamined() - abandoned.size();
+        return restored.stream()
+                .anyMatch(host -> evidence.serves(host)
+                        || candidates > host.data().members().size() / 2);
     }
 
     /** Starting or replacing a member would silently decide between two histories. */
@@ -149,7 +169,8 @@ record DataRemedies(ClusterEvidence evidence, ClusterCondition condition) {
 
     private Remedy.Action restoreFrom(String snapshot) {
         List<String> variables = new ArrayList<>(List.of("etcd_snapshot=" + SNAPSHOT));
-        if (condition == ClusterCondition.DEGRADED) {
+        // In a split, the cluster that serves is stopped first.
+        if (condition == ClusterCondition.DEGRADED && evidence.peering().split().isEmpty()) {
             variables.add("etcd_restore_while_serving=true");
         }
         Remedy.RunsPlaybook restore =
@@ -178,9 +199,11 @@ record DataRemedies(ClusterEvidence evidence, ClusterCondition condition) {
 
     /** Whether a member cannot return with its own data. While a quorum has the data, weaker evidence will do. */
     boolean needsReplacement(HostEvidence host) {
+        boolean mayBeOnItsDisk = host.isDown() && !host.data().unmounted().isEmpty();
         return isLost(host)
                 || (evidence.cluster().hasQuorum()
                         && !evidence.serves(host)
+                        && !mayBeOnItsDisk
                         && (host.hasExitedWith(ExitExplainer.DAMAGED_DATA)
                                 || isForeign(host)
                                 || evidence.peering().strays().contains(host.host())));

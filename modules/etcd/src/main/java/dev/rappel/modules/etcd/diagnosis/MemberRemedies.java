@@ -9,6 +9,7 @@ import static dev.rappel.modules.etcd.diagnosis.ClusterEvidence.names;
 import dev.rappel.engine.module.Remedy;
 import dev.rappel.modules.etcd.cluster.ExitExplainer;
 import dev.rappel.modules.etcd.cluster.MemberReason;
+import dev.rappel.modules.etcd.host.member.MissingMount;
 import dev.rappel.modules.etcd.host.peer.PeerUrlCheck;
 import dev.rappel.modules.etcd.host.start.StartCheck;
 import dev.rappel.modules.etcd.host.start.StartFindings;
@@ -69,6 +70,8 @@ record MemberRemedies(ClusterEvidence evidence, DataRemedies data) {
             if (stored.unmounted().isEmpty()) {
                 obstacles.add(misplacedData(host));
             }
+        } else if (host.isDown()) {
+            stored.unmounted().forEach(mount -> obstacles.add(possibleCopy(host, mount)));
         }
         host.faults()
                 .forEach(fault -> obstacles.add(new Obstacle(fault.problem().what(), fix(host, fault))));
@@ -87,6 +90,16 @@ record MemberRemedies(ClusterEvidence evidence, DataRemedies data) {
                                     + host.controls().log()))));
         }
         return obstacles;
+    }
+
+    /** Data that was copied to its own disk stays in the mount point. But the entry may also be the leftover. */
+    private static Obstacle possibleCopy(HostEvidence host, MissingMount mount) {
+        return new Obstacle(
+                "%s is not mounted, so the data in %s may be an old copy"
+                        .formatted(mount.name(), host.data().directory()),
+                host.byHand(
+                        "if that file system has the member's latest data, run `%s`; otherwise remove its entry or unit"
+                                .formatted(mount.command())));
     }
 
     private static Obstacle misplacedData(HostEvidence host) {

@@ -31,6 +31,7 @@ final class DiagnosisTest {
             UP UP CRASHING             | DEGRADED  | person; h3 start; or replace-member etcd_remove=h3; replace-member
             UP WIPED CRASHING          | NO_QUORUM | person; h3 start; or health etcd_lost_hosts=h3
             UP WIPED UNMOUNTED         | NO_QUORUM | h3 mount /data; h3 start; or health etcd_lost_hosts=h3
+            UP UP OLD_COPY             | DEGRADED  | person; h3 start; or replace-member etcd_remove=h3; replace-member
             UP WIPED MOVED             | NO_QUORUM | person; h3 start; or health etcd_lost_hosts=h3
             UP WIPED COVERED           | NO_QUORUM | person; h3 start; or health etcd_lost_hosts=h3
             UP WIPED NOT_SEARCHED      | NO_QUORUM | person; h3 start; or health etcd_lost_hosts=h3

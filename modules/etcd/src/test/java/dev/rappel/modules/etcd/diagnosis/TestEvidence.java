@@ -3,6 +3,7 @@ package dev.rappel.modules.etcd.diagnosis;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.modules.etcd.StatusBuilder;
 import dev.rappel.modules.etcd.cluster.ClusterState;
+import dev.rappel.modules.etcd.cluster.ExitExplainer;
 import dev.rappel.modules.etcd.cluster.MemberReason;
 import dev.rappel.modules.etcd.cluster.MemberReport;
 import dev.rappel.modules.etcd.consistency.DataComparison;
@@ -28,6 +29,8 @@ final class TestEvidence {
         WIPED,
         DAMAGED,
         UNMOUNTED,
+        /** Its disk is not mounted, and it has crashed on the old copy in the mount point. */
+        OLD_COPY,
         MOVED,
         /** An empty file system is mounted over its data. */
         COVERED,
@@ -157,10 +160,19 @@ final class TestEvidence {
                         ? List.of(new StartFindings.Finding(
                                 StartCheck.OPTIONS, new HostProblem("bad", "fix it"), true, true))
                         : List.of(),
-                Optional.of(Failure.of(Failure.Kind.FAILED, "exited")).filter(_ -> host == Host.CRASHING),
+                exit(host),
                 host == Host.EXPIRED ? List.of(new HostEvidence.ExpiredFile("peer.pem", false, true)) : List.of(),
                 List.of(),
                 new HostEvidence.Controls("start", "stop", "log", "etcd", Set.of(), true, true));
+    }
+
+    private static Optional<Failure> exit(Host host) {
+        Failure exited = Failure.of(Failure.Kind.FAILED, "exited");
+        return switch (host) {
+            case CRASHING -> Optional.of(exited);
+            case OLD_COPY -> Optional.of(exited.reason(ExitExplainer.DAMAGED_DATA));
+            default -> Optional.empty();
+        };
     }
 
     private DataEvidence data(Host host) {
@@ -176,7 +188,9 @@ final class TestEvidence {
                 present ? REVISION : 0,
                 members.stream().filter(_ -> present).map(ListedMember::id).collect(Collectors.toSet()),
                 Optional.empty(),
-                host == Host.UNMOUNTED ? List.of(new MissingMount("/data", MissingMount.Kind.FSTAB)) : List.of(),
+                host == Host.UNMOUNTED || host == Host.OLD_COPY
+                        ? List.of(new MissingMount("/data", MissingMount.Kind.FSTAB))
+                        : List.of(),
                 host == Host.MOVED ? List.of("/old") : List.of(),
                 host == Host.COVERED ? List.of("/data") : List.of(),
                 host == Host.NOT_SEARCHED);
