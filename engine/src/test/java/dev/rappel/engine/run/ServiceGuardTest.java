@@ -314,7 +314,7 @@ final class ServiceGuardTest {
         Failure failure = trial.run(play("", RESTART + EDIT)).failure().orElseThrow();
 
         assertThat(failure.kind()).isEqualTo(Failure.Kind.PUT_BACK);
-        assertThat(failure.what()).endsWith("after the restart; the rollback brought db back");
+        assertThat(failure.what()).endsWith("after the restart; the rollback left db serving");
         assertThat(trial.hosts.done())
                 .filteredOn(line -> !line.contains("#"))
                 .containsExactly("h2 put pid=new", "h2 drop pid");
@@ -339,7 +339,7 @@ final class ServiceGuardTest {
         Failure failure = trial.run(play("", RESTART_BOTH + later)).failure().orElseThrow();
 
         assertThat(failure.kind()).isEqualTo(Failure.Kind.STUCK);
-        assertThat(failure.getMessage()).doesNotContain("the rollback brought");
+        assertThat(failure.getMessage()).doesNotContain("the rollback left");
         assertThat(trial.all(Event.TaskFailed.class))
                 .extracting(failed -> failed.place().task())
                 .containsExactly(0);

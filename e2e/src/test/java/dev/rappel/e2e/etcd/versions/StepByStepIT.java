@@ -185,7 +185,7 @@ final class StepByStepIT {
                 - reboot:
             """.formatted(dropIn, neverStarts));
         LocalCommand.Result back = expect(ROLLED_BACK, "run", reboot, "-y");
-        assertThat(back.out() + back.err()).contains("the rollback brought etcd back");
+        assertThat(back.out() + back.err()).contains("the rollback left etcd serving");
         assertThat(roll.cluster().status().isHealthy()).isTrue();
 
         // If the run has not written the drop-in, its rollback has no reason to start the unit.

@@ -115,7 +115,7 @@ public record HostFailure(String host, Failure failure, Optional<Failure> stuck,
                 .collect(Collectors.joining(" and "));
         Failure now = services.isEmpty()
                 ? failure
-                : failure.what(failure.what() + "; the rollback brought " + services + " back");
+                : failure.what(failure.what() + "; the rollback left " + services + " serving");
         return new HostFailure(host, now, stuck, true);
     }
 
