@@ -89,7 +89,7 @@ final class DataDirectoryRule implements StartRule {
                     !start.has(MemberStart.Trait.OUTAGE_ALLOWED),
                     new HostProblem(
                             next.directories().data() + " has no database, so the member would start without its data",
-                            "put the data there, or set data-dir to where it is; if it is lost, replace the member: etcd-replace-member.yml"));
+                            "check that the right file system is mounted there; otherwise put the data there, or set data-dir to where it is; if it is lost, replace the member: etcd-replace-member.yml"));
         } else {
             return Optional.empty(); // its first start
         }
