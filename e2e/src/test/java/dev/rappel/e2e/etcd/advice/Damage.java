@@ -48,7 +48,7 @@ record Damage(String name, List<String> scripts, List<Integer> extents, Set<Trai
                     .needs("may be an old copy.*run `mount /var/lib/etcd`", "mount /var/lib/etcd"),
             // The fix fails if the search has unmounted it for the host.
             of("mounted-over", "halt; mount -t tmpfs -o mode=700 disk $data")
-                    .needs("/var/lib/etcd hides a WAL.*unmount", "umount $data"),
+                    .needs("/var/lib/etcd hides etcd data.*unmount", "umount $data"),
             // What the start checks find.
             of("force-new-cluster", "halt; set_option FORCE_NEW_CLUSTER true")
                     .needs("FORCE_NEW_CLUSTER.*remove", ENVIRONMENT),

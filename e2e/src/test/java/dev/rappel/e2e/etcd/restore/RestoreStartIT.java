@@ -135,10 +135,10 @@ final class RestoreStartIT {
 
             var _ = Operator.exec(roll, "etcd3", "mkdir -m 700 /srv/empty; mount --bind /srv/empty /var/lib/etcd");
             assertThat(Operator.run(roll, REFUSED, RESTORE, "-e", snapshot, "-e", WHILE_SERVING))
-                    .contains("/var/lib/etcd hides a WAL, and a reboot would");
+                    .contains("/var/lib/etcd hides etcd data, and a reboot would");
             var _ = Operator.exec(roll, "etcd3", "echo '/srv/empty /var/lib/etcd none bind' >>/etc/fstab");
             assertThat(Operator.plan(roll, RESTORE, "-e", snapshot, "-e", WHILE_SERVING))
-                    .contains("/var/lib/etcd hides a WAL")
+                    .contains("/var/lib/etcd hides etcd data")
                     .doesNotContain("and a reboot would");
             var _ = Operator.exec(roll, "etcd3", "sed -i /srv.empty/d /etc/fstab; umount /var/lib/etcd");
 

@@ -231,6 +231,15 @@ final class SafetyQueriesTest {
                         "database no\nwal no\nbeneath /disk",
                         true),
                 row(
+                        "database beneath a mount",
+                        COVERED_DATA + """
+                        mkdir -p disk/member/snap; tool umount ': > lower; : > disk/member/snap/db'
+                        tool unshare 'shift 3; "$@"; status=$?; /bin/rm -f lower disk/member/snap/db; exit $status'
+                        """,
+                        SafetyQueriesTest::search,
+                        "database no\nwal no\nbeneath /disk",
+                        true),
+                row(
                         "nothing beneath a mount",
                         COVERED_DATA + "tool umount ': > lower'",
                         SafetyQueriesTest::search,
@@ -435,7 +444,7 @@ final class SafetyQueriesTest {
 
     /** A search that says that it is unfinished has given no answer. */
     private static String search(HostAccess host) throws Failure, InterruptedException {
-        String answer = after(MemberScripts.HIDDEN_WAL_FUNCTION, "diagnosis/find-data.sh", "disk", "disk/wal", "60")
+        String answer = after(MemberScripts.HIDDEN_DATA_FUNCTIONS, "diagnosis/find-data.sh", "disk", "disk/wal", "60")
                 .answer(host);
         if (answer.lines().anyMatch("unfinished yes"::equals)) {
             throw Failure.of(Failure.Kind.FAILED, "the search is unfinished");

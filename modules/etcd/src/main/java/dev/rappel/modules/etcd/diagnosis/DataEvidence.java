@@ -28,7 +28,7 @@ import java.util.stream.Collectors;
  * @param members the IDs in that database's member list
  * @param unmounted the file systems that should hold the data
  * @param elsewhere the host's other directories with a WAL, if the member's own data is incomplete
- * @param beneath the mount points beneath which the WAL directory has a WAL, in the same case
+ * @param beneath the mount points beneath which its directories have a database or a WAL, in the same case
  */
 public record DataEvidence(
         State state,
@@ -44,7 +44,7 @@ public record DataEvidence(
             new DataEvidence(State.UNKNOWN, "", 0, Set.of(), Optional.empty(), List.of(), List.of(), List.of(), false);
 
     private static final String SCRIPT =
-            MemberScripts.HIDDEN_WAL_FUNCTION + ScriptFactory.text(DataEvidence.class, "find-data.sh");
+            MemberScripts.HIDDEN_DATA_FUNCTIONS + ScriptFactory.text(DataEvidence.class, "find-data.sh");
 
     enum State {
         PRESENT,
@@ -95,7 +95,7 @@ public record DataEvidence(
                 database.flatMap(stored -> stored.getValue().version()),
                 MissingMount.above(host, directories.data(), directories.wal()),
                 lines.all("elsewhere"),
-                lines.all("beneath"),
+                lines.all("beneath").stream().distinct().toList(),
                 lines.first("unfinished").isPresent());
     }
 

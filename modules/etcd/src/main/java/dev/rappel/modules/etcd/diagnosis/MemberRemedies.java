@@ -108,7 +108,7 @@ record MemberRemedies(ClusterEvidence evidence, DataRemedies data) {
         String ifLatest = "if that is the member's latest data, %s; otherwise do not start the member";
         if (!stored.beneath().isEmpty()) {
             return new Obstacle(
-                    missing + ", but the file system on " + list(stored.beneath()) + " hides a WAL",
+                    missing + ", but the file system on " + list(stored.beneath()) + " hides etcd data",
                     host.byHand(
                             ifLatest.formatted(
                                     "unmount that file system, and move the data onto it or keep it from being mounted again")));

@@ -26,4 +26,4 @@ printf '%s\n' "$found" | while IFS= read -r other; do
 done
 
 # A search cannot see beneath a file system that was mounted over the data.
-find_hidden_wal "$2" "$3"
+find_hidden_data "$1" "$2" "$3"

@@ -31,8 +31,8 @@ public final class MemberScripts {
     /** The shell functions that read {@code /etc/fstab} and the mount units. */
     public static final String MOUNT_FUNCTIONS = MemberDiscovery.text("mount-functions.sh");
 
-    /** The shell function that looks for a WAL beneath the file systems that are mounted over its directory. */
-    public static final String HIDDEN_WAL_FUNCTION = MemberDiscovery.text("hidden-wal.sh");
+    /** The shell functions that look for a member's data beneath the file systems that are mounted over it. */
+    public static final String HIDDEN_DATA_FUNCTIONS = MemberDiscovery.text("hidden-data.sh");
 
     private MemberScripts() {}
 

@@ -12,6 +12,7 @@ import dev.rappel.modules.etcd.host.member.MemberScripts;
 import dev.rappel.modules.etcd.host.member.MissingMount;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /**
@@ -22,9 +23,9 @@ final class DataMountRule implements StartRule {
     private static final String BEFORE_REBOOT =
             MemberScripts.MOUNT_FUNCTIONS + ScriptFactory.text(DataMountRule.class, "mounts.sh");
     private static final String BEFORE_START = ScriptFactory.text(DataMountRule.class, "required-mounts.sh");
-    private static final String BENEATH_NEW_DATA = MemberScripts.HIDDEN_WAL_FUNCTION + """
-            for file in "$1"/*.wal; do [ ! -e "$file" ] || exit 0; done
-            find_hidden_wal "$1" 20
+    private static final String BENEATH_NEW_DATA = MemberScripts.HIDDEN_DATA_FUNCTIONS + """
+            for file in "$2"/*.wal; do [ ! -e "$file" ] || [ ! -e "$1/member/snap/db" ] || exit 0; done
+            find_hidden_data "$1" "$2" 20
             """;
     private static final String SUBJECT = "the mounts of the member's data";
 
@@ -82,9 +83,9 @@ final class DataMountRule implements StartRule {
         List<Fault> faults = new ArrayList<>();
         MissingMount.above(host, data, wal).forEach(mount -> faults.add(Fault.harm(mount.problem())));
         // An unfinished search is no finding: a host without unshare must still be restorable.
-        String hiding = SafetyQuery.of(SUBJECT, BENEATH_NEW_DATA, wal).output(host);
-        for (String point : KeywordLines.parse(hiding).all("beneath")) {
-            String hides = "the file system on " + point + " hides a WAL";
+        String hiding = SafetyQuery.of(SUBJECT, BENEATH_NEW_DATA, data, wal).output(host);
+        for (String point : new TreeSet<>(KeywordLines.parse(hiding).all("beneath"))) {
+            String hides = "the file system on " + point + " hides etcd data";
             String help = "if that is the member's latest data, unmount the file system";
             faults.add(
                     SafetyQuery.of(SUBJECT, BEFORE_REBOOT, point).lines(host).isEmpty()
