@@ -188,6 +188,24 @@ final class HostCrashIT {
     }
 
     @Test
+    void no_command_runs_beside_a_stopped_service_that_a_person_has_started(TestSite site) throws Exception {
+        TestRoll roll = withServices(site);
+        var run = roll.begin(play(
+                roll,
+                "{systemd: {name: planned, state: stopped}}",
+                WAIT,
+                "{shell: echo new >/etc/app.conf}",
+                "{systemd: {name: planned, state: started}}"));
+        awaitWait(roll, run);
+        exec(roll, HOST, "systemctl start planned; touch /etc/go");
+
+        assertThat(run.get().out() + run.get().err()).contains("planned.service has started again");
+        assertThat(exec(roll, HOST, "cat /etc/app.conf")).isEqualTo("old");
+        assertEnds(roll.resume(), 0);
+        assertThat(exec(roll, HOST, LOADED)).isEqualTo("new old old");
+    }
+
+    @Test
     void a_stop_by_a_command_is_left_to_the_operator_after_a_boot(TestSite site) throws Exception {
         TestRoll roll = withServices(site);
         var run = roll.begin(
