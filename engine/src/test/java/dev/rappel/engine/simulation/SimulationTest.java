@@ -61,16 +61,19 @@ final class SimulationTest {
     }
 
     @Test
+    @Tag("full")
     void no_stop_request_violates_an_invariant() throws Exception {
         simulateSample(Simulation.Search.STOPS, SAMPLE_SEEDS, SAMPLE_STOPS);
     }
 
     @Test
+    @Tag("full")
     void no_pace_or_hook_violates_an_invariant() throws Exception {
         simulateSample(Simulation.Search.WINDOWS, WINDOW_SEEDS, 2);
     }
 
     @Test
+    @Tag("full")
     void no_crash_of_a_host_violates_an_invariant() throws Exception {
         simulateSample(Simulation.Search.CRASHES, CRASH_SEEDS, 3);
     }
