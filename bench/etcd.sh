@@ -56,8 +56,9 @@ once() { # NAME NUMBER PREPARATION…
     new_cluster
     "${@:3}"
     sync # what the lab and the plan have written must not come in between
-    # A shell's background job ignores SIGINT, which ends the load.
-    env --default-signal=INT "$rappel" lab load --name yard --rate "${RATE:-300}" --for 20m --json >"$out/load.json" 2>"$out/load.log" &
+    # A shell's background job ignores SIGINT, which ends the load. An open watch would add 7 s to each member's stop.
+    env --default-signal=INT "$rappel" lab load --name yard --rate "${RATE:-300}" --watches 0 --for 20m --json \
+        >"$out/load.json" 2>"$out/load.log" &
     sleep "$(awk -v i="$2" -v n="$runs" 'BEGIN { print 3 + 4 * i / n }')"
     before=$(started)
     /usr/bin/time -o "$out/cost" -f '%e %U %S %M' "${command[@]}" >"$out/log" 2>&1 || { tail -n 20 "$out/log" >&2; exit 1; }

@@ -35,13 +35,15 @@ import picocli.CommandLine.Spec;
         mixinStandardHelpOptions = true,
         description = {
             "Writes and reads through all members, then verifies every acknowledged write.",
-            "Reports acknowledged and failed requests and the longest gaps. Exits with 3 if a write was lost.",
+            "Also keeps leases alive, and checks that watches see every write once and in order.",
+            "Reports acknowledged and failed requests and the longest gaps. Exits with 3 if a write was lost, a lease"
+                    + " ended before its TTL, a watch had a fault, or one of them could not be checked.",
             "In a lab with Patroni, also inserts rows into PostgreSQL and verifies them.",
             "Ctrl-C stops the load early; the writes made so far are still verified."
         })
 @Examples("rappel lab load --for 2m --rate 200")
 final class LoadCommand implements Callable<Integer> {
-    private static final int EXIT_WRITE_LOST = 3;
+    private static final int EXIT_CHECK_FAILED = 3;
     private static final Duration POLL_INTERVAL = Duration.ofMillis(200);
 
     @Spec
@@ -71,6 +73,34 @@ final class LoadCommand implements Callable<Integer> {
             description = "Rate limit per second, applied separately to writes and reads (default: unlimited).")
     private @Nullable Integer rate;
 
+    @Option(names = "--read-rate", paramLabel = "N", description = "Rate limit per second for reads (default: --rate).")
+    private @Nullable Integer readRate;
+
+    @Option(
+            names = "--value-size",
+            paramLabel = "SIZE",
+            description = "Size of each value, such as 4KB (default: " + LoadSpec.DEFAULT_VALUE_SIZE + " bytes).")
+    private @Nullable String valueSize;
+
+    @Option(
+            names = "--leases",
+            paramLabel = "N",
+            description = "Number of leases to keep alive; 0 for none (default: " + LoadSpec.DEFAULT_LEASES + ").")
+    private int leases = LoadSpec.DEFAULT_LEASES;
+
+    @Option(
+            names = "--watches",
+            paramLabel = "N",
+            description = "Number of watches; 0 for none (default: " + LoadSpec.DEFAULT_WATCHES
+                    + "). An open watch delays a member's stop by about 7 s.")
+    private int watches = LoadSpec.DEFAULT_WATCHES;
+
+    @Option(
+            names = "--warm-up",
+            paramLabel = "TIME",
+            description = "Also report the requests after this time separately, as the phase 'measured'.")
+    private @Nullable String warmUp;
+
     @Option(names = "--keep", description = "Keep the written keys in the cluster.")
     private boolean keep;
 
@@ -80,17 +110,26 @@ final class LoadCommand implements Callable<Integer> {
     @Override
     public Integer call() throws Failure, InterruptedException {
         Duration time = LabOptionParser.time("--for", duration);
+        Optional<Duration> warmUpTime =
+                warmUp == null ? Optional.empty() : Optional.of(LabOptionParser.time("--warm-up", warmUp));
+        if (warmUpTime.isPresent() && warmUpTime.get().compareTo(time) >= 0) {
+            throw Failure.of(Failure.Kind.USAGE, "--warm-up must be shorter than --for")
+                    .help("the warm-up is part of the load's duration");
+        }
         RunningLab runningLab = LabLifecycle.ofThisUser().open(lab.name());
         new MemberReachabilityCheck(runningLab).check();
         Reports reports;
         try (CommandProgress view = CommandProgress.open(spec.commandLine().getErr())) {
-            reports = run(runningLab, time, view.progress());
+            reports = run(runningLab, new Timing(time, warmUpTime), view.progress());
         }
         PrintWriter out = spec.commandLine().getOut();
         out.print(json ? reports.json() + "\n" : reports.text());
         out.flush();
-        return reports.ok() ? 0 : EXIT_WRITE_LOST;
+        return reports.ok() ? 0 : EXIT_CHECK_FAILED;
     }
+
+    /** The duration of the load, which includes the warm-up. */
+    private record Timing(Duration total, Optional<Duration> warmUp) {}
 
     /** The report on etcd, and that on PostgreSQL if the lab has Patroni. */
     private record Reports(LoadReport keys, Optional<RowReport> rows) {
@@ -110,18 +149,33 @@ final class LoadCommand implements Callable<Integer> {
     }
 
     private LoadSpec load(RunningLab runningLab) throws Failure {
-        LoadSpec load = runningLab.loadSpec().threads(writers, readers).keepKeys(keep);
-        return rate == null ? load : load.perSecond(rate);
+        LoadSpec load = runningLab
+                .loadSpec()
+                .threads(writers, readers)
+                .keepKeys(keep)
+                .leases(leases)
+                .watches(watches);
+        if (rate != null) {
+            load = load.perSecond(rate);
+        }
+        if (readRate != null) {
+            load = load.readsPerSecond(readRate);
+        }
+        if (valueSize != null) {
+            load = load.valueSize(Math.clamp(LabOptionParser.bytes("--value-size", valueSize), 0, Integer.MAX_VALUE));
+        }
+        return load;
     }
 
-    private Reports run(RunningLab runningLab, Duration time, ProgressListener progress)
+    private Reports run(RunningLab runningLab, Timing timing, ProgressListener progress)
             throws Failure, InterruptedException {
         List<LabHost> databases = runningLab.patroniHosts();
         Optional<RowCounter> rows = databases.isEmpty() ? Optional.empty() : Optional.of(RowCounter.start(databases));
         try (LoadClient client = LoadClient.start(load(runningLab))) {
-            watch(
+            showStatus(
                     runningLab,
-                    time,
+                    client,
+                    timing,
                     progress,
                     () -> describe(client.snapshot())
                             + rows.map(counter -> ", " + counter.acknowledged() + " rows")
@@ -134,12 +188,19 @@ final class LoadCommand implements Callable<Integer> {
         }
     }
 
-    /** Shows the load's status until the time is up or the user interrupts it. */
-    private static void watch(RunningLab runningLab, Duration time, ProgressListener progress, Supplier<String> status)
+    /** Shows the load's status until the time is up or the user interrupts it, and marks the end of the warm-up. */
+    private static void showStatus(
+            RunningLab runningLab, LoadClient client, Timing timing, ProgressListener progress, Supplier<String> status)
             throws Failure {
         try (ProgressListener.Step step = progress.start("load")) {
-            long end = System.nanoTime() + time.toNanos();
-            while (System.nanoTime() < end) {
+            long start = System.nanoTime();
+            long warmUpNanos = timing.warmUp().map(Duration::toNanos).orElse(Long.MAX_VALUE);
+            boolean measuring = false;
+            while (System.nanoTime() - start < timing.total().toNanos()) {
+                if (!measuring && System.nanoTime() - start >= warmUpNanos) {
+                    client.mark("measured");
+                    measuring = true;
+                }
                 Thread.sleep(POLL_INTERVAL);
                 requireRunning(runningLab);
                 step.now(status.get());

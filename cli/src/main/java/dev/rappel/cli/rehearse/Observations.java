@@ -1,9 +1,12 @@
 package dev.rappel.cli.rehearse;
 
 import dev.rappel.engine.text.Failure;
+import dev.rappel.lab.load.LeaseReport;
 import dev.rappel.lab.load.LoadReport;
+import dev.rappel.lab.load.WatchReport;
 import dev.rappel.modules.etcd.snapshot.SnapshotComparison;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
@@ -14,7 +17,14 @@ import java.util.Optional;
  * @param runs the runs that took place, in order
  * @param writes whether the load client could read its acknowledged writes back
  */
-record Observations(int voters, List<Run> runs, Coverage coverage, Data data, LoadReport.Verdict writes) {
+record Observations(
+        int voters,
+        List<Run> runs,
+        Coverage coverage,
+        Data data,
+        LoadReport.Verdict writes,
+        LeaseReport leases,
+        WatchReport watches) {
     /**
      * One run on the twin.
      *
@@ -22,6 +32,7 @@ record Observations(int voters, List<Run> runs, Coverage coverage, Data data, Lo
      * @param allowsOutage whether one of its plays allows or plans an outage
      * @param quorumLoss the longest time without a quorum
      * @param longestGap the longest time in which no read, or no write, succeeded
+     * @param period when the load client saw it run
      */
     record Run(
             String title,
@@ -29,7 +40,15 @@ record Observations(int voters, List<Run> runs, Coverage coverage, Data data, Lo
             boolean skippedEverything,
             boolean allowsOutage,
             Duration quorumLoss,
-            Duration longestGap) {}
+            Duration longestGap,
+            Period period) {}
+
+    /** An interval of time, including both ends. */
+    record Period(Instant from, Instant to) {
+        boolean overlaps(Period other) {
+            return !from.isAfter(other.to) && !other.from.isAfter(to);
+        }
+    }
 
     /**
      * How the playbook's run on the twin compares with what it would do in production.

@@ -40,7 +40,6 @@ import java.util.stream.Stream;
  * @param inputs the playbooks, with the twin's inventory
  * @param keep whether the twin will stay. It is then left as the playbook leaves it: the playbook runs again after the
  *     rollback, and a failed run is not rolled back.
- * @param rate the load client's writes per second, and its reads
  */
 record Rehearsal(
         Bundle bundle,
@@ -50,11 +49,11 @@ record Rehearsal(
         TwinRuns runs,
         RehearsalView view,
         boolean keep,
-        int rate) {
+        LoadOptions loadOptions) {
     RehearsalResult run() throws Failure, InterruptedException {
         SequencedMap<Stage, RunOutcome> outcomes = new LinkedHashMap<>();
         LoadReport clients;
-        try (LoadClient load = LoadClient.start(twin.loadSpec().perSecond(rate))) {
+        try (LoadClient load = LoadClient.start(loadOptions.applyTo(twin.loadSpec()))) {
             load.warmUp();
             RunOutcome playbook = run(Stage.PLAYBOOK, new Request(inputs.playbooks(), inputs.options()), load);
             outcomes.put(Stage.PLAYBOOK, playbook);

@@ -41,7 +41,9 @@ record RehearsalResult(
                         .toList(),
                 coverage,
                 data,
-                clients.verdict()));
+                clients.verdict(),
+                clients.leases(),
+                clients.watches()));
     }
 
     private Observations.Run observe(Stage stage, RunOutcome run) {
@@ -51,7 +53,16 @@ record RehearsalResult(
                 stage != Stage.REPEAT && run.skippedEverything(),
                 run.allowsOutage(),
                 run.quorumLoss(),
-                longestGap(clients.phases(), stage));
+                longestGap(clients.phases(), stage),
+                period(stage));
+    }
+
+    private Observations.Period period(Stage stage) {
+        LoadReport.Phase phase = clients.phases().stream()
+                .filter(candidate -> candidate.name().equals(stage.id()))
+                .findFirst()
+                .orElseThrow();
+        return new Observations.Period(phase.began(), phase.began().plus(phase.lasted()));
     }
 
     /** Writes do not count if the cluster already rejected them before the stage, as it does with a NOSPACE alarm. */

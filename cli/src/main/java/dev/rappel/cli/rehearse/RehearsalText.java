@@ -110,6 +110,8 @@ record RehearsalText(RehearsalResult result) {
                     case UNPROVEN ->
                         report.writes().ok() == 0 ? "no write succeeded" : "the writes could not be read back";
                 });
+        lines.add(report.leases().summary());
+        lines.add(report.watches().summary());
         return lines;
     }
 

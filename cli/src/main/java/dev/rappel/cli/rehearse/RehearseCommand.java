@@ -11,6 +11,7 @@ import dev.rappel.cli.terminal.SignalHandling;
 import dev.rappel.engine.platform.OutputFile;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.value.DurationText;
+import dev.rappel.lab.load.LoadSpec;
 import dev.rappel.lab.twin.Bundle;
 import dev.rappel.lab.twin.TwinBuilder;
 import java.io.IOException;
@@ -101,6 +102,19 @@ public final class RehearseCommand implements Callable<Integer> {
             description = "Writes per second on the twin, and as many reads (default: " + DEFAULT_RATE + ").")
     private int rate = DEFAULT_RATE;
 
+    @Option(
+            names = "--leases",
+            paramLabel = "N",
+            description = "Leases to keep alive on the twin; 0 for none (default: " + LoadSpec.DEFAULT_LEASES + ").")
+    private int leases = LoadSpec.DEFAULT_LEASES;
+
+    @Option(
+            names = "--watches",
+            paramLabel = "N",
+            description = "Watches on the twin; 0 for none (default: " + LoadSpec.DEFAULT_WATCHES
+                    + "). An open watch delays a member's stop by about 7 s.")
+    private int watches = LoadSpec.DEFAULT_WATCHES;
+
     @Option(names = "--name", paramLabel = "LAB", description = "Name of the twin's lab (default: rehearsal).")
     private String name = "rehearsal";
 
@@ -143,6 +157,8 @@ public final class RehearseCommand implements Callable<Integer> {
             throw usage("--from takes the hosts from the bundle, so it cannot be combined with -i or --members");
         } else if (rate < 1) {
             throw usage("--rate must be at least 1");
+        } else if (Math.min(leases, watches) < 0 || Math.max(leases, watches) > LoadSpec.MAX_LEASES_OR_WATCHES) {
+            throw usage("--leases and --watches take a number from 0 to " + LoadSpec.MAX_LEASES_OR_WATCHES);
         }
     }
 
@@ -196,8 +212,15 @@ public final class RehearseCommand implements Callable<Integer> {
             SignalHandling signals = spec.root().userObject() instanceof SignalHandling.Source root
                     ? root.signals()
                     : SignalHandling.none();
-            TwinRehearsal rehearsal =
-                    new TwinRehearsal(builder, name, keep, rate, workspace, connectionOptions, signals, output);
+            TwinRehearsal rehearsal = new TwinRehearsal(
+                    builder,
+                    name,
+                    keep,
+                    new LoadOptions(rate, leases, watches),
+                    workspace,
+                    connectionOptions,
+                    signals,
+                    output);
             if (from != null) {
                 return rehearsal.run(Bundle.open(from), inputs(output), Map.of(), new ProductionPlan.Unknown());
             }

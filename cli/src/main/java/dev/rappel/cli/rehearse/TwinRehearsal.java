@@ -32,13 +32,12 @@ import java.util.Optional;
  *
  * @param labName the name of the twin's lab
  * @param keep whether the twin stays once the rehearsal has ended, whatever its verdict
- * @param rate the load client's writes per second, and its reads
  */
 record TwinRehearsal(
         TwinBuilder builder,
         String labName,
         boolean keep,
-        int rate,
+        LoadOptions loadOptions,
         Workspace workspace,
         ConnectingCommandOptions connectionOptions,
         SignalHandling signals,
@@ -82,7 +81,7 @@ record TwinRehearsal(
                             new TwinRuns(sandbox, workspace, connectionOptions, signals, output),
                             view,
                             keep,
-                            rate)
+                            loadOptions)
                     .run();
             view.ended(result, writeReports(result), Optional.of(twin).filter(_ -> keep));
             kept = keep;

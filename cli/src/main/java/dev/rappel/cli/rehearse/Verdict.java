@@ -5,6 +5,8 @@ import dev.rappel.engine.report.OutputSanitizer;
 import dev.rappel.engine.report.RehearsalSummary.Outcome;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.lab.load.LoadReport;
+import dev.rappel.lab.load.LostLease;
+import dev.rappel.lab.load.WatchReport;
 import dev.rappel.modules.etcd.snapshot.SnapshotComparison;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -36,6 +38,8 @@ record Verdict(List<Violation> violations) {
         KEPT_SERVING(Outcome.FAILED),
         DATA_INTACT(Outcome.FAILED),
         WRITES_KEPT(Outcome.FAILED),
+        LEASES_KEPT(Outcome.FAILED),
+        WATCHES_INTACT(Outcome.FAILED),
         CHANGES_PERFORMED(Outcome.INCOMPLETE);
 
         private final Outcome ifViolated;
@@ -64,6 +68,8 @@ record Verdict(List<Violation> violations) {
                             .flatMap(run -> outage(run).stream());
                 case DATA_INTACT -> dataLoss(observed.data()).stream();
                 case WRITES_KEPT -> writeLoss(observed.writes()).stream();
+                case LEASES_KEPT -> leaseLoss(observed).stream();
+                case WATCHES_INTACT -> watchFaults(observed.watches()).stream();
                 case CHANGES_PERFORMED -> unrehearsed(observed).stream();
             };
             failures.forEach(failure -> violations.add(new Violation(condition, failure)));
@@ -118,6 +124,47 @@ record Verdict(List<Violation> violations) {
             case KEPT -> Optional.empty();
             case LOST -> Optional.of(failure("acknowledged writes were lost"));
             case UNPROVEN -> Optional.of(failure("the load client's writes could not be verified"));
+        };
+    }
+
+    private static Optional<Failure> leaseLoss(Observations observed) {
+        List<String> losses = observed.leases().lost().stream()
+                .filter(lease -> !expiredInAllowedOutage(lease, observed))
+                .map(lease -> lease.id() + " " + lease.cause().text())
+                .toList();
+        if (!losses.isEmpty()) {
+            return Optional.of(failure("leases were lost").why(String.join("\n", losses)));
+        }
+        if (!observed.leases().unverified().isEmpty()) {
+            return Optional.of(failure("the load client's leases could not be verified")
+                    .why(observed.leases().unverified().getFirst().toString()));
+        }
+        return Optional.empty();
+    }
+
+    private static boolean expiredInAllowedOutage(LostLease lease, Observations observed) {
+        if (lease.cause() != LostLease.Cause.EXPIRED) {
+            return false;
+        }
+        if (observed.voters() < MIN_REDUNDANT_VOTERS) {
+            return true;
+        }
+        // The client may notice the loss only during the next run.
+        var unrenewed = new Observations.Period(lease.renewed(), lease.noticed());
+        return observed.runs().stream()
+                .anyMatch(run -> run.allowsOutage() && run.period().overlaps(unrenewed));
+    }
+
+    private static Optional<Failure> watchFaults(WatchReport watches) {
+        return switch (watches.verdict()) {
+            // A playbook may compact, and etcd's clients must expect that. The summary reports the cancellation.
+            case OFF, COMPLETE, COMPACTED -> Optional.empty();
+            case UNPROVEN ->
+                Optional.of(failure("the load client's watches could not be verified")
+                        .why(watches.summary()));
+            case FAULTY ->
+                Optional.of(failure("watches did not see every write once and in order")
+                        .why(watches.summary()));
         };
     }
 

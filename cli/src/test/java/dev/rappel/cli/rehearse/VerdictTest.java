@@ -9,7 +9,11 @@ import dev.rappel.cli.rehearse.Verdict.Condition;
 import dev.rappel.engine.report.RehearsalSummary.Outcome;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.lab.load.CallFigures;
+import dev.rappel.lab.load.ErrorKind;
+import dev.rappel.lab.load.LeaseReport;
 import dev.rappel.lab.load.LoadReport;
+import dev.rappel.lab.load.LostLease;
+import dev.rappel.lab.load.WatchReport;
 import dev.rappel.modules.etcd.snapshot.SnapshotComparison;
 import java.time.Duration;
 import java.time.Instant;
@@ -21,6 +25,8 @@ final class VerdictTest {
     private static final Duration BRIEF = Duration.ofMillis(200);
     private static final Duration ELECTION = Duration.ofSeconds(2);
     private static final Duration LONG = Duration.ofSeconds(38);
+    private static final Observations.Period FIRST_MINUTE =
+            new Observations.Period(Instant.EPOCH, Instant.ofEpochSecond(60));
 
     private final Failure cause = Failure.of(Failure.Kind.FAILED, "the cause");
 
@@ -30,6 +36,8 @@ final class VerdictTest {
     private Coverage coverage = new Coverage(Optional.empty(), List.of(), List.of(), List.of());
     private Data data = compared(0, 0);
     private LoadReport.Verdict writes = LoadReport.Verdict.KEPT;
+    private LeaseReport leases = LeaseReport.OFF;
+    private WatchReport watches = WatchReport.OFF;
 
     @Test
     void passes_if_every_condition_holds() {
@@ -39,7 +47,7 @@ final class VerdictTest {
     @Test
     void fails_if_the_playbook_or_its_rollback_fails() {
         Run sound = playbook;
-        playbook = new Run("site", Optional.of(cause), false, false, Duration.ZERO, BRIEF);
+        playbook = new Run("site", Optional.of(cause), false, false, Duration.ZERO, BRIEF, FIRST_MINUTE);
         assertFailed(Condition.RUNS_COMPLETED, "site: the cause");
         rollback = playbook;
         playbook = sound;
@@ -66,7 +74,7 @@ final class VerdictTest {
 
     @Test
     void an_outage_is_allowed_only_in_the_run_that_allows_it() {
-        playbook = new Run("site", Optional.empty(), false, true, LONG, LONG);
+        playbook = new Run("site", Optional.empty(), false, true, LONG, LONG, FIRST_MINUTE);
         assertPassed();
         rollback = served(LONG, LONG);
         assertFailed(Condition.KEPT_SERVING, "stopped serving");
@@ -95,6 +103,46 @@ final class VerdictTest {
         assertFailed(Condition.WRITES_KEPT, "were lost");
         writes = LoadReport.Verdict.UNPROVEN;
         assertFailed(Condition.WRITES_KEPT, "could not be verified");
+    }
+
+    @Test
+    void fails_if_a_lease_is_lost_or_unverified() {
+        leases = lostLease(LostLease.Cause.EXPIRED, 10, 25);
+        assertFailed(Condition.LEASES_KEPT, "1f expired");
+        leases = new LeaseReport(3, 0, 0, BRIEF, List.of(), List.of(new ErrorKind("UNAVAILABLE", "")));
+        assertFailed(Condition.LEASES_KEPT, "could not be verified");
+    }
+
+    @Test
+    void an_allowed_outage_excuses_only_a_lease_that_expired_during_it() {
+        playbook = new Run("site", Optional.empty(), false, true, LONG, LONG, FIRST_MINUTE);
+        leases = lostLease(LostLease.Cause.EXPIRED, 40, 62);
+        assertPassed();
+        leases = lostLease(LostLease.Cause.EXPIRED, 61, 75);
+        assertFailed(Condition.LEASES_KEPT, "1f expired");
+        leases = lostLease(LostLease.Cause.REVOKED, 40, 43);
+        assertFailed(Condition.LEASES_KEPT, "1f revoked");
+    }
+
+    @Test
+    void a_lease_may_expire_in_a_cluster_of_fewer_than_three_voters() {
+        voters = 1;
+        leases = lostLease(LostLease.Cause.EXPIRED, 10, 25);
+        assertPassed();
+    }
+
+    @Test
+    void fails_if_a_watch_has_a_fault_or_does_not_catch_up() {
+        watches = new WatchReport(3, 30, 0, BRIEF, 1, List.of(), 0, 0, 0);
+        assertFailed(Condition.WATCHES_INTACT, "1 watch event missed");
+        watches = new WatchReport(3, 30, 0, BRIEF, 0, List.of(), 0, 0, 4);
+        assertFailed(Condition.WATCHES_INTACT, "could not be verified");
+    }
+
+    @Test
+    void a_playbook_may_compact_revisions_that_a_watch_has_not_seen() {
+        watches = new WatchReport(3, 30, 1, BRIEF, 0, List.of(), 1, 4, 0);
+        assertPassed();
     }
 
     @Test
@@ -127,7 +175,7 @@ final class VerdictTest {
 
     @Test
     void is_incomplete_if_every_change_was_skipped() {
-        playbook = new Run("site", Optional.empty(), true, false, Duration.ZERO, BRIEF);
+        playbook = new Run("site", Optional.empty(), true, false, Duration.ZERO, BRIEF, FIRST_MINUTE);
         assertIncomplete("every change was skipped");
     }
 
@@ -157,11 +205,17 @@ final class VerdictTest {
     }
 
     private static CallFigures calls(long ok, Duration gap) {
-        return new CallFigures(ok, List.of(), new CallFigures.Gap(Instant.EPOCH, gap), BRIEF, BRIEF, BRIEF, ok);
+        return new CallFigures(ok, List.of(), new CallFigures.Gap(Instant.EPOCH, gap), BRIEF, BRIEF, BRIEF, BRIEF, ok);
     }
 
     private static Run served(Duration quorumLoss, Duration longestGap) {
-        return new Run("site", Optional.empty(), false, false, quorumLoss, longestGap);
+        return new Run("site", Optional.empty(), false, false, quorumLoss, longestGap, FIRST_MINUTE);
+    }
+
+    private static LeaseReport lostLease(LostLease.Cause cause, long renewedSecond, long noticedSecond) {
+        var lost =
+                new LostLease("1f", cause, Instant.ofEpochSecond(renewedSecond), Instant.ofEpochSecond(noticedSecond));
+        return new LeaseReport(3, 9, 0, BRIEF, List.of(lost), List.of());
     }
 
     private static Data compared(long missing, long changed) {
@@ -169,7 +223,8 @@ final class VerdictTest {
     }
 
     private Verdict verdict() {
-        return Verdict.of(new Observations(voters, List.of(playbook, rollback), coverage, data, writes));
+        return Verdict.of(
+                new Observations(voters, List.of(playbook, rollback), coverage, data, writes, leases, watches));
     }
 
     private void assertPassed() {

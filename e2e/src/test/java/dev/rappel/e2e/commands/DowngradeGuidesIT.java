@@ -76,7 +76,7 @@ final class DowngradeGuidesIT {
     /** Approves each plan, and gives the twin its own name and a load that leaves CPU time for two clusters. */
     private static String unattended(String commands) {
         return commands.replaceAll("rappel (run|resume)", "$0 --yes")
-                .replace("rappel rehearse", "rappel rehearse --rate 10 --name " + TWIN);
+                .replace("rappel rehearse", "rappel rehearse --rate 10 --watches 0 --name " + TWIN);
     }
 
     private static String upTo(String guide, String heading) throws IOException {

@@ -1,6 +1,7 @@
 package dev.rappel.e2e.commands;
 
 import static dev.rappel.e2e.Launcher.run;
+import static dev.rappel.testkit.ExitCodes.FAILED;
 import static dev.rappel.testkit.ExitCodes.REFUSED;
 import static dev.rappel.testkit.ExitCodes.UNREACHABLE;
 import static dev.rappel.testkit.ExitCodes.USAGE;
@@ -215,7 +216,40 @@ final class LabCommandIT {
         LocalCommand.Result load = run("lab", "load", "--name", LAB, "--for", "2s", "--rate", "50");
 
         assertThat(load.status()).as(load.out() + load.err()).isZero();
-        assertThat(load.out()).startsWith("nothing lost: all ").contains("read back");
+        assertThat(load.out())
+                .startsWith("nothing lost: all ")
+                .contains("read back", "3 leases kept alive", "3 watches saw every write once and in order");
+    }
+
+    @Test
+    void load_reports_a_revoked_lease() throws Exception {
+        Path report = directory().resolve("load.txt");
+        Process load = new ProcessBuilder(
+                        Launcher.commandLine("lab", "load", "--name", LAB, "--for", "9m", "--rate", "9"))
+                .redirectOutput(report.toFile())
+                .redirectError(ProcessBuilder.Redirect.DISCARD)
+                .start();
+        String lease;
+        try {
+            Matcher key;
+            do {
+                assertThat(load.isAlive()).isTrue();
+                key = Pattern.compile("/lease/(\\w{16})")
+                        .matcher(run("lab", "etcdctl", "--name", LAB, "get", "--prefix", "--keys-only", "rappel-load/")
+                                .out());
+            } while (!key.find());
+            lease = key.group(1);
+            assertThat(run("lab", "etcdctl", "--name", LAB, "lease", "revoke", lease)
+                            .status())
+                    .isZero();
+            LocalCommand.of("kill", "-TERM", Long.toString(load.pid())).expect();
+            assertThat(load.waitFor(2, TimeUnit.MINUTES)).isTrue();
+        } finally {
+            var _ = load.destroyForcibly().waitFor();
+        }
+
+        assertThat(load.exitValue()).isEqualTo(FAILED);
+        assertThat(report).content().contains("LOST: 1 lease lost").containsPattern(lease + " .* revoked");
     }
 
     @Test

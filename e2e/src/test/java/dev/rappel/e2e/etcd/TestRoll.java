@@ -305,9 +305,12 @@ public final class TestRoll {
                 cluster.members().stream().map(m -> URI.create(m.clientUrl())).toArray(URI[]::new));
     }
 
-    /** A load that uses these endpoints. */
+    /**
+     * A load that uses these endpoints. It has no watches, which add 7 s to each member's stop, and no leases, whose
+     * keys change the revision when they expire.
+     */
     public LoadSpec load(String prefix, URI... urls) {
-        LoadSpec spec = LoadSpec.of(List.of(urls)).prefix(prefix);
+        LoadSpec spec = LoadSpec.of(List.of(urls)).prefix(prefix).leases(0).watches(0);
         return cluster.pki()
                 .map(pki -> spec.tls(ClientPemFiles.mutual(pki.ca(), pki.client(), pki.clientKey())))
                 .orElse(spec);

@@ -97,7 +97,11 @@ final class TestFleet implements AutoCloseable {
                     .toList();
             clients.put(
                     cluster.getKey(),
-                    LoadClient.start(LoadSpec.of(urls).threads(1, 0).perSecond(RATE)));
+                    LoadClient.start(LoadSpec.of(urls)
+                            .threads(1, 0)
+                            .perSecond(RATE)
+                            .leases(0)
+                            .watches(0)));
         }
     }
 

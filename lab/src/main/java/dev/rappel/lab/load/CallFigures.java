@@ -15,6 +15,7 @@ import java.util.List;
  * @param p50 the median latency of successful calls
  * @param p99 the 99th percentile latency of successful calls
  * @param longest the maximum latency of successful calls
+ * @param slowest the maximum latency of all calls, including those that failed or timed out
  * @param perSecond successful calls per second
  */
 public record CallFigures(
@@ -24,6 +25,7 @@ public record CallFigures(
         Duration p50,
         Duration p99,
         Duration longest,
+        Duration slowest,
         double perSecond) {
 
     /** An interval without a successful call. */

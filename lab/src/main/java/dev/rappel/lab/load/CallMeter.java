@@ -34,6 +34,7 @@ final class CallMeter {
     private long sinceNanos;
     private long gapFromNanos;
     private long gapNanos;
+    private long slowestNanos;
 
     /**
      * Creates a meter for an interval that starts at {@code beganNanos}.
@@ -54,10 +55,12 @@ final class CallMeter {
         }
         ok++;
         latencies.add(endNanos - startNanos);
+        slowestNanos = Math.max(slowestNanos, endNanos - startNanos);
         sinceNanos = Math.max(sinceNanos, endNanos);
     }
 
-    void failed(ErrorKind kind, long endNanos) {
+    void failed(ErrorKind kind, long startNanos, long endNanos) {
+        slowestNanos = Math.max(slowestNanos, endNanos - startNanos);
         ErrorKind kept = errors.containsKey(kind) || errors.size() < MAX_ERROR_KINDS ? kind : OTHERS;
         Errors counter = errors.computeIfAbsent(kept, _ -> new Errors(endNanos));
         counter.count++;
@@ -102,6 +105,7 @@ final class CallMeter {
                 latencies.quantile(0.50),
                 latencies.quantile(0.99),
                 latencies.longest(),
+                Duration.ofNanos(slowestNanos),
                 ok / seconds);
     }
 

@@ -39,9 +39,9 @@ final class CallRecorder {
         current.of(side).ok(startNanos, endNanos);
     }
 
-    synchronized void failed(Side side, ErrorKind kind, long endNanos) {
-        overall.of(side).failed(kind, endNanos);
-        current.of(side).failed(kind, endNanos);
+    synchronized void failed(Side side, ErrorKind kind, long startNanos, long endNanos) {
+        overall.of(side).failed(kind, startNanos, endNanos);
+        current.of(side).failed(kind, startNanos, endNanos);
     }
 
     synchronized void mark(String phase) {

@@ -8,10 +8,14 @@ import io.etcd.jetcd.api.RangeRequest;
 import io.etcd.jetcd.api.RangeResponse;
 import io.etcd.jetcd.api.StatusRequest;
 import io.etcd.jetcd.api.StatusResponse;
+import io.etcd.jetcd.api.WatchCreateRequest;
+import io.grpc.CallOptions;
 import io.grpc.ManagedChannel;
+import io.grpc.MethodDescriptor;
 import io.grpc.StatusRuntimeException;
 import io.grpc.netty.NegotiationType;
 import io.grpc.netty.NettyChannelBuilder;
+import io.grpc.stub.ClientCalls;
 import io.netty.channel.ChannelOption;
 import io.netty.handler.ssl.SslContext;
 import java.net.URI;
@@ -68,7 +72,8 @@ final class EndpointChannel implements AutoCloseable {
                 response.getHeader().getMemberId(),
                 response.getLeader(),
                 response.getRaftTerm(),
-                response.getVersion());
+                response.getVersion(),
+                response.getHeader().getRevision());
     }
 
     /** Performs a linearizable read from {@code from} (inclusive) to {@code to} (exclusive). */
@@ -92,6 +97,22 @@ final class EndpointChannel implements AutoCloseable {
                                 .setKey(from)
                                 .setRangeEnd(to)
                                 .build()));
+    }
+
+    /** Sends one request and returns the only response. The method may be a streaming one. */
+    <Q, A> A call(MethodDescriptor<Q, A> method, Q request, Duration deadline) {
+        return session.callBlocking(
+                deadline,
+                authenticated -> ClientCalls.blockingUnaryCall(
+                        authenticated,
+                        method,
+                        CallOptions.DEFAULT.withDeadlineAfter(deadline.toNanos(), TimeUnit.NANOSECONDS),
+                        request));
+    }
+
+    /** Creates a watch. The deadline applies only to its creation. */
+    WatchStream watch(WatchCreateRequest request, Duration deadline) {
+        return session.callBlocking(deadline, authenticated -> WatchStream.open(authenticated, request, deadline));
     }
 
     /** Resets gRPC's reconnect backoff, so that an unavailable member is retried immediately. */

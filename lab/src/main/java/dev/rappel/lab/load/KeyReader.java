@@ -25,6 +25,7 @@ record KeyReader(LoadRunContext run, ClusterChannel cluster, RandomGenerator ran
                             .failed(
                                     CallRecorder.Side.READS,
                                     ErrorKind.of(thrown),
+                                    start,
                                     run.clock().now()));
             if (state == OpenCalls.State.FAILED) {
                 pacer.afterError();

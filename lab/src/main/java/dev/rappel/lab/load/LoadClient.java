@@ -12,12 +12,13 @@ import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Writes and reads through all endpoints of an etcd cluster during an operation, then reports the
- * impact on clients and any lost acknowledged writes.
+ * impact on clients and any lost acknowledged writes. It also keeps leases alive and watches its own writes.
  *
  * <p>It behaves like an application: <em>one</em> client that sends calls round-robin to the
  * connected endpoints. Each call is a single attempt with a deadline, and fails immediately if no
@@ -40,7 +41,15 @@ public final class LoadClient implements AutoCloseable {
     private final QuorumWatch quorum;
     private final CountDownLatch stop = new CountDownLatch(1);
     private final List<Thread> workers = new ArrayList<>();
-    private final List<Thread> watchers = new ArrayList<>();
+    private final List<Thread> pollers = new ArrayList<>();
+
+    /** Released after the last write has completed, which starts the final checks of the leases and watches. */
+    private final CountDownLatch finish = new CountDownLatch(1);
+
+    private final List<Thread> leaseAndWatchThreads = new ArrayList<>();
+    private final List<LeaseKeeper> leases = new ArrayList<>();
+    private final List<WatchChecker> watches = new ArrayList<>();
+    private final AtomicLong polledRevision = new AtomicLong();
     private final AtomicReference<@Nullable Throwable> broken = new AtomicReference<>();
     private @Nullable LoadReport report;
 
@@ -87,13 +96,16 @@ public final class LoadClient implements AutoCloseable {
     private void begin() throws InterruptedException {
         pollAllOnce();
         LoadSpec spec = run.spec();
+        startWatches();
+        startLeases();
         RatePacer writing = new RatePacer(run.clock(), stop, spec.perSecond());
-        RatePacer reading = new RatePacer(run.clock(), stop, spec.perSecond());
+        RatePacer reading = new RatePacer(
+                run.clock(), stop, spec.readsPerSecond().isPresent() ? spec.readsPerSecond() : spec.perSecond());
         var random = new SplittableRandom();
         int keysEach = Math.max(1, spec.maxKeys() / spec.writers());
         for (int i = 0; i < spec.writers(); i++) {
-            var schedule = new KeySchedule(spec.prefix() + "w" + i + "/", keysEach, random.split());
-            var writer = new KeyWriter(run, cluster, schedule, writing, run.calls());
+            var schedule = new KeySchedule(spec.writerPrefix() + i + "/", keysEach, random.split());
+            var writer = new KeyWriter(run, cluster, schedule, writing, run.calls(), List.copyOf(watches));
             workers.add(thread("load-writer-" + i, writer::work));
         }
         for (int i = 0; i < spec.readers(); i++) {
@@ -101,23 +113,59 @@ public final class LoadClient implements AutoCloseable {
             workers.add(thread("load-reader-" + i, reader::work));
         }
         for (EndpointChannel channel : channels) {
-            watchers.add(thread("load-look-" + channel.endpoint(), () -> watch(channel)));
+            pollers.add(thread("load-look-" + channel.endpoint(), () -> pollUntilStopped(channel)));
+        }
+    }
+
+    private void startWatches() throws InterruptedException {
+        if (run.spec().watches() == 0) {
+            return;
+        }
+        long startRevision = awaitRevision();
+        for (int i = 0; i < run.spec().watches(); i++) {
+            int number = i;
+            var checker = new WatchChecker(number, startRevision);
+            var watcher = new KeyWatcher(run, channels, checker, finish);
+            watches.add(checker);
+            leaseAndWatchThreads.add(thread("load-watch-" + number, () -> watcher.work(number)));
+        }
+    }
+
+    /**
+     * Returns a recent revision, or 0 if no member answers within the call deadline. A watch from 0 misses nothing
+     * either, but makes its member read the whole history.
+     */
+    private long awaitRevision() throws InterruptedException {
+        long deadline = run.clock().now() + run.spec().callDeadline().toNanos();
+        while (polledRevision.get() == 0 && run.clock().now() < deadline) {
+            Thread.sleep(POLL_INTERVAL);
+            pollAllOnce();
+        }
+        return polledRevision.get();
+    }
+
+    private void startLeases() {
+        List<EndpointLeaseCalls> members =
+                channels.stream().map(EndpointLeaseCalls::new).toList();
+        for (int i = 0; i < run.spec().leases(); i++) {
+            var keeper = new LeaseKeeper(members, i, run.spec().leasePrefix(), run.clock());
+            leases.add(keeper);
+            leaseAndWatchThreads.add(thread(
+                    "load-lease-" + i, () -> keeper.work(finish, run.spec().verifyDeadline())));
         }
     }
 
     /** Queries all members once, in parallel, so that terms from before the run are not counted. */
     private void pollAllOnce() throws InterruptedException {
-        List<Thread> pollers = new ArrayList<>();
+        List<Thread> threads = new ArrayList<>();
         for (EndpointChannel channel : channels) {
-            pollers.add(thread("load-first-look-" + channel.endpoint(), () -> poll(channel)));
+            threads.add(thread("load-first-look-" + channel.endpoint(), () -> poll(channel)));
         }
-        for (Thread poller : pollers) {
-            poller.join();
-        }
+        join(threads);
         run.leaders().begin();
     }
 
-    private void watch(EndpointChannel channel) throws InterruptedException {
+    private void pollUntilStopped(EndpointChannel channel) throws InterruptedException {
         while (!stop.await(POLL_INTERVAL.toNanos(), TimeUnit.NANOSECONDS)) {
             poll(channel);
         }
@@ -129,6 +177,7 @@ public final class LoadClient implements AutoCloseable {
             EndpointStatus status = channel.status(POLL_TIMEOUT);
             downtime.answered(channel.endpoint(), run.clock().now());
             quorum.answered(channel.endpoint());
+            var _ = polledRevision.accumulateAndGet(status.revision(), Math::max);
             run.leaders()
                     .status(channel.endpoint().toString(), status, run.clock().now());
         } catch (StatusRuntimeException e) {
@@ -178,8 +227,9 @@ public final class LoadClient implements AutoCloseable {
 
     /**
      * Stops the writers and readers, waits for pending calls (up to the call deadline), and reads
-     * back every acknowledged write (up to the verify deadline). Then deletes the keys, unless they
-     * are to be kept or verification failed. Repeated calls return the same report.
+     * back every acknowledged write while the leases are checked and revoked and the watches catch up (up to the
+     * verify deadline). Then deletes the keys, unless they are to be kept or their verification failed.
+     * Repeated calls return the same report.
      *
      * @throws InterruptedException if interrupted; the client is closed without a report
      */
@@ -190,17 +240,17 @@ public final class LoadClient implements AutoCloseable {
         try {
             long end = run.clock().now();
             stop.countDown();
-            for (Thread worker : workers) {
-                worker.join();
-            }
+            join(workers);
+            finish.countDown();
+            var outcome = new WriteVerifier(run.spec(), channels, run.clock())
+                    .verify(run.acknowledgedWrites().promises());
+            join(leaseAndWatchThreads);
             Throwable error = broken.get();
             if (error != null) {
                 throw new IllegalStateException("a load client thread failed", error);
             }
-            var outcome = new WriteVerifier(run.spec(), channels, run.clock())
-                    .verify(run.acknowledgedWrites().promises());
             LoadReport result = report(end, outcome, true);
-            if (result.ok() && !run.spec().keepKeys()) {
+            if (result.verdict() == LoadReport.Verdict.KEPT && !run.spec().keepKeys()) {
                 boolean removed = new KeyCleanup(run.spec(), channels)
                         .sweep(run.acknowledgedWrites().promises());
                 result = report(end, outcome, !removed);
@@ -227,7 +277,15 @@ public final class LoadClient implements AutoCloseable {
                 outcome.lost(),
                 run.wrongReadCount(),
                 run.wrongReads(),
-                keysKept);
+                keysKept,
+                LeaseReport.sum(leases.stream().map(LeaseKeeper::report).toList()),
+                WatchReport.sum(watches.stream().map(WatchChecker::report).toList()));
+    }
+
+    private static void join(List<Thread> threads) throws InterruptedException {
+        for (Thread thread : threads) {
+            thread.join();
+        }
     }
 
     /** Stops immediately without verifying writes. Safe to call after {@link #stop}. */
@@ -235,7 +293,8 @@ public final class LoadClient implements AutoCloseable {
     public void close() {
         stop.countDown();
         workers.forEach(Thread::interrupt);
-        watchers.forEach(Thread::interrupt);
+        pollers.forEach(Thread::interrupt);
+        leaseAndWatchThreads.forEach(Thread::interrupt);
         cluster.close();
         channels.forEach(EndpointChannel::close);
     }

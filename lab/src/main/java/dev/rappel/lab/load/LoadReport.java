@@ -24,6 +24,8 @@ import java.util.Map;
  * @param wrongReadCount the number of reads during the run that missed an acknowledged write
  * @param wrongReads the first of those reads
  * @param keysKept whether the keys are still in the cluster
+ * @param leases what happened to the leases
+ * @param watches what the watches delivered
  */
 public record LoadReport(
         List<URI> endpoints,
@@ -39,12 +41,14 @@ public record LoadReport(
         List<LostWrite> lost,
         long wrongReadCount,
         List<WrongRead> wrongReads,
-        boolean keysKept) {
+        boolean keysKept,
+        LeaseReport leases,
+        WatchReport watches) {
 
     /** The statistics of one phase. */
     public record Phase(String name, Instant began, Duration lasted, CallFigures writes, CallFigures reads) {}
 
-    /** The verdict on the whole run. */
+    /** The verdict on the writes. */
     public enum Verdict {
         /** Every acknowledged write was read back. */
         KEPT,
@@ -68,8 +72,9 @@ public record LoadReport(
         return writes.ok() > 0 && verification.complete() ? Verdict.KEPT : Verdict.UNPROVEN;
     }
 
+    /** Whether the writes, the leases and the watches have all passed their checks. */
     public boolean ok() {
-        return verdict() == Verdict.KEPT;
+        return verdict() == Verdict.KEPT && leases.ok() && watches.ok();
     }
 
     /** Renders the report as aligned, newline-terminated text. */

@@ -23,9 +23,12 @@ import java.util.function.Consumer;
  * @param valueSize the value size in bytes; a value is never shorter than its identifying header
  * @param prefix the key prefix, which must be unique to this run
  * @param perSecond the rate limit for all writers together, and separately for all readers; empty for unlimited
+ * @param readsPerSecond the rate limit for all readers, if it differs from {@code perSecond}
  * @param maxKeys the maximum number of new keys, after which recent keys are overwritten; bounds the memory and
  *     verification time of a long run
  * @param keepKeys whether to leave the keys in the cluster; they are always kept if a write was lost
+ * @param leases the number of leases to keep alive, each with one key
+ * @param watches the number of watches on all written keys. An open watch delays the stop of its member by about 7 s
  */
 public record LoadSpec(
         List<URI> endpoints,
@@ -38,8 +41,22 @@ public record LoadSpec(
         int valueSize,
         String prefix,
         OptionalInt perSecond,
+        OptionalInt readsPerSecond,
         int maxKeys,
-        boolean keepKeys) {
+        boolean keepKeys,
+        int leases,
+        int watches) {
+    /** One for each member of the usual cluster. */
+    public static final int DEFAULT_LEASES = 3;
+
+    /** One for each member of the usual cluster. */
+    public static final int DEFAULT_WATCHES = 3;
+
+    public static final int DEFAULT_VALUE_SIZE = 256;
+
+    /** The limit for leases and for watches, each of which has a thread. */
+    public static final int MAX_LEASES_OR_WATCHES = 100;
+
     /**
      * How long a thread waits for a response before it sends a concurrent call for another key. This imitates
      * applications, and keeps a one-second outage from appearing as long as the call deadline.
@@ -51,8 +68,8 @@ public record LoadSpec(
     }
 
     /**
-     * Returns the defaults: four writers, two readers, 5 s per call, 256-byte values, no rate
-     * limit, keys deleted afterwards.
+     * Returns the defaults: four writers, two readers, three leases, three watches, 5 s per call, 256-byte values, no
+     * rate limit, keys deleted afterwards.
      */
     public static LoadSpec of(List<URI> endpoints) {
         return new LoadSpec(
@@ -63,11 +80,14 @@ public record LoadSpec(
                 2,
                 Duration.ofSeconds(5),
                 Duration.ofSeconds(60),
-                256,
+                DEFAULT_VALUE_SIZE,
                 "rappel-load/" + UUID.randomUUID().toString().substring(0, 8) + "/",
                 OptionalInt.empty(),
+                OptionalInt.empty(),
                 200_000,
-                false);
+                false,
+                DEFAULT_LEASES,
+                DEFAULT_WATCHES);
     }
 
     public LoadSpec tls(ClientPemFiles files) {
@@ -104,12 +124,34 @@ public record LoadSpec(
         return with(draft -> draft.perSecond = OptionalInt.of(calls));
     }
 
+    public LoadSpec readsPerSecond(int calls) {
+        return with(draft -> draft.readsPerSecond = OptionalInt.of(calls));
+    }
+
+    public LoadSpec leases(int count) {
+        return with(draft -> draft.leases = count);
+    }
+
+    public LoadSpec watches(int count) {
+        return with(draft -> draft.watches = count);
+    }
+
     public LoadSpec maxKeys(int count) {
         return with(draft -> draft.maxKeys = count);
     }
 
     public LoadSpec keepKeys(boolean keep) {
         return with(draft -> draft.keepKeys = keep);
+    }
+
+    /** Returns the prefix of the keys that the writers write and the watches watch. */
+    String writerPrefix() {
+        return prefix + "w";
+    }
+
+    /** Returns the prefix of the keys that are attached to leases. */
+    String leasePrefix() {
+        return prefix + "lease/";
     }
 
     private LoadSpec with(Consumer<Draft> change) {
@@ -130,8 +172,11 @@ public record LoadSpec(
         private int valueSize;
         private String prefix;
         private OptionalInt perSecond;
+        private OptionalInt readsPerSecond;
         private int maxKeys;
         private boolean keepKeys;
+        private int leases;
+        private int watches;
 
         Draft(LoadSpec from) {
             endpoints = from.endpoints;
@@ -144,8 +189,11 @@ public record LoadSpec(
             valueSize = from.valueSize;
             prefix = from.prefix;
             perSecond = from.perSecond;
+            readsPerSecond = from.readsPerSecond;
             maxKeys = from.maxKeys;
             keepKeys = from.keepKeys;
+            leases = from.leases;
+            watches = from.watches;
         }
 
         LoadSpec spec() {
@@ -160,8 +208,11 @@ public record LoadSpec(
                     valueSize,
                     prefix,
                     perSecond,
+                    readsPerSecond,
                     maxKeys,
-                    keepKeys);
+                    keepKeys,
+                    leases,
+                    watches);
         }
     }
 
@@ -201,6 +252,11 @@ public record LoadSpec(
         if (perSecond.isPresent()) {
             atLeast("calls per second", perSecond.getAsInt(), 1);
         }
+        if (readsPerSecond.isPresent()) {
+            atLeast("reads per second", readsPerSecond.getAsInt(), 1);
+        }
+        checkCount("leases", leases);
+        checkCount("watches", watches);
         if (valueSize < 1 || valueSize > 1_000_000) {
             throw usage(
                     "invalid value size: " + valueSize + " bytes",
@@ -211,6 +267,13 @@ public record LoadSpec(
         }
         if (prefix.isEmpty()) {
             throw usage("the key prefix is empty", "set a prefix; an empty one would match every key");
+        }
+    }
+
+    private static void checkCount(String what, int count) throws Failure {
+        atLeast(what, count, 0);
+        if (count > MAX_LEASES_OR_WATCHES) {
+            throw usage(what + ": " + count + " is too high", "choose at most " + MAX_LEASES_OR_WATCHES);
         }
     }
 

@@ -41,6 +41,8 @@ record ReportJson(LoadReport report) {
         lost(top.putArray("lost"));
         top.put("wrongReadCount", report.wrongReadCount());
         wrongReads(top.putArray("wrongReads"));
+        leases(top.putObject("leases"), report.leases());
+        watches(top.putObject("watches"), report.watches());
         return top;
     }
 
@@ -51,6 +53,7 @@ record ReportJson(LoadReport report) {
         node.put("p50Ms", millis(figures.p50()));
         node.put("p99Ms", millis(figures.p99()));
         node.put("longestMs", millis(figures.longest()));
+        node.put("slowestMs", millis(figures.slowest()));
         node.putObject("longestGap")
                 .put("from", figures.longestGap().from().toString())
                 .put("ms", millis(figures.longestGap().length()));
@@ -109,6 +112,45 @@ record ReportJson(LoadReport report) {
             wrong.found().ifPresentOrElse(v -> one.put("found", v), () -> one.putNull("found"));
             one.put("member", wrong.member());
             one.put("at", wrong.at().toString());
+        }
+    }
+
+    private static void leases(ObjectNode node, LeaseReport leases) {
+        node.put("verdict", leases.verdict().name());
+        node.put("count", leases.count());
+        node.put("ttlMs", millis(LeaseKeeper.TTL));
+        node.put("renewals", leases.renewals());
+        node.put("lateRenewals", leases.lateRenewals());
+        node.put("longestGapMs", millis(leases.longestGap()));
+        ArrayNode lost = node.putArray("lost");
+        for (LostLease lease : leases.lost()) {
+            lost.addObject()
+                    .put("id", lease.id())
+                    .put("cause", lease.cause().name())
+                    .put("renewed", lease.renewed().toString())
+                    .put("noticed", lease.noticed().toString());
+        }
+        ArrayNode unverified = node.putArray("unverified");
+        leases.unverified().forEach(error -> unverified.add(error.toString()));
+    }
+
+    private static void watches(ObjectNode node, WatchReport watches) {
+        node.put("verdict", watches.verdict().name());
+        node.put("count", watches.count());
+        node.put("verified", watches.verified());
+        node.put("resumes", watches.resumes());
+        node.put("longestDelayMs", millis(watches.longestDelay()));
+        node.put("compactions", watches.compactions());
+        node.put("compacted", watches.compacted());
+        node.put("undelivered", watches.undelivered());
+        node.put("faultCount", watches.faultCount());
+        ArrayNode faults = node.putArray("faults");
+        for (WatchFault fault : watches.faults()) {
+            faults.addObject()
+                    .put("watch", fault.watch())
+                    .put("kind", fault.kind().name())
+                    .put("revision", fault.revision())
+                    .put("key", fault.key());
         }
     }
 

@@ -1,5 +1,6 @@
 package dev.rappel.lab.load;
 
+import dev.rappel.engine.text.QuantityText;
 import dev.rappel.engine.text.TextColumns;
 import java.time.Duration;
 import java.time.Instant;
@@ -19,7 +20,7 @@ record ReportText(LoadReport report) {
 
     String text() {
         StringBuilder text = new StringBuilder();
-        text.append(verdict()).append('\n');
+        text.append(verdict()).append('\n').append(leaseVerdict()).append(watchVerdict());
         text.append(new TextColumns()
                 .row(
                         "run",
@@ -32,17 +33,23 @@ record ReportText(LoadReport report) {
                 .text());
         text.append(members());
         text.append('\n').append(figures());
-        text.append(errors()).append(lost()).append(wrongReads());
+        text.append(errors())
+                .append(lost())
+                .append(wrongReads())
+                .append(lostLeases())
+                .append(watchFaults());
         return text.toString();
     }
 
     private String verdict() {
         long keys = report.verification().keys();
+        boolean onlyWritesKept = !report.leases().lost().isEmpty() || !report.ok();
         return switch (report.verdict()) {
             case KEPT ->
                 String.format(
                         Locale.ROOT,
-                        "nothing lost: all %d acknowledged writes accounted for, %d keys read" + " back in %s",
+                        "%s: all %d acknowledged writes accounted for, %d keys read back in %s",
+                        onlyWritesKept ? "no write lost" : "nothing lost",
                         report.writes().ok(),
                         keys,
                         formatDuration(report.verification().took()));
@@ -62,6 +69,30 @@ record ReportText(LoadReport report) {
                                 "UNPROVEN: %d keys with acknowledged writes could not all be" + " read back within %s",
                                 keys,
                                 formatDuration(report.verification().took()));
+        };
+    }
+
+    private String leaseVerdict() {
+        LeaseReport leases = report.leases();
+        return switch (leases.verdict()) {
+            case OFF -> "";
+            case KEPT ->
+                leases.summary() + "; longest time between renewals " + formatDuration(leases.longestGap()) + "\n";
+            case EXPIRED, UNPROVEN, LOST -> leases.verdict() + ": " + leases.summary() + "\n";
+        };
+    }
+
+    private String watchVerdict() {
+        WatchReport watches = report.watches();
+        return switch (watches.verdict()) {
+            case OFF -> "";
+            case COMPLETE ->
+                "%s; %s, longest delay %s\n"
+                        .formatted(
+                                watches.summary(),
+                                QuantityText.count(watches.resumes(), "resume"),
+                                formatDuration(watches.longestDelay()));
+            case COMPACTED, UNPROVEN, FAULTY -> watches.verdict() + ": " + watches.summary() + "\n";
         };
     }
 
@@ -97,7 +128,8 @@ record ReportText(LoadReport report) {
     }
 
     private String figures() {
-        TextColumns columns = new TextColumns().row("", "", "ok", "failed", "per s", "p50", "p99", "longest", "gap");
+        TextColumns columns =
+                new TextColumns().row("", "", "ok", "failed", "per s", "p50", "p99", "longest", "slowest", "gap");
         figures(columns, "all", report.writes(), report.reads());
         if (report.phases().size() > 1) {
             for (LoadReport.Phase phase : report.phases()) {
@@ -122,6 +154,7 @@ record ReportText(LoadReport report) {
                 formatDuration(figures.p50()),
                 formatDuration(figures.p99()),
                 formatDuration(figures.longest()),
+                formatDuration(figures.slowest()),
                 formatDuration(figures.longestGap().length())
                         + " from "
                         + TIME.format(figures.longestGap().from()));
@@ -176,6 +209,38 @@ record ReportText(LoadReport report) {
                     "found " + wrong.found().orElse("nothing"));
         }
         return "\nwrong reads\n" + columns.text() + omittedNote(report.wrongReadCount());
+    }
+
+    private String lostLeases() {
+        List<LostLease> lost = report.leases().lost();
+        if (lost.isEmpty()) {
+            return "";
+        }
+        TextColumns columns = new TextColumns();
+        for (LostLease lease : lost.stream().limit(MAX_ROWS).toList()) {
+            columns.row(
+                    lease.id(),
+                    "renewed " + TIME.format(lease.renewed()),
+                    "noticed " + TIME.format(lease.noticed()),
+                    lease.cause().text());
+        }
+        return "\nlost leases\n" + columns.text() + omittedNote(lost.size());
+    }
+
+    private String watchFaults() {
+        WatchReport watches = report.watches();
+        if (watches.faults().isEmpty()) {
+            return "";
+        }
+        TextColumns columns = new TextColumns();
+        for (WatchFault fault : watches.faults().stream().limit(MAX_ROWS).toList()) {
+            columns.row(
+                    "watch " + fault.watch(),
+                    "revision " + fault.revision(),
+                    fault.key(),
+                    fault.kind().name().toLowerCase(Locale.ROOT).replace('_', ' '));
+        }
+        return "\nwatch faults\n" + columns.text() + omittedNote(watches.faultCount());
     }
 
     private static String omittedNote(long all) {

@@ -129,12 +129,22 @@ final class CallRecorderTest {
         assertThat(tally.ok(CallRecorder.Side.WRITES)).isEqualTo(1);
     }
 
+    @Test
+    void the_slowest_call_may_be_one_that_failed() {
+        write(10);
+        fail(20, new ErrorKind("DEADLINE_EXCEEDED", ""));
+
+        CallFigures figures = tally.total(CallRecorder.Side.WRITES, nanos(30));
+        assertThat(figures.longest()).isEqualTo(Duration.ofMillis(2));
+        assertThat(figures.slowest()).isEqualTo(Duration.ofMillis(5));
+    }
+
     private void write(long endMillis) {
         tally.ok(CallRecorder.Side.WRITES, nanos(endMillis - 2), nanos(endMillis));
     }
 
     private void fail(long endMillis, ErrorKind kind) {
-        tally.failed(CallRecorder.Side.WRITES, kind, nanos(endMillis));
+        tally.failed(CallRecorder.Side.WRITES, kind, nanos(endMillis - 5), nanos(endMillis));
     }
 
     private static long nanos(long millis) {

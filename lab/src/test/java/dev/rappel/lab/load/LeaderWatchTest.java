@@ -66,6 +66,6 @@ final class LeaderWatchTest {
     }
 
     private void status(String endpoint, long leader, long term, String version) {
-        watch.status(endpoint, new EndpointStatus(1, leader, term, version), 0);
+        watch.status(endpoint, new EndpointStatus(1, leader, term, version, 1), 0);
     }
 }

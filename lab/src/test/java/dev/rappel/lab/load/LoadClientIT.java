@@ -3,6 +3,7 @@ package dev.rappel.lab.load;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
+import io.etcd.jetcd.api.CompactionRequest;
 import io.etcd.jetcd.api.DeleteRangeRequest;
 import io.etcd.jetcd.api.KVGrpc;
 import io.etcd.jetcd.api.KeyValue;
@@ -53,6 +54,10 @@ final class LoadClientIT {
                             seen -> assertThat(seen).singleElement().asString().startsWith(version));
             assertThat(report.verification().members()).hasSize(3).allMatch(VerificationCoverage.Member::complete);
             assertThat(report.phases()).extracting(LoadReport.Phase::name).containsExactly("start", "again");
+            assertThat(report.leases().verdict()).isEqualTo(LeaseReport.Verdict.KEPT);
+            assertThat(report.watches().verdict()).isEqualTo(WatchReport.Verdict.COMPLETE);
+            assertThat(report.watches().verified())
+                    .isEqualTo(3 * report.writes().ok());
             assertThat(report.keysKept()).isFalse();
             assertThat(keys(etcd, report.prefix())).isEmpty();
         }
@@ -61,7 +66,8 @@ final class LoadClientIT {
     @Test
     void a_deleted_key_and_an_old_value_are_found() throws Exception {
         try (LocalEtcd etcd = cluster("3.7.1", 1);
-                LoadClient load = LoadClient.start(LoadSpec.of(etcd.endpoints()).threads(2, 1))) {
+                LoadClient load = LoadClient.start(
+                        LoadSpec.of(etcd.endpoints()).threads(2, 1).leases(0))) {
             until(load, now -> now.writes() > 1000);
             // Only keys that have left the writers' windows are never written again.
             List<KeyValue> settled =
@@ -129,6 +135,9 @@ final class LoadClientIT {
 
             assertThat(report.ok()).isTrue();
             assertThat(report.leadership().changes()).isPositive();
+            assertThat(report.leases().verdict()).isEqualTo(LeaseReport.Verdict.KEPT);
+            assertThat(report.watches().verdict()).isEqualTo(WatchReport.Verdict.COMPLETE);
+            assertThat(report.watches().resumes()).isPositive();
             LoadReport.Phase kill = report.phases().getLast();
             assertThat(kill.writes().failed()).isPositive();
             assertThat(kill.writes().errors())
@@ -195,6 +204,36 @@ final class LoadClientIT {
         }
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"3.7.1", "3.4"})
+    void a_watch_that_falls_behind_a_compaction_is_reported_and_resumes(String version) throws Exception {
+        try (LocalEtcd etcd = cluster(version, 3);
+                LoadClient load = LoadClient.start(LoadSpec.of(etcd.endpoints()))) {
+            until(load, now -> now.writes() > 200);
+            LocalEtcd.Member leader = etcd.leader();
+            etcd.members().stream()
+                    .filter(m -> m != leader)
+                    .findFirst()
+                    .orElseThrow()
+                    .pause();
+            // The watch on the paused member waits for the call deadline before it moves on.
+            long before = load.snapshot().writes();
+            until(load, now -> now.writes() > before + 20);
+            try (EndpointChannel link = etcd.link(leader.endpoint)) {
+                Duration deadline = Duration.ofSeconds(5);
+                var request = CompactionRequest.newBuilder()
+                        .setRevision(link.status(deadline).revision());
+                var _ = link.call(KVGrpc.getCompactMethod(), request.build(), deadline);
+            }
+            LoadReport report = load.stop();
+
+            assertThat(report.watches().verdict()).as(report.text()).isEqualTo(WatchReport.Verdict.COMPACTED);
+            assertThat(report.watches().compacted()).isPositive();
+            assertThat(report.text()).contains("COMPACTED: ").doesNotContain("saw every write");
+            assertThat(report.ok()).isTrue();
+        }
+    }
+
     @Test
     void with_all_members_down_it_ends_in_time_and_says_that_nothing_is_proven() throws Exception {
         try (LocalEtcd etcd = cluster("3.7.1", 3);
@@ -209,6 +248,7 @@ final class LoadClientIT {
 
             assertThat(report.verdict()).isEqualTo(LoadReport.Verdict.UNPROVEN);
             assertThat(report.lost()).isEmpty();
+            assertThat(report.leases().verdict()).isEqualTo(LeaseReport.Verdict.UNPROVEN);
             assertThat(report.verification().members())
                     .noneMatch(VerificationCoverage.Member::complete)
                     .allMatch(m -> m.problem().orElseThrow().code().equals("UNAVAILABLE"));

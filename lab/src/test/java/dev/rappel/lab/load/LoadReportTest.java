@@ -18,6 +18,9 @@ final class LoadReportTest {
     private static final LostWrite LOST =
             new LostWrite("p/w0/00000003", "9 p/w0/…", Optional.empty(), List.of(ONE), BEGAN, 77);
 
+    private LeaseReport leases = LeaseReport.OFF;
+    private WatchReport watches = WatchReport.OFF;
+
     @Test
     void nothing_lost_and_everything_read_back_is_kept() {
         LoadReport report = report(10, List.of(), 0, Optional.empty());
@@ -49,9 +52,9 @@ final class LoadReportTest {
               leader  1 change: a1 in term 2 (10:00:00.000) → ? in term 3 (10:00:05.000)
               member  http://10.0.0.1:2379  3.7.1 → 3.6.14  read back
 
-                           ok  failed  per s  p50      p99    longest  gap
-              all  writes  10  2       1      1.50 ms  12 ms  920 ms   1.0 s from 10:00:04.000
-                   reads   0   0       0      1.50 ms  12 ms  920 ms   1.0 s from 10:00:04.000
+                           ok  failed  per s  p50      p99    longest  slowest  gap
+              all  writes  10  2       1      1.50 ms  12 ms  920 ms   5.0 s    1.0 s from 10:00:04.000
+                   reads   0   0       0      1.50 ms  12 ms  920 ms   5.0 s    1.0 s from 10:00:04.000
 
             errors
               writes  2  10:00:01.000 to 10:00:03.000  DEADLINE_EXCEEDED
@@ -74,13 +77,43 @@ final class LoadReportTest {
         assertThat(json.at("/lost/0/key").asText()).isEqualTo("p/w0/00000003");
         assertThat(json.at("/lost/0/found").isNull()).isTrue();
         assertThat(json.at("/writes/p50Ms").asDouble()).isEqualTo(1.5);
+        assertThat(json.at("/writes/slowestMs").asDouble()).isEqualTo(5000);
+        assertThat(json.at("/leases/verdict").asText()).isEqualTo("OFF");
+        assertThat(json.at("/watches/verdict").asText()).isEqualTo("OFF");
         assertThat(json.at("/writes/errors/0/count").asLong()).isEqualTo(2);
         assertThat(json.at("/leadership/changes").asInt()).isEqualTo(1);
         assertThat(json.at("/phases/0/name").asText()).isEqualTo("start");
         assertThat(json.at("/verification/members/0/complete").asBoolean()).isTrue();
     }
 
-    private static LoadReport report(long writes, List<LostWrite> lost, long wrongReads, Optional<ErrorKind> problem) {
+    @Test
+    void a_revoked_lease_fails_the_load_but_not_the_verdict_on_writes() {
+        LostLease lost = new LostLease("1f", LostLease.Cause.REVOKED, BEGAN, BEGAN.plusSeconds(3));
+        leases = new LeaseReport(3, 9, 0, Duration.ofSeconds(3), List.of(lost), List.of());
+        LoadReport report = report(10, List.of(), 0, Optional.empty());
+
+        assertThat(report.ok()).isFalse();
+        assertThat(report.text())
+                .startsWith("no write lost: ")
+                .contains("\nLOST: 1 lease lost\n", "1f  renewed 10:00:00.000  noticed 10:00:03.000  revoked");
+        assertThat(report.jsonTree().at("/verdict").asText()).isEqualTo("KEPT");
+        assertThat(report.jsonTree().at("/leases/lost/0/cause").asText()).isEqualTo("REVOKED");
+    }
+
+    @Test
+    void a_watch_fault_fails_the_load_but_not_the_verdict_on_writes() {
+        WatchFault fault = new WatchFault(2, WatchFault.Kind.OUT_OF_ORDER, 77, "p/w0/00000003");
+        watches = new WatchReport(3, 30, 0, Duration.ZERO, 1, List.of(fault), 0, 0, 0);
+        LoadReport report = report(10, List.of(), 0, Optional.empty());
+
+        assertThat(report.ok()).isFalse();
+        assertThat(report.text())
+                .contains("\nFAULTY: 1 watch event ", "watch 2  revision 77  p/w0/00000003  out of order");
+        assertThat(report.jsonTree().at("/verdict").asText()).isEqualTo("KEPT");
+        assertThat(report.jsonTree().at("/watches/faults/0/kind").asText()).isEqualTo("OUT_OF_ORDER");
+    }
+
+    private LoadReport report(long writes, List<LostWrite> lost, long wrongReads, Optional<ErrorKind> problem) {
         CallFigures wrote = figures(
                 writes,
                 List.of(new CallFigures.ErrorCount(
@@ -103,7 +136,9 @@ final class LoadReportTest {
                 lost,
                 wrongReads,
                 List.of(),
-                true);
+                true,
+                leases,
+                watches);
     }
 
     private static CallFigures figures(long ok, List<CallFigures.ErrorCount> errors) {
@@ -114,6 +149,7 @@ final class LoadReportTest {
                 Duration.ofNanos(1_500_000),
                 Duration.ofMillis(12),
                 Duration.ofMillis(920),
+                Duration.ofSeconds(5),
                 ok / 12.0);
     }
 }

@@ -39,6 +39,9 @@ final class LoadSpecTest {
         refused(GOOD.threads(0, 1), "writers: 0 is too low");
         refused(GOOD.threads(1, -1), "readers: -1 is too low");
         refused(GOOD.perSecond(0), "calls per second: 0 is too low");
+        refused(GOOD.readsPerSecond(0), "reads per second: 0 is too low");
+        refused(GOOD.leases(-1), "leases: -1 is too low");
+        refused(GOOD.watches(101), "watches: 101 is too high");
         refused(GOOD.maxKeys(0), "maximum keys: 0 is too low");
         refused(GOOD.valueSize(2_000_000), "invalid value size: 2000000 bytes");
         refused(GOOD.deadlines(Duration.ZERO, Duration.ofSeconds(1)), "deadline");

@@ -100,6 +100,7 @@ final class LargeRehearsalIT {
                         "--name",
                         TWIN,
                         "--json",
+                        "--watches=0",
                         "-i",
                         roll.inventory().toString(),
                         "-e",

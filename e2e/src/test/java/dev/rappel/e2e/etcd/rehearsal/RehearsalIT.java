@@ -108,6 +108,7 @@ final class RehearsalIT {
         assertThat(result.status()).isZero();
         assertThat(result.out())
                 .contains("Rehearsal passed", "etcd-downgrade-cancel: done", "acknowledged writes was lost")
+                .contains("3 leases kept alive", "3 watches saw every write once and in order")
                 .contains(KEYS + " keys compared with the snapshot: 0 missing, 0 changed")
                 .containsPattern("playbook: etcd1 .*, etcd2 .*, etcd3 ")
                 .doesNotContain(PASSWORD);
@@ -212,6 +213,7 @@ final class RehearsalIT {
                 archive(OLD),
                 "-e",
                 "etcd_any_patch=true",
+                "--watches=0",
                 "--keep");
 
         assertThat(result.status()).isZero();
@@ -293,7 +295,13 @@ final class RehearsalIT {
         countPackets();
 
         LocalCommand.Result result = rehearse(
-                roll, "etcd-downgrade-3.7-to-3.6", "-i", roll.inventory().toString(), "-e", archive(NEW));
+                roll,
+                "etcd-downgrade-3.7-to-3.6",
+                "--watches=0",
+                "-i",
+                roll.inventory().toString(),
+                "-e",
+                archive(NEW));
 
         assertThat(result.status()).isEqualTo(FAILED);
         assertThat(result.out().substring(result.out().indexOf("Rehearsal failed")))

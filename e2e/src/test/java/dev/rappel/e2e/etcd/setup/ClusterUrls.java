@@ -77,7 +77,11 @@ public record ClusterUrls(TestRoll roll) {
                 urls.add(URI.create("%s://%s:2379".formatted(scheme, address(host, number))));
             }
         }
-        LoadSpec load = LoadSpec.of(urls).prefix(prefix).perSecond(TestRoll.RATE);
+        LoadSpec load = LoadSpec.of(urls)
+                .prefix(prefix)
+                .perSecond(TestRoll.RATE)
+                .leases(0)
+                .watches(0);
         return scheme.equals("http")
                 ? load
                 : load.tls(ClientPemFiles.mutual(
