@@ -29,6 +29,7 @@ import java.util.function.Supplier;
  * @param playbook the name of the playbook that was run, without directory and extension, also for a task that it
  *     imports; empty if there is none
  * @param contentsElsewhere like {@code elsewhere}, for {@code contents}
+ * @param variables the task's variables on this host
  * @param <A> the module's argument record
  */
 public record ModuleCall<A extends Record>(
@@ -42,12 +43,41 @@ public record ModuleCall<A extends Record>(
         Optional<Value.MapValue> resumed,
         Supplier<SequencedMap<String, String>> excludedHosts,
         String playbook,
-        Function<String, Optional<Map<String, FileContent>>> contentsElsewhere) {
+        Function<String, Optional<Map<String, FileContent>>> contentsElsewhere,
+        Variables variables) {
     public ModuleCall {
         judged = Map.copyOf(judged);
         values = Map.copyOf(values);
         contents = Map.copyOf(contents);
         secret = Set.copyOf(secret);
+    }
+
+    /** Creates a call without variables. */
+    public ModuleCall(
+            A args,
+            Map<String, List<Judged>> judged,
+            Map<String, Value> values,
+            Map<String, FileContent> contents,
+            Set<String> secret,
+            Optional<Value.MapValue> done,
+            Function<String, Optional<A>> elsewhere,
+            Optional<Value.MapValue> resumed,
+            Supplier<SequencedMap<String, String>> excludedHosts,
+            String playbook,
+            Function<String, Optional<Map<String, FileContent>>> contentsElsewhere) {
+        this(
+                args,
+                judged,
+                values,
+                contents,
+                secret,
+                done,
+                elsewhere,
+                resumed,
+                excludedHosts,
+                playbook,
+                contentsElsewhere,
+                Variables.NONE);
     }
 
     /** Creates a call whose files are the same on all hosts. */
@@ -161,7 +191,25 @@ public record ModuleCall<A extends Record>(
                 resumed,
                 excludedHosts,
                 playbook,
-                contentsElsewhere);
+                contentsElsewhere,
+                variables);
+    }
+
+    /** Returns a copy with these variables. */
+    public ModuleCall<A> withVariables(Variables other) {
+        return new ModuleCall<>(
+                args,
+                judged,
+                values,
+                contents,
+                secret,
+                done,
+                elsewhere,
+                resumed,
+                excludedHosts,
+                playbook,
+                contentsElsewhere,
+                other);
     }
 
     /** Returns a copy with the given result of this call's acts. */
@@ -177,7 +225,8 @@ public record ModuleCall<A extends Record>(
                 resumed,
                 excludedHosts,
                 playbook,
-                contentsElsewhere);
+                contentsElsewhere,
+                variables);
     }
 
     /** Returns a copy with the task's result from the run being resumed. */
@@ -193,7 +242,8 @@ public record ModuleCall<A extends Record>(
                 Optional.of(result),
                 excludedHosts,
                 playbook,
-                contentsElsewhere);
+                contentsElsewhere,
+                variables);
     }
 
     /** Returns a string field of the {@link #resumed} result. */

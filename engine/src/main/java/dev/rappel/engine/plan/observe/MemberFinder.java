@@ -15,6 +15,7 @@ import dev.rappel.engine.module.ServiceGuard;
 import dev.rappel.engine.module.ServiceMember;
 import dev.rappel.engine.module.StartReview;
 import dev.rappel.engine.module.UpcomingStart;
+import dev.rappel.engine.plan.resolve.BoundVariables;
 import dev.rappel.engine.plan.resolve.CallResolution;
 import dev.rappel.engine.plan.resolve.CallResolver;
 import dev.rappel.engine.plan.resolve.LearnedValues;
@@ -22,14 +23,10 @@ import dev.rappel.engine.playbook.model.Play;
 import dev.rappel.engine.playbook.model.Task;
 import dev.rappel.engine.playbook.model.TaskScope;
 import dev.rappel.engine.text.Diagnostic;
-import dev.rappel.engine.text.DiagnosticCollector;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.value.NameBindings;
-import dev.rappel.engine.value.RecordSchema;
 import dev.rappel.engine.value.SecretTexts;
 import dev.rappel.engine.value.Value;
-import dev.rappel.engine.value.ValueType;
-import dev.rappel.engine.value.YamlNodes;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -410,24 +407,8 @@ public final class MemberFinder {
 
         @Override
         public <R extends Record> R fromVariables(Class<R> type, String host) throws Failure {
-            NameBindings names = bindings(recordScope, host);
-            RecordSchema<R> schema = RecordSchema.of(type);
-            SequencedMap<String, Value> given = new LinkedHashMap<>();
-            List<String> variables = new ArrayList<>();
-            for (RecordSchema.Component component : schema.components()) {
-                if (component.variable().map(names::find).orElse(null) instanceof NameBindings.Known(Value value)) {
-                    if (component.type() instanceof ValueType.Secret) {
-                        SecretTexts.maskAll(value, calls.secrets()::add);
-                    }
-                    given.put(component.name(), value);
-                    variables.add(component.variable().orElseThrow());
-                }
-            }
-            DiagnosticCollector problems = new DiagnosticCollector();
-            return schema.decode(YamlNodes.of(new Value.MapValue(given), play.span()), problems)
-                    .orElseThrow(() -> Failure.of(Failure.Kind.INVALID, "invalid settings in the variables of " + host)
-                            .why(problems.sorted().getFirst().title())
-                            .help("check " + String.join(", ", variables)));
+            return BoundVariables.of(bindings(recordScope, host), calls.secrets(), play.span(), host)
+                    .read(type);
         }
     }
 }

@@ -333,7 +333,8 @@ public final class CallBuilder<A extends Record> {
                         host -> elsewhere
                                 .apply(host)
                                 .filter(other -> other.arguments(span).isPresent())
-                                .map(other -> Map.copyOf(other.contents))),
+                                .map(other -> Map.copyOf(other.contents)),
+                        BoundVariables.of(names, secrets, span, on)),
                 title,
                 on,
                 privileges,
