@@ -8,6 +8,7 @@ import dev.rappel.engine.ledger.Invocation;
 import dev.rappel.engine.ledger.OpenHooks;
 import dev.rappel.engine.ledger.Place;
 import dev.rappel.engine.module.Act;
+import dev.rappel.engine.module.BackgroundTask;
 import dev.rappel.engine.module.GuardVerdict;
 import dev.rappel.engine.module.RollbackRecipe;
 import dev.rappel.engine.module.ServiceInstance;
@@ -360,8 +361,17 @@ public sealed interface Event {
     /** A host is unreachable and is dropped from the run. */
     record HostLost(Instant at, String host, Failure failure) implements Event {}
 
-    /** The current metrics of a background task, as returned by {@code sample}. */
-    record Sampled(Instant at, String name, Value.MapValue figures) implements Event {}
+    /**
+     * The current metrics of a background task, as returned by {@code sample}.
+     *
+     * @param totals present if they have changed
+     */
+    record Sampled(Instant at, String name, Value.MapValue figures, Optional<BackgroundTask.Totals> totals)
+            implements Event {
+        public Sampled(Instant at, String name, Value.MapValue figures) {
+            this(at, name, figures, Optional.empty());
+        }
+    }
 
     /** A background task has ended; {@code saw} holds its final measurements. */
     record BackgroundEnded(

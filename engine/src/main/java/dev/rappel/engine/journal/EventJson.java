@@ -114,8 +114,8 @@ public final class EventJson {
 
         Codec<List<String>> row = SCHEMA.record(Row.class, "cells").map(Row::cells, Row::new);
         SCHEMA.record(SummaryTable.Column.class, unmasked("heading"), "numeric");
-        SCHEMA.record(SummaryTable.class, "columns", field("rows").using(row.list()), "legend");
-        event("sample", Event.Sampled.class, "name", "figures");
+        SCHEMA.record(SummaryTable.class, "columns", field("rows").using(row.list()), "legend", omitEmpty("notes"));
+        event("sample", Event.Sampled.class, "name", "figures", "totals");
         event("beside_ended", Event.BackgroundEnded.class, "name", "saw", "summary", "table");
     }
 

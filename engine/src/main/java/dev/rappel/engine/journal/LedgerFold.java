@@ -20,6 +20,7 @@ import dev.rappel.engine.ledger.Subjects;
 import dev.rappel.engine.ledger.TaskIndex;
 import dev.rappel.engine.ledger.TaskOutcome;
 import dev.rappel.engine.module.Act;
+import dev.rappel.engine.module.BackgroundTask;
 import dev.rappel.engine.module.ModuleCall;
 import dev.rappel.engine.module.RollbackRecipe;
 import dev.rappel.engine.plan.PlayPlan;
@@ -81,6 +82,7 @@ public final class LedgerFold {
     private final List<BatchFailure> failures = new ArrayList<>();
     private final Map<String, List<HostRecord>> records = new LinkedHashMap<>();
     private final Map<String, Ledger.DueBlocks> due = new LinkedHashMap<>();
+    private final Map<String, BackgroundTask.Totals> totals = new HashMap<>();
 
     /** The calls that found nothing to do for each host in its current play, perhaps thanks to another host's task. */
     private final Map<String, List<Invocation>> satisfied = new HashMap<>();
@@ -171,6 +173,7 @@ public final class LedgerFold {
             case Event.HostLost lost -> needingRepair.add(lost.host());
             case Event.UndoEnded ended when ended.stuck().isPresent() -> needingRepair.add(ended.host());
             case Event.UndoEnded ended -> needingRepair.remove(ended.host());
+            case Event.Sampled sampled -> sampled.totals().ifPresent(latest -> totals.put(sampled.name(), latest));
             case Event.RunEnded ended -> end(ended);
             default -> {}
         }
@@ -198,6 +201,7 @@ public final class LedgerFold {
         lookups.addAll(carried.lookups());
         batches.addAll(carried.batches());
         failures.addAll(carried.failures());
+        totals.putAll(carried.totals());
         firstOwnId = entries.nextId();
         // The IDs of reverted entries are used again.
         carried.records().forEach(taken -> add(taken.at(Math.min(taken.nextEntry(), firstOwnId))));
@@ -553,7 +557,8 @@ public final class LedgerFold {
                 carried.playbookRollback()
                         .or(() -> Optional.ofNullable(changedUnder.lastEntry())
                                 .map(last -> new Ledger.PlaybookRollback(last.getKey(), List.copyOf(last.getValue())))),
-                hooks.all());
+                hooks.all(),
+                totals);
     }
 
     /** Returns how to roll back the current play, if that takes a playbook. */

@@ -26,6 +26,7 @@ import dev.rappel.engine.ledger.Place;
 import dev.rappel.engine.ledger.ServiceWatch;
 import dev.rappel.engine.ledger.TaskOutcome;
 import dev.rappel.engine.ledger.UndoOptions;
+import dev.rappel.engine.module.BackgroundTask;
 import dev.rappel.engine.module.ModuleCall;
 import dev.rappel.engine.module.RollbackRecipe;
 import dev.rappel.engine.module.ServiceInstance;
@@ -157,6 +158,7 @@ final class LedgerJson {
         SCHEMA.record(RollbackRecipe.Input.class, unmasked("placeholder"), unmasked("description"));
         SCHEMA.record(RollbackRecipe.class, "playbook", "variables", "inputs", "dropped", "hosts_variable");
         SCHEMA.record(Ledger.PlaybookRollback.class, "recipe", "hosts");
+        SCHEMA.record(BackgroundTask.Totals.class, "state", "line");
         SCHEMA.record(
                 Ledger.class,
                 "origin",
@@ -173,7 +175,9 @@ final class LedgerJson {
                 inline("undo_options"),
                 omitEmpty("left_out"),
                 "playbook_rollback",
-                omitEmpty("open_hooks"));
+                omitEmpty("open_hooks"),
+                omitEmpty("totals")
+                        .using(SCHEMA.codec(BackgroundTask.Totals.class).byName()));
         SCHEMA.define(Plan.class, new Codec<>(LedgerJson::writePlan, LedgerJson::readPlan));
     }
 

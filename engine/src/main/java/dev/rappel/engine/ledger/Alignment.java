@@ -154,7 +154,8 @@ public final class Alignment {
                                 plays.partnerOf(open.play()).orElse(Place.REMOVED),
                                 open.stage(),
                                 open.titles()))
-                        .toList());
+                        .toList(),
+                ledger.totals());
     }
 
     private Ledger.DueBlocks translate(Ledger.DueBlocks due) {

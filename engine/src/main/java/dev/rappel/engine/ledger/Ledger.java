@@ -1,5 +1,6 @@
 package dev.rappel.engine.ledger;
 
+import dev.rappel.engine.module.BackgroundTask;
 import dev.rappel.engine.module.RollbackRecipe;
 import dev.rappel.engine.module.Undo;
 import dev.rappel.engine.value.Value;
@@ -29,6 +30,7 @@ import java.util.stream.Collectors;
  * @param due the blocks that hosts have entered and whose {@code always} they have not finished
  * @param leftOut the hosts of earlier runs that this one goes on without; their entries stay as they are
  * @param playbookRollback present once a change was made that only a playbook can take back
+ * @param totals what each background task has counted, by its name
  */
 public record Ledger(
         String origin,
@@ -45,7 +47,8 @@ public record Ledger(
         UndoOptions undoOptions,
         List<String> leftOut,
         Optional<PlaybookRollback> playbookRollback,
-        List<OpenHooks> openHooks) {
+        List<OpenHooks> openHooks,
+        Map<String, BackgroundTask.Totals> totals) {
     /** The ledger before the first run. */
     public static final Ledger EMPTY =
             new Ledger("", Outline.NONE, List.of(), List.of(), List.of(), List.of(), List.of());
@@ -62,6 +65,7 @@ public record Ledger(
         due = List.copyOf(due);
         leftOut = List.copyOf(leftOut);
         openHooks = List.copyOf(openHooks);
+        totals = Map.copyOf(totals);
     }
 
     /** Creates a ledger with what format 2 records. */
@@ -88,7 +92,8 @@ public record Ledger(
                 UndoOptions.NONE,
                 List.of(),
                 Optional.empty(),
-                List.of());
+                List.of(),
+                Map.of());
     }
 
     /** @param hosts those that were changed under the recipe */
@@ -265,7 +270,8 @@ public record Ledger(
                 undoOptions,
                 hosts,
                 playbookRollback,
-                openHooks);
+                openHooks,
+                totals);
     }
 
     /** Returns the ledger of an {@code undo} of these hosts, which supersedes an unfinished rollback. */
@@ -285,7 +291,8 @@ public record Ledger(
                 options,
                 leftOut,
                 playbookRollback,
-                openHooks);
+                openHooks,
+                totals);
     }
 
     /**
@@ -329,7 +336,8 @@ public record Ledger(
                 undoOptions,
                 leftOut,
                 playbookRollback,
-                openHooks);
+                openHooks,
+                totals);
     }
 
     public Ledger withPhases(Predicate<Phase> wanted) {
@@ -348,7 +356,8 @@ public record Ledger(
                 undoOptions,
                 leftOut,
                 playbookRollback,
-                openHooks);
+                openHooks,
+                totals);
     }
 
     /** Returns a line for each member that an open change has declared to take down, and that is not known to be back. */

@@ -16,6 +16,27 @@ public interface BackgroundTask {
      */
     void phase(String host, String task, String module, boolean rolling);
 
+    /**
+     * Passes what the task had counted in the run that this one resumes. Called at most once, before any other method.
+     */
+    default void resume(Totals earlier) {}
+
+    /** Called right before the run interrupts something on a host, so it must return within a second. */
+    default void beforeInterruption(String host) {}
+
+    /** Returns what a run that resumes this one must add to. It is journalled whenever it has changed. */
+    default Optional<Totals> totals() {
+        return Optional.empty();
+    }
+
+    /**
+     * What a task has counted over a run and the runs that it resumes.
+     *
+     * @param state for {@link #resume}
+     * @param line for the operator, if a resumed run does not start the task again
+     */
+    record Totals(Value.MapValue state, String line) {}
+
     /** Returns a short status line. */
     String line();
 

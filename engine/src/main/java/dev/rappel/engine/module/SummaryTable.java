@@ -10,15 +10,21 @@ import java.util.stream.Stream;
  *
  * @param rows the cells of each row, one per column
  * @param legend explains the columns
+ * @param notes results that belong to no row
  */
-public record SummaryTable(List<Column> columns, List<List<String>> rows, String legend) {
+public record SummaryTable(List<Column> columns, List<List<String>> rows, String legend, List<String> notes) {
     public SummaryTable {
         columns = List.copyOf(columns);
+        notes = List.copyOf(notes);
         rows = rows.stream().map(List::copyOf).toList();
         int size = columns.size();
         if (rows.stream().anyMatch(row -> row.size() != size)) {
             throw new IllegalArgumentException("each row of a table must have " + size + " cells");
         }
+    }
+
+    public SummaryTable(List<Column> columns, List<List<String>> rows, String legend) {
+        this(columns, rows, legend, List.of());
     }
 
     /**

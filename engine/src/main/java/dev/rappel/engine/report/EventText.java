@@ -394,6 +394,7 @@ public final class EventText implements RunText {
         SummaryTable table = background.table().get();
         List<String> lines = new ArrayList<>(List.of("", name));
         fitted(table).lines().forEach(line -> lines.add(" " + style.text(line)));
+        table.notes().forEach(note -> lines.addAll(style.wrap(0, " ", style.line(note))));
         style.wrap(0, " ", style.line(table.legend())).forEach(line -> lines.add(style.paint(TextStyle.FAINT, line)));
         return lines;
     }

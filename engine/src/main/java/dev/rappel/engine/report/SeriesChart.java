@@ -33,7 +33,7 @@ record SeriesChart(TimeAxis timeline) {
         }
     }
 
-    record Table(List<Cell> headings, List<Row> rows, String legend) {}
+    record Table(List<Cell> headings, List<Row> rows, List<String> notes, String legend) {}
 
     record Row(List<Cell> cells) {}
 
@@ -111,6 +111,7 @@ record SeriesChart(TimeAxis timeline) {
                                 .map(SummaryTable.Column::heading)
                                 .toList()),
                 table.rows().stream().map(row -> new Row(cells(table, row))).toList(),
+                table.notes(),
                 table.legend());
     }
 

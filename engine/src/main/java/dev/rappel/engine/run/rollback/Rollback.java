@@ -397,6 +397,7 @@ final class Rollback {
                 hosts.open(change),
                 (members, check) -> {
                     interrupting(change, members);
+                    log.beforeInterruption(change.on());
                     if (membersOf(change).stream()
                             .anyMatch(member -> member.member().handoverRewritesConfig())) {
                         verification.requireStillRestored(alreadyRestored);

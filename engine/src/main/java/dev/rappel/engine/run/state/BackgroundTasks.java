@@ -9,6 +9,7 @@ import dev.rappel.engine.platform.Threads;
 import dev.rappel.engine.run.control.TimeSource;
 import dev.rappel.engine.value.Value;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -22,6 +23,9 @@ public final class BackgroundTasks {
     private static final Duration SAMPLE_INTERVAL = Duration.ofSeconds(1);
 
     private final SequencedMap<String, BackgroundTask> running = new LinkedHashMap<>();
+    /** The latest totals in the journal, by task name. */
+    private final Map<String, BackgroundTask.Totals> totals = new HashMap<>();
+
     private final TimeSource time;
     private final Consumer<Event> listener;
     private Optional<Thread> sampler = Optional.empty();
@@ -31,9 +35,16 @@ public final class BackgroundTasks {
         this.listener = listener;
     }
 
+    /** Takes over what the tasks have counted in the run that this one resumes. */
+    synchronized void resume(Map<String, BackgroundTask.Totals> earlier) {
+        totals.putAll(earlier);
+    }
+
     public synchronized void start(String name, Supplier<BackgroundTask> start) {
         if (!running.containsKey(name)) {
-            running.put(name, start.get());
+            BackgroundTask task = start.get();
+            Optional.ofNullable(totals.get(name)).ifPresent(task::resume);
+            running.put(name, task);
             if (sampler.isEmpty()) {
                 sampler = Optional.of(Threads.start("samples", this::sampleLoop));
             }
@@ -52,11 +63,22 @@ public final class BackgroundTasks {
     }
 
     private synchronized void sample() {
+        running.forEach((name, task) -> record(name, task, task.sample()));
+    }
+
+    private void record(String name, BackgroundTask task, Value.MapValue metrics) {
+        Optional<BackgroundTask.Totals> changed = task.totals().filter(latest -> !latest.equals(totals.get(name)));
+        changed.ifPresent(latest -> totals.put(name, latest));
+        if (!metrics.fields().isEmpty() || changed.isPresent()) {
+            listener.accept(new Event.Sampled(time.now(), name, metrics, changed));
+        }
+    }
+
+    /** Lets the tasks read what an interruption would reset, and journals it in case the run is killed. */
+    synchronized void beforeInterruption(String host) {
         running.forEach((name, task) -> {
-            Value.MapValue metrics = task.sample();
-            if (!metrics.fields().isEmpty()) {
-                listener.accept(new Event.Sampled(time.now(), name, metrics));
-            }
+            task.beforeInterruption(host);
+            record(name, task, ModuleCall.nothing());
         });
     }
 
@@ -81,12 +103,21 @@ public final class BackgroundTasks {
     public synchronized void end() {
         sampler.ifPresent(Thread::interrupt);
         running.forEach((name, task) -> listener.accept(end(name, task)));
+        totals.forEach((name, earlier) -> {
+            if (!running.containsKey(name)) {
+                List<String> summary = List.of("not measured in this run; before it, " + earlier.line());
+                listener.accept(new Event.BackgroundEnded(time.now(), name, ModuleCall.nothing(), summary));
+            }
+        });
         running.clear();
+        totals.clear();
     }
 
     private Event end(String name, BackgroundTask task) {
         try {
-            return new Event.BackgroundEnded(time.now(), name, task.end(), task.summary(), task.table());
+            Value.MapValue results = task.end();
+            record(name, task, ModuleCall.nothing());
+            return new Event.BackgroundEnded(time.now(), name, results, task.summary(), task.table());
         } catch (RuntimeException e) {
             return new Event.BackgroundEnded(time.now(), name, ModuleCall.nothing(), List.of("failed to stop: " + e));
         }

@@ -43,6 +43,9 @@ public final class RunLog {
         this.scope = scope;
         this.machines = machines;
         this.background = background;
+        if (!plan.resumed().isUndo()) {
+            background.resume(plan.resumed().totals());
+        }
     }
 
     public KnownSecrets secrets() {
@@ -88,6 +91,11 @@ public final class RunLog {
             background.lines().forEach((name, line) -> progress(new Place(ended.play(), 0, 0, "", name), line));
         }
         events.emit(event);
+    }
+
+    /** See {@link dev.rappel.engine.module.BackgroundTask#beforeInterruption}. */
+    public void beforeInterruption(String host) {
+        background.beforeInterruption(host);
     }
 
     /** Emits an event and returns once it is on disk. A run that changes no host goes on if that fails. */

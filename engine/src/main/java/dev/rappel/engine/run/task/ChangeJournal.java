@@ -100,6 +100,9 @@ public record ChangeJournal(
                     true,
                     !declared));
         }
+        if (request.act().disrupts() || !interruptions.isEmpty()) {
+            log.beforeInterruption(request.attempt().on());
+        }
         Event started = new Event.ActStarted(
                 log.now(), place, request.number(), request.act(), false, exclusive, interruptions);
         if (request.act().kind().changes()) {
