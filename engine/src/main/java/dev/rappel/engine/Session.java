@@ -5,6 +5,7 @@ import dev.rappel.engine.host.Hosts;
 import dev.rappel.engine.inventory.Inventory;
 import dev.rappel.engine.journal.Journal;
 import dev.rappel.engine.ledger.Place;
+import dev.rappel.engine.module.ClientForecast;
 import dev.rappel.engine.module.Parallel;
 import dev.rappel.engine.plan.PlayPlan;
 import dev.rappel.engine.plan.observe.AbandonedReservations;
@@ -45,10 +46,12 @@ public record Session(Inventory inventory, CallResolver calls, Hosts hosts, int 
             LearnedValues values,
             boolean speaks,
             List<ObservedResult> observedResults,
-            TaskFiles files) {
+            TaskFiles files,
+            List<ClientForecast> forecasts) {
         public Planned {
             plays = List.copyOf(plays);
             observedResults = List.copyOf(observedResults);
+            forecasts = List.copyOf(forecasts);
         }
     }
 
@@ -81,7 +84,8 @@ public record Session(Inventory inventory, CallResolver calls, Hosts hosts, int 
                     new LearnedValues(),
                     false,
                     List.of(),
-                    new TaskFiles(calls));
+                    new TaskFiles(calls),
+                    List.of());
         }
         Map<Integer, List<String>> notBack = RestartingMembers.await(written, calls, hosts, progress);
         Planner planner = new Planner(inventory, calls, hosts, order, forks, unreachable);
@@ -98,7 +102,12 @@ public record Session(Inventory inventory, CallResolver calls, Hosts hosts, int 
                 .map(play -> play.withAddedWarnings(notBack.getOrDefault(play.number(), List.of())))
                 .toList();
         return new Planned(
-                plays, planner.learnedValues(), planner.printsMessages(), planner.observedResults(), planner.files());
+                plays,
+                planner.learnedValues(),
+                planner.printsMessages(),
+                planner.observedResults(),
+                planner.files(),
+                planner.forecasts(plays));
     }
 
     /** Adds the warnings about what earlier runs have left behind. */

@@ -239,7 +239,7 @@ final class PlanAndRun {
                     if (!made.plan().blocked()) {
                         condition.check(made.plan());
                     }
-                    yield run(made, resumed, reconnect);
+                    yield run(made.approvedBy(savedPlan), resumed, reconnect);
                 }
             };
         }
@@ -278,8 +278,9 @@ final class PlanAndRun {
             output.text(UnknownHostsText.lines(style, made.warnings()));
             output.text(List.of(text.end(plan, Optional.empty())));
         } else if (plan.isReadOnly() || brief) {
-            output.warnings(plan.plays().stream()
-                    .flatMap(play -> play.warnings().stream())
+            output.warnings(Stream.concat(
+                            plan.plays().stream().flatMap(play -> play.warnings().stream()),
+                            plan.clientImpact().forecasts().stream().flatMap(forecast -> forecast.warning().stream()))
                     .toList());
         }
         if (plan.blocked()) {

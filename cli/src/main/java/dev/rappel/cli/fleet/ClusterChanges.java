@@ -70,7 +70,8 @@ record ClusterChanges(
         } else if (!cluster.isStarted() && !made.plan().mayChange()) {
             return cluster.unchanged();
         }
-        sessions.requireStillApproved(approved.get(cluster.name()), made.plan());
+        Optional<Plan> approvedPlan = approved.get(cluster.name());
+        sessions.requireStillApproved(approvedPlan, made.plan());
         List<RunningService> before = cluster.isStarted()
                 ? cluster.services()
                 : ClusterChecks.health(made.session(), List.of()).running();
@@ -78,7 +79,8 @@ record ClusterChanges(
         Path run = newRun(made.plan());
         ClusterRecord running = cluster.expecting(before)
                 .running(String.valueOf(run.getFileName()), checks.revision().forCluster(FleetPlanner.files(made)));
-        return recordingFailures(running, () -> gate.enter(running) ? run(running, made, run, units) : cluster);
+        return recordingFailures(
+                running, () -> gate.enter(running) ? run(running, made.approvedBy(approvedPlan), run, units) : cluster);
     }
 
     private interface Transition {

@@ -7,6 +7,7 @@ import dev.rappel.cli.session.SavedPlan;
 import dev.rappel.engine.fleet.FleetRequest;
 import dev.rappel.engine.inventory.pattern.HostLimit;
 import dev.rappel.engine.ledger.Ledger;
+import dev.rappel.engine.plan.ClientImpact;
 import dev.rappel.engine.plan.Plan;
 import dev.rappel.engine.plan.PlanBinding;
 import dev.rappel.engine.plan.PlanRequest;
@@ -78,7 +79,8 @@ public record FleetInput(List<Path> playbooks, PlaybookOptions options, String e
                         InstalledModules.get().pluginGuards(),
                         Optional.empty(),
                         false,
-                        PlanBinding.here(Map.of())),
+                        PlanBinding.here(Map.of()),
+                        ClientImpact.UNKNOWN),
                 each,
                 clusters);
     }

@@ -3,6 +3,7 @@ package dev.rappel.cli.session;
 import dev.rappel.engine.event.Event;
 import dev.rappel.engine.journal.EventLog;
 import dev.rappel.engine.ledger.Ledger;
+import dev.rappel.engine.plan.ClientImpact;
 import dev.rappel.engine.plan.Plan;
 import dev.rappel.engine.secret.KnownSecrets;
 import dev.rappel.engine.text.Failure;
@@ -33,7 +34,8 @@ public final class EmptyRun {
                 earlier.pluginGuards(),
                 earlier.ansibleCore(),
                 earlier.hasAllFiles(),
-                earlier.binding());
+                earlier.binding(),
+                ClientImpact.UNKNOWN);
         Path directory = state.newRun(now, plan.id(), previous.scope());
         previous.markResumedBy(directory);
         try (RunFiles files = RunFiles.in(directory, secrets)) {

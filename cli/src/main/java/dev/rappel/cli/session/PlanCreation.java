@@ -109,6 +109,18 @@ public final class PlanCreation implements AutoCloseable {
                 Duration took,
                 List<String> unreachable)
                 implements Result {
+            /** See {@link Plan#approvedBy}. */
+            public Created approvedBy(Optional<Plan> saved) {
+                return new Created(
+                        saved.map(plan::approvedBy).orElse(plan),
+                        learnedValues,
+                        printsMessages,
+                        observedResults,
+                        session,
+                        took,
+                        unreachable);
+            }
+
             public boolean coversAllHosts() {
                 return unreachable.isEmpty();
             }

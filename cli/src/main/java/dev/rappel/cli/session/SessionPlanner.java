@@ -1,6 +1,7 @@
 package dev.rappel.cli.session;
 
 import dev.rappel.engine.Session;
+import dev.rappel.engine.plan.ClientImpact;
 import dev.rappel.engine.plan.Plan;
 import dev.rappel.engine.plan.PlanBinding;
 import dev.rappel.engine.plan.PlanRequest;
@@ -56,7 +57,8 @@ record SessionPlanner(PlaybookSession session, RunMachines ofEarlierRuns) {
                         session.calls().modules().pluginGuards(),
                         session.loaded().request().ansible().core().version(),
                         true,
-                        PlanBinding.here(machines.ids())),
+                        PlanBinding.here(machines.ids()),
+                        new ClientImpact(true, planned.forecasts())),
                 planned.values(),
                 planned.speaks(),
                 planned.observedResults());

@@ -6,6 +6,7 @@ import dev.rappel.engine.ledger.Subject;
 import dev.rappel.engine.ledger.Subjects;
 import dev.rappel.engine.module.Act;
 import dev.rappel.engine.module.Undo;
+import dev.rappel.engine.plan.ClientImpact;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -27,7 +28,8 @@ final class ChangeBalance {
                 continue;
             }
             List<String> subjects = kept.getOrDefault(entry.place().host(), List.of());
-            for (Act act : entry.acts()) {
+            // A precaution leaves nothing to revert or to know about.
+            for (Act act : ClientImpact.withoutPrecautions(entry.acts())) {
                 if (isReverted(entry)
                         && Subjects.of(act).stream().map(Subject::text).noneMatch(subjects::contains)) {
                     reverted.add(work(entry, act, !entry.isInEffect()));

@@ -104,6 +104,11 @@ public record Act(
         return effects.contains(Approval.FOLLOWS_ROLE);
     }
 
+    /** See {@link Approval#PRECAUTION}. */
+    public boolean isPrecaution() {
+        return effects.contains(Approval.PRECAUTION);
+    }
+
     /** Whether this act deliberately takes a whole service down. See {@link Disruption.Extent#OUTAGE}. */
     public boolean causesOutage() {
         return effects(Disruption.class).anyMatch(disruption -> disruption.extent() == Disruption.Extent.OUTAGE);

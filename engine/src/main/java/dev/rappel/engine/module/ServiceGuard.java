@@ -198,4 +198,17 @@ public interface ServiceGuard {
             throws Failure, InterruptedException {
         return List.of();
     }
+
+    /**
+     * Estimates what the clients of the host's cluster will notice. Called once for a plan that is not blocked, and
+     * interrupts members or has {@link ClientForecast.Noticeable} acts. Read-only.
+     *
+     * @return empty if there is nothing to say
+     * @throws Failure the plan then says that it has no estimate; only the kind INVALID fails it
+     */
+    default Optional<ClientForecast> forecast(
+            HostAccess host, List<ClientForecast.PlannedAct> acts, GuardSettings settings)
+            throws Failure, InterruptedException {
+        return Optional.empty();
+    }
 }

@@ -34,7 +34,8 @@ public record Plan(
         List<String> pluginGuards,
         Optional<String> ansibleCore,
         boolean hasAllFiles,
-        PlanBinding binding) {
+        PlanBinding binding,
+        ClientImpact clientImpact) {
     public Plan {
         files = List.copyOf(files);
         plays = List.copyOf(plays);
@@ -69,7 +70,8 @@ public record Plan(
                 List.of(),
                 Optional.empty(),
                 false,
-                PlanBinding.NONE);
+                PlanBinding.NONE,
+                ClientImpact.UNKNOWN);
     }
 
     /** Summarizes what the plan is for in one line. */
@@ -90,7 +92,29 @@ public record Plan(
                 pluginGuards,
                 ansibleCore,
                 hasAllFiles,
-                binding);
+                binding,
+                clientImpact);
+    }
+
+    /** Returns this plan as far as a saved one approves it.  */
+    public Plan approvedBy(Plan saved) {
+        if (saved.clientImpact.allowsPrecautions()) {
+            return this;
+        }
+        return new Plan(
+                id,
+                made,
+                request,
+                files,
+                plays.stream().map(ClientImpact::withoutPrecautions).toList(),
+                identities,
+                resumed,
+                legacy,
+                pluginGuards,
+                ansibleCore,
+                hasAllFiles,
+                binding,
+                clientImpact.ofOlderPlan(plays));
     }
 
     public Plan resuming(Ledger ledger) {
@@ -106,7 +130,8 @@ public record Plan(
                 pluginGuards,
                 ansibleCore,
                 hasAllFiles,
-                binding);
+                binding,
+                clientImpact);
     }
 
     /**

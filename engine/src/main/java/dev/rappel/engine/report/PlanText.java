@@ -2,6 +2,7 @@ package dev.rappel.engine.report;
 
 import dev.rappel.engine.journal.RecordedRun;
 import dev.rappel.engine.module.Act;
+import dev.rappel.engine.module.ClientForecast;
 import dev.rappel.engine.plan.CommandTurns;
 import dev.rappel.engine.plan.GuardedCluster;
 import dev.rappel.engine.plan.Plan;
@@ -142,6 +143,15 @@ public final class PlanText {
         }
         lines.addAll(folded(idle));
         lines.addAll(moreWork.note(plan.plays()));
+        plan.clientImpact().forecasts().forEach(forecast -> lines.addAll(forecast(forecast)));
+        return lines;
+    }
+
+    private List<String> forecast(ClientForecast forecast) {
+        List<String> lines = new ArrayList<>(
+                List.of("", style.paint(TextStyle.BOLD, "Clients") + style.text("   " + forecast.cluster())));
+        lines.addAll(warnings(forecast.warning().stream().toList()));
+        forecast.lines().forEach(line -> lines.addAll(style.wrap(0, "  ", style.line(line))));
         return lines;
     }
 

@@ -34,6 +34,7 @@ public record Allowance(List<Permit> permits) {
         List<Act> unapproved = new ArrayList<>();
         for (Act act : needed) {
             boolean approved = !act.kind().changes()
+                    || act.isPrecaution()
                     || unused.merge(new ExactAct(act), -1, Integer::sum) >= 0
                     || permits.stream().anyMatch(permit -> permit.covers(act, evidence));
             if (!approved) {

@@ -8,6 +8,7 @@ import dev.rappel.engine.ledger.Place;
 import dev.rappel.engine.ledger.TaskIndex;
 import dev.rappel.engine.ledger.TaskOutcome;
 import dev.rappel.engine.module.Act;
+import dev.rappel.engine.module.ClientForecast;
 import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.module.ModuleCall;
 import dev.rappel.engine.module.ObservationMethod;
@@ -16,6 +17,7 @@ import dev.rappel.engine.plan.AllowancePlanner;
 import dev.rappel.engine.plan.PlannedOutcome;
 import dev.rappel.engine.plan.PlayPlan;
 import dev.rappel.engine.plan.TaskPlan;
+import dev.rappel.engine.plan.disruption.ClientForecaster;
 import dev.rappel.engine.plan.disruption.DisruptionPlanner;
 import dev.rappel.engine.plan.disruption.FailurePaths;
 import dev.rappel.engine.plan.disruption.InterruptionForecast;
@@ -110,6 +112,7 @@ public final class Planner {
     private final TaskFiles files;
     private final SideEffectWork sideEffectWork;
     private final InterruptionForecast interruptions;
+    private final ClientForecaster clients;
 
     /** The steps of the current play, in the order of its tasks. */
     private final List<PlannedStep> steps = new ArrayList<>();
@@ -165,6 +168,7 @@ public final class Planner {
         this.turns = new TurnPlanner(calls, parallel);
         this.files = new TaskFiles(calls);
         this.sideEffectWork = new SideEffectWork(calls);
+        this.clients = new ClientForecaster(parallel, disruptions);
         this.interruptions = new InterruptionForecast(calls, parallel, disruptions);
     }
 
@@ -259,6 +263,7 @@ public final class Planner {
         plan = lockstep.review(plan, steps, finder, interrupted, partitions, access);
         plan = PredictedLedger.mark(starts.review(plan, finder, partitions, steps, access), steps, calls.ledger());
         plan = interruptions.addTo(plan, new MemberFinder(calls, play, values), access);
+        clients.add(plan, finder, partitions, steps, access);
         return prematureChecks.review(plan, play.strategy(), partitions);
     }
 
@@ -729,6 +734,11 @@ public final class Planner {
         facts.ifPresent(known -> known.forEach((name, value) -> values.put(host, name, value)));
         (facts.isPresent() ? task.results().format().volatileFactNames() : task.assignedNames())
                 .forEach(name -> values.markUnknown(host, name));
+    }
+
+    /** Asks the guards what their clients will notice of these plays, which this object has planned. */
+    public List<ClientForecast> forecasts(List<PlayPlan> plans) throws Failure, InterruptedException {
+        return clients.forecasts(plans);
     }
 
     /** Returns the local files that the tasks read. */

@@ -154,6 +154,9 @@ public final class ActJson {
         if (act.followsRole()) {
             node.put("follows_role", true);
         }
+        if (act.isPrecaution()) {
+            node.put("precaution", true);
+        }
         if (act.causesOutage()) {
             node.put("outage", true);
         }
@@ -227,6 +230,9 @@ public final class ActJson {
         }
         if (act.path("follows_role").booleanValue()) {
             effects.add(Approval.FOLLOWS_ROLE);
+        }
+        if (act.path("precaution").booleanValue()) {
+            effects.add(Approval.PRECAUTION);
         }
         if (act.path("outage").booleanValue()) {
             // The target is not saved: no guard is asked about an outage.

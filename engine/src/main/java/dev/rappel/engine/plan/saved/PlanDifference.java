@@ -236,7 +236,9 @@ public final class PlanDifference {
     }
 
     private static long actCount(TaskPlan.HostPlan host) {
-        return host.changingActs().filter(act -> !act.followsRole()).count();
+        return host.changingActs()
+                .filter(act -> !act.followsRole() && !act.isPrecaution())
+                .count();
     }
 
     private static List<String> unnamedRemovals(TaskPlan saved, TaskPlan.HostPlan now) {

@@ -16,12 +16,14 @@ import dev.rappel.engine.json.StoredField;
 import dev.rappel.engine.ledger.Interruption;
 import dev.rappel.engine.ledger.Ledger;
 import dev.rappel.engine.ledger.TaskIndex;
+import dev.rappel.engine.module.ClientForecast;
 import dev.rappel.engine.module.Handover;
 import dev.rappel.engine.module.MachineIdentity;
 import dev.rappel.engine.module.ServiceIdentity;
 import dev.rappel.engine.plan.AccessSettings;
 import dev.rappel.engine.plan.AdHocTask;
 import dev.rappel.engine.plan.AllowancePlanner;
+import dev.rappel.engine.plan.ClientImpact;
 import dev.rappel.engine.plan.ClusterSelection;
 import dev.rappel.engine.plan.CommandTurns;
 import dev.rappel.engine.plan.ExpectedInterruption;
@@ -59,6 +61,13 @@ public final class PlanJson {
         SCHEMA.record(HostIdentity.class, unmasked("host"), inline("identity"), "machine");
         SCHEMA.record(
                 PlanBinding.class, unmasked("directory"), omitEmpty("machines").using(Codec.UNMASKED.byName()));
+        SCHEMA.record(
+                ClientForecast.class,
+                unmasked("cluster"),
+                "warning",
+                "lines",
+                field("figures").using(Codec.REQUIRED_MAP));
+        SCHEMA.record(ClientImpact.class, omitEmpty("precautions"), omitEmpty("client_forecasts"));
         Codec<List<PlayPlan>> plays = SCHEMA.codec(PlayPlan.class).list();
         SCHEMA.record(
                 Plan.class,
@@ -73,7 +82,8 @@ public final class PlanJson {
                 omitEmpty("plugin_guards").unmasked(),
                 unmasked("ansible_core"),
                 omitEmpty("all_files"),
-                inline("binding"));
+                inline("binding"),
+                inline("client_impact"));
     }
 
     private final Encoding encoding;

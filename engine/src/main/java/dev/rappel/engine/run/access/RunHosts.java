@@ -11,6 +11,7 @@ import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.module.Module;
 import dev.rappel.engine.module.ModuleCall;
 import dev.rappel.engine.module.Probe;
+import dev.rappel.engine.plan.ClientImpact;
 import dev.rappel.engine.plan.PlannedOutcome;
 import dev.rappel.engine.plan.observe.HostAccessWithPeers;
 import dev.rappel.engine.plan.observe.HostObserver;
@@ -168,8 +169,12 @@ public final class RunHosts {
 
     /** Returns what a call needs in a state, with the disruptions that only a service guard can recognize. */
     public <A extends Record, S> Change<S> diff(Attempt<A, S> attempt, S state) throws Failure, InterruptedException {
+        Change<S> change = attempt.module().diff(state, attempt.call());
+        if (!playbook.plan().clientImpact().allowsPrecautions() && change instanceof Change.Some<S> some) {
+            change = new Change.Some<>(ClientImpact.withoutPrecautions(some.acts()), some.promised(), some.unknown());
+        }
         return ImpliedDisruptions.addTo(
-                attempt.ready().withHiddenContent(attempt.module().diff(state, attempt.call())),
+                attempt.ready().withHiddenContent(change),
                 playbook.guards(attempt.place().play(), attempt.on()),
                 () -> open(attempt));
     }

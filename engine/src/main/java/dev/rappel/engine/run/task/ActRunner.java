@@ -89,12 +89,12 @@ public record ActRunner(RunLog log, RunControl control, RunHosts hosts, Guards g
                 host.interrupting(act.disrupts() ? request.members() : turn.members(), anyDown));
     }
 
-    /** An act that changes nothing can be interrupted and repeated. */
+    /** An act that changes nothing, or a precaution, can be interrupted and repeated. */
     private <A extends Record> void perform(Attempt<A, ?> attempt, Act act, HostAccess host)
             throws Failure, InterruptedException {
         attempt.addResult(control.act(
                 attempt.on(),
-                () -> act.kind().changes() || act.disrupts()
+                () -> (act.kind().changes() && !act.isPrecaution()) || act.disrupts()
                         ? attempt.module().act(host, attempt.call(), act)
                         : RunHosts.retryOnce(() -> control.interruptibly(
                                 () -> attempt.module().act(hosts.open(attempt), attempt.call(), act)))));
