@@ -87,6 +87,13 @@ public record ClusterState(List<MemberReport> reports, Map<String, String> units
         return answered().stream().filter(a -> a.status().id() == id).findFirst();
     }
 
+    /** Returns the host of a member; empty if it has none among those that are changed with the given one. */
+    public static Optional<HostAccess> hostOf(MemberReport member, HostAccess peer) {
+        return peer.partitionHosts().stream()
+                .filter(each -> each.name().equals(member.host()))
+                .findFirst();
+    }
+
     /** Filters the given hosts to those that run a healthy voting member. */
     public List<HostAccess> voters(List<HostAccess> hosts) {
         return hosts.stream()

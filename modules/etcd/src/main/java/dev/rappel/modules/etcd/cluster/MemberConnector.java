@@ -16,6 +16,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -129,6 +130,12 @@ public final class MemberConnector {
     /** Returns the member's data directory. */
     public static String dataDir(HostAccess host, MemberAccessByHost connections) throws Failure, InterruptedException {
         return RunningMemberOptions.of(host, connections.of(host).unit()).dataDir();
+    }
+
+    /** Returns the options that the member runs with, by flag name. */
+    public static Map<String, String> runningOptions(HostAccess host, MemberAccessByHost connections)
+            throws Failure, InterruptedException {
+        return RunningMemberOptions.of(host, connections.of(host).unit()).options();
     }
 
     public static String walDir(HostAccess host, MemberAccessByHost connections) throws Failure, InterruptedException {

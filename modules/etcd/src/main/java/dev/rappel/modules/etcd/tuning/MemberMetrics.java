@@ -1,5 +1,6 @@
 package dev.rappel.modules.etcd.tuning;
 
+import dev.rappel.modules.etcd.rpc.MetricSamples;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -45,15 +46,7 @@ public record MemberMetrics(Map<String, Double> samples, double seconds) {
      * @param now the time of the response, in Unix seconds
      */
     public static MemberMetrics parse(String text, double now) {
-        Map<String, Double> samples = new HashMap<>();
-        text.lines().filter(line -> !line.startsWith("#") && line.contains(" ")).forEach(line -> {
-            int at = line.lastIndexOf(' ');
-            try {
-                samples.put(line.substring(0, at), Double.valueOf(line.substring(at + 1)));
-            } catch (NumberFormatException noNumber) {
-                // An unrelated sample with a trailing timestamp.
-            }
-        });
+        Map<String, Double> samples = MetricSamples.parse(text).values();
         return new MemberMetrics(samples, now - samples.getOrDefault(STARTED, now));
     }
 

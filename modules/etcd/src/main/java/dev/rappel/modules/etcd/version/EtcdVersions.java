@@ -120,6 +120,12 @@ public final class EtcdVersions {
 
     // Tools and playbooks
 
+    /** Keeps the hash that it computes during a compaction, and answers HashKV for that revision with it. */
+    public static final ReleaseSet STORES_COMPACTION_HASH = since("3.5.5");
+
+    /** Has options named {@code experimental-…}. Later versions ignore their environment variables. */
+    public static final ReleaseSet EXPERIMENTAL_OPTIONS = through("3.6");
+
     /** Ships etcdutl. */
     public static final ReleaseSet ETCDUTL = since("3.5");
 

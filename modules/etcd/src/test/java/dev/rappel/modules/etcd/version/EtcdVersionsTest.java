@@ -43,6 +43,8 @@ class EtcdVersionsTest {
             TRIMS_LOG_IN_MEMORY         3.6.0-
             REJECTS_EMPTY_PEER_SECURITY 3.6.0-
             FEWER_ARCHITECTURES         3.4.0-3.4.99
+            STORES_COMPACTION_HASH      3.5.5-
+            EXPERIMENTAL_OPTIONS        -3.6.99
             ETCDUTL                     3.5.0-
             ETCDCTL_RESTORE             -3.5.99
             BUMP_REVISION               3.4.27-3.4.99 3.5.10-
