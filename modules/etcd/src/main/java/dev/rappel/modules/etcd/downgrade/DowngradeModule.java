@@ -14,23 +14,30 @@ import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.value.Value;
 import dev.rappel.modules.Outputs;
 import dev.rappel.modules.ResultBuilder;
+import dev.rappel.modules.etcd.auth.RaftSnapshotTimeout;
 import dev.rappel.modules.etcd.cluster.ClusterHealthCheck;
 import dev.rappel.modules.etcd.cluster.ClusterProblem;
 import dev.rappel.modules.etcd.cluster.ClusterState;
 import dev.rappel.modules.etcd.cluster.MemberAccessByHost;
 import dev.rappel.modules.etcd.cluster.MemberReport;
 import dev.rappel.modules.etcd.cluster.MembersOutsidePlay;
+import dev.rappel.modules.etcd.impact.ImpactSettings;
+import dev.rappel.modules.etcd.impact.NoticeableStep;
 import dev.rappel.modules.etcd.version.EtcdVersions;
 import dev.rappel.modules.etcd.version.MinorVersion;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * Enables, finishes or cancels a cluster downgrade. Success is judged from the state of every
  * member, because etcd's responses to these requests are unreliable.
  */
-public final class DowngradeModule implements Module<DowngradeArguments, ClusterState> {
+public final class DowngradeModule implements Module<DowngradeArguments, DowngradeModule.State> {
+    /** @param shortening the act of {@link WalShortening}, if enabling the downgrade needs it */
+    public record State(ClusterState cluster, Optional<Act> shortening) {}
+
     public static final ModuleSpec<DowngradeArguments> SPEC = ModuleSpec.of(
                     "etcd.downgrade", DowngradeArguments.class, """
                     Manages the cluster downgrade that etcd 3.6 and later require before \
@@ -39,7 +46,8 @@ public final class DowngradeModule implements Module<DowngradeArguments, Cluster
                     and written a raft snapshot since. Finished: all members run the \
                     target version and the downgrade has ended. Cancelled: no downgrade \
                     is in progress; this needs only a quorum. A downgrade from 3.5 to \
-                    3.4 must not use this module.\
+                    3.4 must not use this module. Where enabling would stall a member for \
+                    longer than `etcd_max_stall`, the members first write a raft snapshot.\
                     """, """
                     - name: Enable the downgrade
                       etcd.downgrade:
@@ -58,9 +66,19 @@ public final class DowngradeModule implements Module<DowngradeArguments, Cluster
     }
 
     @Override
-    public ObservationMethod<ClusterState> observe(ModuleCall<DowngradeArguments> call) {
-        return new ObservationMethod.Direct<>(
-                host -> DowngradeStateQuery.at(host, MemberAccessByHost.of(call, DowngradeArguments::access)));
+    public ObservationMethod<State> observe(ModuleCall<DowngradeArguments> call) {
+        MemberAccessByHost connections = MemberAccessByHost.of(call, DowngradeArguments::access);
+        return new ObservationMethod.Direct<>(host -> {
+            ClusterState cluster = DowngradeStateQuery.at(host, connections);
+            boolean enables = call.args().state() == DowngradeArguments.State.ENABLED
+                    && !DowngradeProgress.isOn(cluster)
+                    && !DowngradeProgress.anyRuns(cluster, target(call.args()));
+            return new State(
+                    cluster,
+                    enables
+                            ? new WalShortening(host, connections, ImpactSettings.of(call)).plan(cluster)
+                            : Optional.empty());
+        });
     }
 
     private static MinorVersion target(DowngradeArguments args) {
@@ -68,7 +86,22 @@ public final class DowngradeModule implements Module<DowngradeArguments, Cluster
     }
 
     @Override
-    public Change<ClusterState> diff(ClusterState state, ModuleCall<DowngradeArguments> call) {
+    public Change<State> diff(State state, ModuleCall<DowngradeArguments> call) {
+        return switch (diff(state.cluster(), call)) {
+            case Change.None<ClusterState>() -> new Change.None<>();
+            case Change.Blocked<ClusterState>(String why, String help, Change.Lifted lifted) ->
+                new Change.Blocked<>(why, help, lifted);
+            case Change.Some<ClusterState> some ->
+                new Change.Some<>(
+                        Stream.concat(state.shortening().stream(), some.acts().stream())
+                                .toList(),
+                        state,
+                        some.unknown());
+        };
+    }
+
+    /** Returns what the cluster needs, apart from precautions. */
+    Change<ClusterState> diff(ClusterState state, ModuleCall<DowngradeArguments> call) {
         DowngradeArguments args = call.args();
         return switch (args.state()) {
             case ENABLED -> enabled(state, target(args));
@@ -118,9 +151,10 @@ public final class DowngradeModule implements Module<DowngradeArguments, Cluster
                                         Act.Kind.CHECK,
                                         "storage",
                                         "wait until the storage version is " + target + " on every member")
-                                : Act.quiet(Act.Kind.CHANGE, "downgrade", "off → enabled, target " + target)
-                                        .withEffects(List.of(new RevertedByPlaybook(
-                                                target.next().rollbackPlaybook())))),
+                                : NoticeableStep.ENABLE_DOWNGRADE.mark(
+                                        Act.quiet(Act.Kind.CHANGE, "downgrade", "off → enabled, target " + target)
+                                                .withEffects(List.of(new RevertedByPlaybook(
+                                                        target.next().rollbackPlaybook()))))),
                 state,
                 Set.of("enabled", "target"));
     }
@@ -165,8 +199,13 @@ public final class DowngradeModule implements Module<DowngradeArguments, Cluster
     public Value.MapValue act(HostAccess host, ModuleCall<DowngradeArguments> call, Act act)
             throws Failure, InterruptedException {
         DowngradeArguments args = call.args();
-        DowngradeSwitch switching =
-                new DowngradeSwitch(host, MemberAccessByHost.of(call, DowngradeArguments::access), args.timeout());
+        MemberAccessByHost connections = MemberAccessByHost.of(call, DowngradeArguments::access);
+        if (act.isPrecaution()) {
+            new WalShortening(host, connections, ImpactSettings.of(call))
+                    .run(call.variables().read(RaftSnapshotTimeout.class).raftSnapshotTimeout());
+            return ModuleCall.nothing();
+        }
+        DowngradeSwitch switching = new DowngradeSwitch(host, connections, args.timeout());
         switch (args.state()) {
             case ENABLED -> switching.enable(target(args));
             case FINISHED -> switching.finish(target(args));
@@ -180,15 +219,15 @@ public final class DowngradeModule implements Module<DowngradeArguments, Cluster
      * cancel a downgrade, run a task with the state {@code cancelled}.
      */
     @Override
-    public Undo undo(ClusterState before, ModuleCall<DowngradeArguments> call, Change.Some<ClusterState> change) {
+    public Undo undo(State before, ModuleCall<DowngradeArguments> call, Change.Some<State> change) {
         return new Undo.Nothing();
     }
 
     @Override
-    public Value.MapValue result(ClusterState state, ModuleCall<DowngradeArguments> call) {
+    public Value.MapValue result(State state, ModuleCall<DowngradeArguments> call) {
         return new ResultBuilder()
-                .put("enabled", DowngradeProgress.isOn(state))
-                .put("target", DowngradeProgress.target(state).orElse(""))
+                .put("enabled", DowngradeProgress.isOn(state.cluster()))
+                .put("target", DowngradeProgress.target(state.cluster()).orElse(""))
                 .fields();
     }
 }

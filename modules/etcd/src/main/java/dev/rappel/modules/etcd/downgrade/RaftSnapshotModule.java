@@ -24,6 +24,8 @@ import dev.rappel.modules.etcd.host.binary.RollbackVersion;
 import dev.rappel.modules.etcd.host.member.Member;
 import dev.rappel.modules.etcd.host.member.MemberDiscovery;
 import dev.rappel.modules.etcd.host.member.UnreadableWalEntries;
+import dev.rappel.modules.etcd.impact.ImpactSettings;
+import dev.rappel.modules.etcd.impact.NoticeableStep;
 import dev.rappel.modules.etcd.version.EtcdVersions;
 import dev.rappel.modules.etcd.version.MinorVersion;
 import java.nio.file.Path;
@@ -45,8 +47,13 @@ public record RaftSnapshotModule(MemberDiscovery discovery, LocalReleaseCache re
      * The state of the cluster.
      *
      * @param without the hosts whose members need a newer snapshot
+     * @param shortening the act of {@link WalShortening}, if the downgrade that forces the snapshots needs it
      */
-    public record State(ClusterState cluster, List<String> without) {
+    public record State(ClusterState cluster, List<String> without, Optional<Act> shortening) {
+        public State(ClusterState cluster, List<String> without) {
+            this(cluster, without, Optional.empty());
+        }
+
         public State {
             without = List.copyOf(without);
         }
@@ -97,12 +104,16 @@ public record RaftSnapshotModule(MemberDiscovery discovery, LocalReleaseCache re
             Optional<VersionNumber> release =
                     ArchiveVersionReader.given(releases.archives().get(host, archiveRequest(call)));
             List<Boolean> without = Parallel.all(all, h -> needsSnapshot(h, connections, to, release));
+            ClusterState cluster = ClusterQuery.at(host, connections);
             return new State(
-                    ClusterQuery.at(host, connections),
+                    cluster,
                     all.stream()
                             .filter(h -> without.get(all.indexOf(h)))
                             .map(HostAccess::name)
-                            .toList());
+                            .toList(),
+                    without.contains(true)
+                            ? new WalShortening(host, connections, ImpactSettings.of(call)).plan(cluster)
+                            : Optional.empty());
         });
     }
 
@@ -160,13 +171,14 @@ public record RaftSnapshotModule(MemberDiscovery discovery, LocalReleaseCache re
                             + "roll back to a later 3.7: -e etcd_old_archive=/path/to/etcd-v3.7.4-linux-amd64.tar.gz",
                     Change.Lifted.BY_ACTS);
         }
+        Act force = NoticeableStep.ENABLE_DOWNGRADE.mark(Act.quiet(
+                Act.Kind.CHANGE,
+                "raft snapshots",
+                "force a snapshot on every member: the log of "
+                        + hosts
+                        + " has entries written by 3.5, which crash 3.7.0 to 3.7.3"));
         return new Change.Some<>(
-                List.of(Act.quiet(
-                        Act.Kind.CHANGE,
-                        "raft snapshots",
-                        "force a snapshot on every member: the log of "
-                                + hosts
-                                + " has entries written by 3.5, which crash 3.7.0 to 3.7.3")),
+                Stream.concat(state.shortening.stream(), Stream.of(force)).toList(),
                 new State(state.cluster, List.of()),
                 Set.of());
     }
@@ -177,6 +189,11 @@ public record RaftSnapshotModule(MemberDiscovery discovery, LocalReleaseCache re
         if (isForPasswords(call)) {
             new PasswordLog(host, MemberAccessByHost.of(call, RaftSnapshotArguments::access))
                     .truncate(call.args().appending().raftSnapshotTimeout());
+            return ModuleCall.nothing();
+        }
+        if (act.isPrecaution()) {
+            new WalShortening(host, MemberAccessByHost.of(call, RaftSnapshotArguments::access), ImpactSettings.of(call))
+                    .run(call.args().appending().raftSnapshotTimeout());
             return ModuleCall.nothing();
         }
         DowngradeSwitch switching = new DowngradeSwitch(
