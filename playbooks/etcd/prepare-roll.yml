@@ -8,11 +8,6 @@
     authentication: true
   when: step.authentication
 
-- name: Compare the members' data
-  etcd.compare:
-  run_once: true
-  when: step.left > 0
-
 - name: Stage the binaries
   etcd.binary:
     version: "{{etcd_step_version}}"
@@ -21,9 +16,14 @@
     stage: true
   register: binary
 
-# Starts after staging: the uploads share SSH connections with the probes and would delay them.
+# Starts before the first task that can stall a member, and after the uploads, which would delay the probes.
 - name: Monitor client availability
   etcd.availability:
     every: 200ms
+  run_once: true
+  when: step.left > 0
+
+- name: Compare the members' data
+  etcd.compare:
   run_once: true
   when: step.left > 0

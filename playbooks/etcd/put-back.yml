@@ -83,6 +83,7 @@
         back: true # tolerate alarms and members that are down
         any_patch: "{{etcd_any_patch}}"
       run_once: true
+      register: way_back
 
     - name: Stage the binaries
       etcd.binary:
@@ -91,6 +92,12 @@
         archive: "{{etcd_old_archive}}"
         stage: true
       register: binary
+
+    - name: Monitor client availability
+      etcd.availability:
+        every: 200ms
+      run_once: true
+      when: way_back.left > 0
 
     - name: Cancel the downgrade
       etcd.downgrade:

@@ -34,7 +34,9 @@ public final class AvailabilityModule implements ResultlessModule<AvailabilityAr
                 final report shows errors, the longest gap (the time in which a read was \
                 waiting and none succeeded), elections and each member's downtime, by phase. \
                 Each host of a roll is one phase, and so is each leadership transfer of a \
-                roll and each other task.\
+                roll and each other task. It also shows each member's slowest answer, and \
+                the writes of all clients that the members have failed, from their own \
+                counters and across restarts and resumes.\
                 """, """
                 - name: Monitor availability
                   etcd.availability:
@@ -76,12 +78,13 @@ public final class AvailabilityModule implements ResultlessModule<AvailabilityAr
         List<HostAccess> members = host.partitionHosts();
         AtomicReference<Optional<AvailabilityProber>> started = new AtomicReference<>(Optional.empty());
         host.startBackground(NAME, () -> {
-            AvailabilityProber prober = AvailabilityProber.start(members, call);
+            AvailabilityProber prober = new AvailabilityProber(members, call);
             started.set(Optional.of(prober));
             return prober;
         });
         Optional<AvailabilityProber> prober = Objects.requireNonNull(started.get());
         if (prober.isPresent()) {
+            prober.get().start();
             // Wait for the probes to start, so that they cover all of the next task.
             prober.get().awaitReady(STARTUP_TIMEOUT);
         }

@@ -13,8 +13,11 @@ import dev.rappel.modules.etcd.leadership.LeaderStepDownModule;
 import dev.rappel.modules.etcd.rpc.RevisionAndTerm;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
@@ -32,15 +35,23 @@ final class AvailabilityProber implements BackgroundTask {
     private static final Duration RECONNECT_DELAY = Duration.ofSeconds(1);
     private static final Duration SHUTDOWN_TIMEOUT = Duration.ofSeconds(2);
 
+    /** A member that is silent for longer is reported only as down. */
+    private static final Duration MAX_STALL = Duration.ofMinutes(1);
+
+    /** etcd fails a proposal after 5 s and two election timeouts. */
+    private static final Duration PROPOSAL_TIMEOUT = Duration.ofSeconds(15);
+
     private final List<ProbeConnection> members = new ArrayList<>();
-    private final List<Thread> threads = new ArrayList<>();
+    private final Set<Thread> threads = ConcurrentHashMap.newKeySet();
     private final AvailabilityArguments args;
     private final long start = System.nanoTime();
     private final AvailabilityRecorder recorder = new AvailabilityRecorder(start);
     private final CountDownLatch firstAttempts;
+    private final FailedProposals failedProposals = new FailedProposals();
+    private final CounterReader counters = new CounterReader(members, failedProposals);
     private volatile boolean stopped;
 
-    private AvailabilityProber(List<HostAccess> hosts, ModuleCall<AvailabilityArguments> call) {
+    AvailabilityProber(List<HostAccess> hosts, ModuleCall<AvailabilityArguments> call) {
         this.args = call.args();
         MemberAccessByHost connections = MemberAccessByHost.of(call, AvailabilityArguments::access);
         AtomicLong cluster = new AtomicLong();
@@ -48,21 +59,21 @@ final class AvailabilityProber implements BackgroundTask {
         firstAttempts = new CountDownLatch(hosts.size());
     }
 
-    static AvailabilityProber start(List<HostAccess> hosts, ModuleCall<AvailabilityArguments> call) {
-        AvailabilityProber prober = new AvailabilityProber(hosts, call);
-        for (int i = 0; i < prober.members.size(); i++) {
+    void start() {
+        for (int i = 0; i < members.size(); i++) {
             int number = i;
-            prober.begin("availability-" + i, () -> prober.probeMember(number));
+            begin("availability-" + i, () -> probeMember(number));
         }
-        if (prober.args.writes()) {
-            prober.begin("availability-writes", prober::write);
+        begin("availability-counters", counters::readPeriodically);
+        if (args.writes()) {
+            begin("availability-writes", this::write);
         }
-        return prober;
     }
 
     /** Waits until the first connection attempt to every member has finished. */
     void awaitReady(Duration deadline) throws InterruptedException {
         boolean _ = firstAttempts.await(deadline.toNanos(), TimeUnit.NANOSECONDS);
+        counters.noteVotersOutsidePlay();
     }
 
     private interface Loop {
@@ -82,6 +93,8 @@ final class AvailabilityProber implements BackgroundTask {
     private void probeMember(int number) throws InterruptedException {
         ProbeConnection member = members.get(number);
         boolean first = true;
+        // The first answer after an absence includes the member's start, which is downtime and not a slow answer.
+        boolean serving = false;
         while (!stopped) {
             long dialled = System.nanoTime();
             boolean open = member.isOpen() || dial(member);
@@ -96,16 +109,20 @@ final class AvailabilityProber implements BackgroundTask {
                     // Warm up: connection handshakes should not count as latency.
                     Optional<RevisionAndTerm> _ = read(member, FIRST_CALL_TIMEOUT);
                 }
+                serving = member.isHealthy();
+                var _ = counters.read(member);
                 firstAttempts.countDown();
             }
             if (!open) {
+                serving = false;
                 recorder.missed(member.host(), dialled);
                 retryOnOthers(number, System.nanoTime());
                 Thread.sleep(RECONNECT_DELAY);
                 continue;
             }
             long begun = System.nanoTime();
-            Optional<RevisionAndTerm> answer = read(member, CALL_TIMEOUT);
+            Optional<RevisionAndTerm> answer = serving ? timedRead(member, begun) : read(member, CALL_TIMEOUT);
+            serving = answer.isPresent();
             long now = System.nanoTime();
             if (answer.isPresent()) {
                 recorder.answered(member.host(), begun, now);
@@ -156,6 +173,34 @@ final class AvailabilityProber implements BackgroundTask {
             return Optional.of(member.read(deadline));
         } catch (Failure | RuntimeException e) {
             return Optional.empty();
+        }
+    }
+
+    /** Reads from a member that has been serving, and records how long it takes, even after the probe has failed over. */
+    private Optional<RevisionAndTerm> timedRead(ProbeConnection member, long begun) throws InterruptedException {
+        try {
+            RevisionAndTerm answer = member.read(CALL_TIMEOUT);
+            recorder.waited(member.host(), begun, System.nanoTime());
+            return Optional.of(answer);
+        } catch (Failure e) {
+            if (ProbeConnection.isUnanswered(e)) {
+                threads.removeIf(thread -> !thread.isAlive());
+                begin("availability-stall", () -> measureStall(member, begun));
+            }
+            return Optional.empty();
+        } catch (RuntimeException e) {
+            return Optional.empty();
+        }
+    }
+
+    private void measureStall(ProbeConnection member, long begun) throws InterruptedException {
+        try {
+            if (member.awaitAnswer(MAX_STALL)) {
+                recorder.waited(member.host(), begun, System.nanoTime());
+            }
+        } catch (InterruptedException runEnded) {
+            recorder.waited(member.host(), begun, System.nanoTime());
+            throw runEnded;
         }
     }
 
@@ -228,34 +273,57 @@ final class AvailabilityProber implements BackgroundTask {
 
     @Override
     public Value.MapValue end() {
+        counters.readAtEnd(recorder.hasElectionSince(System.nanoTime() - PROPOSAL_TIMEOUT.toNanos()));
         stopped = true;
         threads.forEach(Thread::interrupt);
-        Countdown countdown = Countdown.realTime(SHUTDOWN_TIMEOUT);
-        boolean interrupted = false;
+        join(threads, SHUTDOWN_TIMEOUT);
+        recorder.end(System.nanoTime());
+        members.forEach(ProbeConnection::close);
+        return AvailabilityText.fields(recorder.total(), recorder.byPhase(), failedProposals);
+    }
+
+    /** Waits for the threads until the deadline. An interrupt does not shorten that, and stays pending. */
+    static void join(Collection<Thread> threads, Duration deadline) {
+        Countdown countdown = Countdown.realTime(deadline);
+        boolean interrupted = Thread.interrupted();
         for (Thread thread : threads) {
             try {
-                boolean _ = thread.join(SHUTDOWN_TIMEOUT.minus(countdown.elapsed()));
+                boolean _ = thread.join(countdown.remaining());
             } catch (InterruptedException e) {
                 interrupted = true;
             }
         }
-        recorder.end(System.nanoTime());
-        members.forEach(ProbeConnection::close);
         if (interrupted) {
             Thread.currentThread().interrupt();
         }
-        return AvailabilityText.fields(recorder.total(), recorder.byPhase());
+    }
+
+    @Override
+    public void resume(Totals earlier) {
+        failedProposals.resume(earlier);
+    }
+
+    @Override
+    public void beforeInterruption(String host) {
+        counters.readBeforeInterruption(host);
+    }
+
+    @Override
+    public Optional<Totals> totals() {
+        return failedProposals.totals();
     }
 
     @Override
     public List<String> summary() {
         SummaryTable table = table().orElseThrow();
-        return Stream.concat(table.lines().stream(), Stream.of("(" + table.legend() + ")"))
+        return Stream.of(table.lines(), table.notes(), List.of("(" + table.legend() + ")"))
+                .flatMap(List::stream)
                 .toList();
     }
 
     @Override
     public Optional<SummaryTable> table() {
-        return Optional.of(AvailabilityText.table(recorder.total(), recorder.byPhase(), args.writes()));
+        return Optional.of(
+                AvailabilityText.table(recorder.total(), recorder.byPhase(), args.writes(), failedProposals.line()));
     }
 }

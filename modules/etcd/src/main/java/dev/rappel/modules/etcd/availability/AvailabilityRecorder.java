@@ -8,6 +8,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.SequencedMap;
 
 /**
@@ -28,6 +29,7 @@ final class AvailabilityRecorder {
     private final GapTracker reads;
     private final GapTracker writes;
     private long term;
+    private OptionalLong lastElection = OptionalLong.empty();
 
     /** When the latest read that saw {@link #term} was sent. */
     private long termSeen;
@@ -57,6 +59,16 @@ final class AvailabilityRecorder {
         at(gap).memberGap(host, wasDown ? gap.length() : Duration.ZERO);
     }
 
+    /** Records how long a serving member took to answer. */
+    synchronized void waited(String host, long sent, long now) {
+        GapTracker.Gap wait = new GapTracker.Gap(sent, now);
+        at(wait).answerTime(host, wait.length());
+    }
+
+    synchronized boolean hasElectionSince(long time) {
+        return lastElection.isPresent() && lastElection.getAsLong() - time > 0;
+    }
+
     /** Records that a member did not answer the probe that was scheduled for it. */
     synchronized void missed(String host, long sent) {
         member(host, sent).failed(sent);
@@ -76,6 +88,7 @@ final class AvailabilityRecorder {
         at(gap).gap(gap.length());
         if (seenTerm > term && term != 0) {
             electionPhase().leaderChanges++;
+            lastElection = OptionalLong.of(now);
         }
         if (seenTerm >= term) {
             term = seenTerm;

@@ -15,7 +15,8 @@ import java.util.stream.Stream;
 /** Formats availability statistics for the terminal and the journal. */
 final class AvailabilityText {
     private static final String LEGEND =
-            "gap: the longest time in which a probe was waiting and none succeeded; p99: 99% of the reads were faster";
+            "failed: Rappel's own reads that no member in the play answered; gap: the longest time in which one was waiting and none succeeded;"
+                    + " p99: 99% were faster; slowest: the longest that one member took while it was up";
 
     private static final Duration SECOND = Duration.ofSeconds(1);
     private static final double MILLIS = 1e3;
@@ -24,8 +25,8 @@ final class AvailabilityText {
     private AvailabilityText() {}
 
     static String line(PhaseStatistics statistics) {
-        return count(statistics.errors + statistics.writeErrors)
-                + (statistics.errors + statistics.writeErrors == 1 ? " error" : " errors")
+        return count(statistics.errors) + (statistics.errors == 1 ? " failed read" : " failed reads")
+                + (statistics.writes == 0 ? "" : ", " + count(statistics.writeErrors) + " of its own writes failed")
                 + ", longest gap "
                 + time(statistics.gap)
                 + ", p99 "
@@ -36,12 +37,12 @@ final class AvailabilityText {
     }
 
     /** Returns a table with a row for each phase of a roll, for any other in which something happened, and for the run. */
-    static SummaryTable table(PhaseStatistics total, List<PhaseResult> phases, boolean writes) {
+    static SummaryTable table(PhaseStatistics total, List<PhaseResult> phases, boolean writes, String failedWrites) {
         List<SummaryTable.Column> columns = new ArrayList<>();
         columns.add(new SummaryTable.Column("phase", false));
         Stream.concat(
-                        Stream.of("time", "reads", "errors", "gap", "p99"),
-                        writes ? Stream.of("writes", "errors", "gap") : Stream.empty())
+                        Stream.of("time", "reads", "failed", "gap", "p99", "slowest"),
+                        writes ? Stream.of("writes", "failed", "gap") : Stream.empty())
                 .forEach(heading -> columns.add(new SummaryTable.Column(heading, true)));
         columns.add(new SummaryTable.Column("events", false));
         List<List<String>> rows = new ArrayList<>();
@@ -49,8 +50,10 @@ final class AvailabilityText {
             PhaseStatistics statistics = result.statistics();
             List<String> events =
                     Stream.concat(outages(statistics), elections(statistics)).toList();
-            boolean hasLongestGap =
-                    statistics.gap.equals(total.gap) || (writes && statistics.writeGap.equals(total.writeGap));
+            boolean hasLongestGap = statistics.gap.equals(total.gap)
+                    || (total.slowestAnswer().isPositive()
+                            && statistics.slowestAnswer().equals(total.slowestAnswer()))
+                    || (writes && statistics.writeGap.equals(total.writeGap));
             if (result.phase().isRolling()
                     || !events.isEmpty()
                     || statistics.errors + statistics.writeErrors > 0
@@ -59,7 +62,16 @@ final class AvailabilityText {
             }
         }
         rows.add(row("all", total, writes, elections(total)));
-        return new SummaryTable(columns, rows, LEGEND);
+        return new SummaryTable(columns, rows, LEGEND, List.of(failedWrites, slowestAnswers(total)));
+    }
+
+    private static String slowestAnswers(PhaseStatistics total) {
+        if (total.slowestAnswers.isEmpty()) {
+            return "slowest answers: not measured, because no member answered";
+        }
+        return total.slowestAnswers.entrySet().stream()
+                .map(member -> member.getKey() + " " + time(member.getValue()))
+                .collect(Collectors.joining(", ", "slowest answers: ", ""));
     }
 
     private static List<String> row(String name, PhaseStatistics statistics, boolean writes, Stream<String> events) {
@@ -69,7 +81,8 @@ final class AvailabilityText {
                 count(statistics.probes),
                 count(statistics.errors),
                 time(statistics.gap),
-                statistics.probes == statistics.errors ? "-" : time(statistics.latencies.p99())));
+                statistics.probes == statistics.errors ? "-" : time(statistics.latencies.p99()),
+                statistics.slowestAnswers.isEmpty() ? "-" : time(statistics.slowestAnswer())));
         if (writes) {
             cells.addAll(List.of(count(statistics.writes), count(statistics.writeErrors), time(statistics.writeGap)));
         }
@@ -80,7 +93,14 @@ final class AvailabilityText {
     private static Stream<String> outages(PhaseStatistics statistics) {
         return statistics.memberGaps.entrySet().stream()
                 .filter(member -> member.getValue().isPositive())
-                .map(member -> member.getKey() + " down " + time(member.getValue()));
+                .map(member -> outage(member.getKey(), member.getValue(), statistics));
+    }
+
+    /** A member that has answered the waiting read in the end was not down. Its gap also has the time until the next probe. */
+    private static String outage(String host, Duration gap, PhaseStatistics statistics) {
+        Duration stall = statistics.slowestAnswers.getOrDefault(host, Duration.ZERO);
+        boolean stalled = stall.compareTo(SECOND) >= 0 && gap.minus(stall).compareTo(SECOND.multipliedBy(2)) < 0;
+        return stalled ? host + " stalled " + time(stall) : host + " down " + time(gap);
     }
 
     private static Stream<String> elections(PhaseStatistics statistics) {
@@ -89,19 +109,21 @@ final class AvailabilityText {
                 : Stream.of(QuantityText.count(statistics.leaderChanges, "election"));
     }
 
-    static Value.MapValue fields(PhaseStatistics total, List<PhaseResult> phases) {
+    static Value.MapValue fields(PhaseStatistics total, List<PhaseResult> phases, FailedProposals failedProposals) {
         List<Value> items = new ArrayList<>();
         phases.forEach(result -> items.add(
                 numbers(new ResultBuilder().put("phase", result.phase().key()), result.statistics())
                         .fields()));
-        return numbers(new ResultBuilder(), total)
-                .put("phases", new Value.ListValue(items))
-                .fields();
+        ResultBuilder results = numbers(new ResultBuilder(), total);
+        failedProposals.addTo(results);
+        return results.put("phases", new Value.ListValue(items)).fields();
     }
 
     private static ResultBuilder numbers(ResultBuilder into, PhaseStatistics statistics) {
         ResultBuilder members = new ResultBuilder();
         statistics.memberGaps.forEach((host, gap) -> members.put(host, millis(gap)));
+        ResultBuilder answers = new ResultBuilder();
+        statistics.slowestAnswers.forEach((host, time) -> answers.put(host, millis(time)));
         return into.put("milliseconds", millis(Duration.ofNanos(statistics.nanos)))
                 .put("probes", statistics.probes)
                 .put("errors", statistics.errors)
@@ -111,7 +133,8 @@ final class AvailabilityText {
                 .put("write_errors", statistics.writeErrors)
                 .put("longest_write_gap_ms", millis(statistics.writeGap))
                 .put("elections", statistics.leaderChanges)
-                .put("longest_gap_of_members_ms", members.fields());
+                .put("longest_gap_of_members_ms", members.fields())
+                .put("slowest_answer_of_members_ms", answers.fields());
     }
 
     private static Value.Int millis(Duration time) {

@@ -14,6 +14,9 @@ final class PhaseStatistics {
     /** The longest time for which each member was unresponsive, keyed by host name. */
     final SequencedMap<String, Duration> memberGaps = new TreeMap<>();
 
+    /** Each member's slowest answer while it was serving, keyed by host name. */
+    final SequencedMap<String, Duration> slowestAnswers = new TreeMap<>();
+
     long nanos;
     long probes;
     long errors;
@@ -26,7 +29,7 @@ final class PhaseStatistics {
     /** Whether the phase was too short for a probe, and no election or outage is attributed to it. */
     boolean isEmpty() {
         return probes + writes + leaderChanges == 0
-                && max(gap, writeGap).compareTo(MIN_NOTABLE_GAP) < 0
+                && max(max(gap, writeGap), slowestAnswer()).compareTo(MIN_NOTABLE_GAP) < 0
                 && memberGaps.values().stream().allMatch(Duration::isZero);
     }
 
@@ -42,7 +45,16 @@ final class PhaseStatistics {
         memberGaps.merge(host, seen, PhaseStatistics::max);
     }
 
+    void answerTime(String host, Duration seen) {
+        slowestAnswers.merge(host, seen, PhaseStatistics::max);
+    }
+
+    Duration slowestAnswer() {
+        return slowestAnswers.values().stream().reduce(Duration.ZERO, PhaseStatistics::max);
+    }
+
     void addAll(PhaseStatistics other) {
+        other.slowestAnswers.forEach(this::answerTime);
         latencies.addAll(other.latencies);
         other.memberGaps.forEach(this::memberGap);
         nanos += other.nanos;

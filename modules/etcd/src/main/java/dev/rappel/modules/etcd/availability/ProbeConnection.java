@@ -2,29 +2,39 @@ package dev.rappel.modules.etcd.availability;
 
 import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.text.Failure;
+import dev.rappel.modules.Countdown;
 import dev.rappel.modules.etcd.cluster.MemberAccess;
 import dev.rappel.modules.etcd.cluster.MemberConnector;
+import dev.rappel.modules.etcd.cluster.MemberReason;
 import dev.rappel.modules.etcd.rpc.EtcdClient;
+import dev.rappel.modules.etcd.rpc.ListedMember;
 import dev.rappel.modules.etcd.rpc.MemberStatus;
 import dev.rappel.modules.etcd.rpc.RevisionAndTerm;
 import dev.rappel.modules.etcd.rpc.RpcReason;
 import java.time.Duration;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.concurrent.locks.Lock;
+import java.util.concurrent.locks.ReentrantLock;
 
 /** The prober's dedicated connection to one member, which is reopened when it becomes unusable. */
 final class ProbeConnection {
     private static final Duration OPEN_TIMEOUT = Duration.ofSeconds(5);
+    private static final Duration RETRY_INTERVAL = Duration.ofMillis(50);
 
     private final HostAccess host;
     private final MemberAccess access;
     private final AtomicReference<Optional<EtcdClient>> open = new AtomicReference<>(Optional.empty());
     private final AtomicLong cluster;
+    private final Lock counterLock = new ReentrantLock();
     private volatile boolean healthy;
+
     private volatile boolean learner;
     private volatile long term;
+    private volatile long id;
     private volatile boolean closed;
 
     /**
@@ -108,6 +118,7 @@ final class ProbeConnection {
         try {
             MemberStatus status = rpc.status(deadline);
             learner = status.learner();
+            id = status.id();
             return cluster.compareAndSet(0, status.cluster()) || cluster.get() == status.cluster();
         } catch (Failure e) {
             if (e.kind() == Failure.Kind.REFUSED) {
@@ -154,6 +165,63 @@ final class ProbeConnection {
     /** Whether the member was a learner, which clients do not read from, when the connection was opened. */
     boolean isLearner() {
         return learner;
+    }
+
+    /** Returns the member's ID; 0 until it has reported that. */
+    long id() {
+        return id;
+    }
+
+    /** Returns the cluster's voters; none if this member cannot list them now. */
+    List<ListedMember> voters() throws InterruptedException {
+        try {
+            return client().members().stream()
+                    .filter(member -> !member.learner())
+                    .toList();
+        } catch (Failure e) {
+            return List.of();
+        }
+    }
+
+    /** Returns the member's metrics, if they can be read now. */
+    Optional<String> metrics() throws InterruptedException {
+        try {
+            return Optional.of(client().metrics());
+        } catch (Failure | RuntimeException e) {
+            return Optional.empty();
+        }
+    }
+
+    /** Orders the readings of the member's counters. */
+    Lock counterLock() {
+        return counterLock;
+    }
+
+    /**
+     * Waits until a member that has stalled answers a read.
+     *
+     * @return false if it has gone down instead, or has not answered by the deadline
+     */
+    boolean awaitAnswer(Duration deadline) throws InterruptedException {
+        Countdown countdown = Countdown.realTime(deadline);
+        while (!countdown.isOver()) {
+            try {
+                var _ = client().read(countdown.remaining());
+                return true;
+            } catch (Failure e) {
+                if (!isUnanswered(e)) {
+                    return false;
+                }
+                Thread.sleep(RETRY_INTERVAL); // etcd has given up on the read by itself
+            }
+        }
+        return false;
+    }
+
+    /** Whether the member has accepted the read, and has not got round to it. */
+    static boolean isUnanswered(Failure failure) {
+        MemberReason reason = MemberReason.of(failure);
+        return reason == MemberReason.TIMEOUT || reason == MemberReason.NO_LEADER;
     }
 
     void write(String key, String value, Duration deadline) throws Failure, InterruptedException {

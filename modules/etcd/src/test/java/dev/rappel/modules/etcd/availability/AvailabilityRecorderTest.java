@@ -2,6 +2,7 @@ package dev.rappel.modules.etcd.availability;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.rappel.engine.module.SummaryTable;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -50,7 +51,7 @@ final class AvailabilityRecorderTest {
         recorder.end(1_005 * MILLI);
 
         assertThat(recorder.total().gap).isEqualTo(Duration.ofMillis(2));
-        assertThat(AvailabilityText.table(recorder.total(), recorder.byPhase(), false)
+        assertThat(AvailabilityText.table(recorder.total(), recorder.byPhase(), false, "")
                         .rows()
                         .getFirst())
                 .last()
@@ -68,7 +69,7 @@ final class AvailabilityRecorderTest {
         served(100);
         recorder.end(110 * MILLI);
 
-        assertThat(AvailabilityText.table(recorder.total(), recorder.byPhase(), false)
+        assertThat(AvailabilityText.table(recorder.total(), recorder.byPhase(), false, "")
                         .rows())
                 .map(List::getFirst)
                 .containsExactly("slow", "h1", "all");
@@ -81,7 +82,7 @@ final class AvailabilityRecorderTest {
         recorder.end(3_000 * MILLI);
 
         assertThat(recorder.total().writeGap).isEqualTo(Duration.ofSeconds(3));
-        assertThat(AvailabilityText.line(recorder.total())).startsWith("1 error, longest gap 3.0 s");
+        assertThat(AvailabilityText.line(recorder.total())).startsWith("1 failed read, longest gap 3.0 s");
     }
 
     @Test
@@ -155,5 +156,20 @@ final class AvailabilityRecorderTest {
                 .findFirst()
                 .orElseThrow()
                 .statistics();
+    }
+
+    @Test
+    void a_stalled_member_shows_although_every_probe_has_failed_over() {
+        recorder.missed("h1", 0);
+        recorder.served(0, 1_002 * MILLI, 1);
+        recorder.waited("h2", 1_000 * MILLI, 1_002 * MILLI);
+        recorder.waited("h1", 0, 6_300 * MILLI);
+        recorder.answered("h1", 6_400 * MILLI, 6_401 * MILLI);
+        recorder.end(7_000 * MILLI);
+
+        SummaryTable table = AvailabilityText.table(recorder.total(), recorder.byPhase(), false, "writes");
+        assertThat(recorder.total().errors).isZero();
+        assertThat(table.rows().getFirst()).endsWith("6.3 s", "h1 stalled 6.3 s");
+        assertThat(table.notes()).containsExactly("writes", "slowest answers: h1 6.3 s, h2 2 ms");
     }
 }
