@@ -24,8 +24,10 @@ import dev.rappel.modules.etcd.cluster.MemberAccess;
 import dev.rappel.modules.etcd.cluster.MemberConnector;
 import dev.rappel.modules.etcd.cluster.MemberReport;
 import dev.rappel.modules.etcd.consistency.DataComparator;
+import dev.rappel.modules.etcd.consistency.HashSettings;
 import dev.rappel.modules.etcd.health.HealthArguments;
 import dev.rappel.modules.etcd.health.HealthModule;
+import dev.rappel.modules.etcd.impact.ImpactSettings;
 import dev.rappel.modules.etcd.rpc.AuthStatus;
 import dev.rappel.modules.etcd.rpc.DowngradeAction;
 import dev.rappel.modules.etcd.rpc.EtcdClient;
@@ -197,7 +199,7 @@ final class EtcdClusterIT {
         cluster.machine(first().name()).exec("systemctl restart etcd");
         etcd.settle(Duration.ofMinutes(2));
         new DataComparator(first(), MemberAccess.DEFAULTS)
-                .hashes(Duration.ofSeconds(30))
+                .hashes(new HashSettings(Duration.ofSeconds(30), ImpactSettings.DEFAULTS))
                 .requireAgreement(Failure.Kind.FAILED);
     }
 

@@ -7,7 +7,7 @@ import java.util.HexFormat;
 import java.util.List;
 
 /** An address on which a process listens, as reported by the kernel. */
-record ListeningSocket(InetAddress address, int port) {
+public record ListeningSocket(InetAddress address, int port) {
     private static final int WORD = 4;
 
     /**
@@ -50,7 +50,7 @@ record ListeningSocket(InetAddress address, int port) {
         return remaining.isEmpty() ? written : remaining;
     }
 
-    private boolean isAt(Endpoint.Url url) {
+    boolean isAt(Endpoint.Url url) {
         if (url.port() != port || address.isAnyLocalAddress()) {
             return url.port() == port;
         }

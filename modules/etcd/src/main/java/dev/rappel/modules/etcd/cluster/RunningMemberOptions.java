@@ -162,7 +162,11 @@ record RunningMemberOptions(
     }
 
     private String processRoot() {
-        return "/proc/" + process.substring(0, process.indexOf(' ')) + "/root";
+        return "/proc/" + pid() + "/root";
+    }
+
+    String pid() {
+        return process.substring(0, process.indexOf(' '));
     }
 
     /** Returns the address at which the host reaches one of the member's listeners. */

@@ -98,7 +98,9 @@ public final class CompareModule implements ReadOnlyModule<CompareArguments, Com
     public Value.MapValue act(HostAccess host, ModuleCall<CompareArguments> call, Act act)
             throws Failure, InterruptedException {
         DataComparison comparison = new DataComparator(host, MemberAccessByHost.of(call, CompareArguments::access))
-                .hashesOncePerRun(call.args().hash().hashTimeout());
+                .hashesOncePerRun(
+                        HashSettings.of(call, call.args().hash().hashTimeout()),
+                        DataComparator.Coverage.UP_TO_COMPACTION);
         Optional<String> warning = judge(comparison, call.args().optional());
         if (warning.isPresent()) {
             return new ResultBuilder().put(WARNING, warning.get()).fields();

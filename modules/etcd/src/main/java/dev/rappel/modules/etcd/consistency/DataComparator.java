@@ -11,6 +11,7 @@ import dev.rappel.modules.etcd.cluster.ClusterState;
 import dev.rappel.modules.etcd.cluster.ClusterSurvey;
 import dev.rappel.modules.etcd.cluster.MemberAccessByHost;
 import dev.rappel.modules.etcd.cluster.MemberReport;
+import dev.rappel.modules.etcd.impact.NoticeableStep;
 import dev.rappel.modules.etcd.rpc.EtcdClient;
 import dev.rappel.modules.etcd.rpc.MemberAlarm;
 import dev.rappel.modules.etcd.rpc.MemberStatus;
@@ -24,7 +25,7 @@ import java.util.stream.Stream;
 
 /**
  * Compares the data of the members that serve reads: by their revisions, which costs a few status calls, or also by
- * their hashes, which stalls each member in turn.
+ * their hashes, which stalls each member in turn unless {@link GentleHashes} can avoid that.
  *
  * @param host the host that the task runs on
  */
@@ -44,6 +45,14 @@ public record DataComparator(HostAccess host, MemberAccessByHost connections) {
     private static final Duration RETRY_INTERVAL = Duration.ofSeconds(1);
 
     private static final Duration REVISIONS_LIFETIME = Duration.ofSeconds(3);
+
+    /** What a comparison by hash must cover. */
+    public enum Coverage {
+        /** For a decision that cannot be taken back, such as a removal. */
+        ALL_REVISIONS,
+        /** It may end at the last compaction if that alone avoids a stall. The caller must print its note. */
+        UP_TO_COMPACTION
+    }
 
     /**
      * Compares revisions. This finds missing and extra writes, but not a damaged value. Tasks that share the state of the
@@ -97,24 +106,33 @@ public record DataComparator(HostAccess host, MemberAccessByHost connections) {
         return differences.isEmpty() ? ClusterHealthCheck.alarms(cluster, MemberAlarm::isCorrupt) : differences;
     }
 
-    /**
-     * Compares revisions and hashes, also of the members that have no host in the play. Learners serve no hashes.
-     *
-     * @param timeout how long each member may take
-     */
-    public DataComparison hashes(Duration timeout) throws Failure, InterruptedException {
+    /** Compares revisions and hashes, also of the members that have no host in the play. Learners serve no hashes. */
+    public DataComparison hashes(HashSettings settings) throws Failure, InterruptedException {
+        return hashes(settings, Coverage.ALL_REVISIONS);
+    }
+
+    public DataComparison hashes(HashSettings settings, Coverage coverage) throws Failure, InterruptedException {
         ClusterState cluster = ClusterSurvey.ofAllMembers(host, connections);
-        return latest(cluster).get(_ -> false, () -> hashes(cluster, timeout));
+        return latest(cluster).get(_ -> false, () -> hashes(cluster, settings, coverage));
     }
 
     /** Like {@link #hashes}, but reuses a comparison of this run, unless members that differed have been removed. */
-    public DataComparison hashesOncePerRun(Duration timeout) throws Failure, InterruptedException {
+    public DataComparison hashesOncePerRun(HashSettings settings) throws Failure, InterruptedException {
+        return hashesOncePerRun(settings, Coverage.ALL_REVISIONS);
+    }
+
+    public DataComparison hashesOncePerRun(HashSettings settings, Coverage coverage)
+            throws Failure, InterruptedException {
         ClusterState cluster = ClusterSurvey.ofAllMembers(host, connections);
         return latest(cluster)
-                .get(
-                        earlier -> !earlier.isDiverged()
-                                || earlier.cluster().voters().equals(cluster.voters()),
-                        () -> hashes(cluster, timeout));
+                .get(earlier -> isReusable(earlier, cluster, coverage), () -> hashes(cluster, settings, coverage));
+    }
+
+    private static boolean isReusable(DataComparison earlier, ClusterState cluster, Coverage coverage) {
+        if (earlier.partial() && coverage == Coverage.ALL_REVISIONS) {
+            return false;
+        }
+        return !earlier.isDiverged() || earlier.cluster().voters().equals(cluster.voters());
     }
 
     private LatestComparison latest(ClusterState cluster) {
@@ -125,7 +143,8 @@ public record DataComparator(HostAccess host, MemberAccessByHost connections) {
         return host.runScoped(id, LatestComparison.class, LatestComparison::new);
     }
 
-    private DataComparison hashes(ClusterState cluster, Duration timeout) throws InterruptedException {
+    private DataComparison hashes(ClusterState cluster, HashSettings settings, Coverage coverage)
+            throws InterruptedException {
         DataComparison byRevision = readRevisions(cluster);
         if (byRevision.majority().isEmpty() && byRevision.isDiverged()) {
             return byRevision;
@@ -137,14 +156,25 @@ public record DataComparator(HostAccess host, MemberAccessByHost connections) {
                 .limit(1)
                 .flatMap(group -> group.voters().stream())
                 .toList();
-        DataComparison byHash = hashWithRetries(new HashRound(host, connections, cluster, timeout), voters);
+        // With a proven difference, a member's fate is at stake, and only etcd's own hashes decide that.
+        GentleHashes.Result gentle = byRevision.isDiverged()
+                ? GentleHashes.Result.inconclusive("")
+                : new GentleHashes(host, connections, cluster, settings)
+                        .compare(voters, coverage == Coverage.UP_TO_COMPACTION);
+        if (gentle.agreement().isPresent()) {
+            return new DataComparison(
+                    cluster, List.of(gentle.agreement().get()), List.of(), gentle.note(), gentle.partial());
+        }
+        DataComparison byHash = hashWithRetries(new HashRound(host, connections, cluster, settings.timeout()), voters);
         return byHash.groups().isEmpty() && byRevision.isDiverged()
                 ? new DataComparison(cluster, byRevision.groups(), byHash.obstacles())
                 : new DataComparison(
                         cluster,
                         Stream.concat(byHash.groups().stream(), setApart.stream())
                                 .toList(),
-                        byHash.obstacles());
+                        byHash.obstacles(),
+                        gentle.note(),
+                        false);
     }
 
     private DataComparison hashWithRetries(HashRound round, List<MemberReport.Answered> voters)
@@ -171,6 +201,6 @@ public record DataComparator(HostAccess host, MemberAccessByHost connections) {
 
     /** Returns the act that stands for a comparison by hash, which a plan does not perform. */
     public static Act check(String condition) {
-        return Act.quiet(Act.Kind.CHECK, "data hashes", condition);
+        return NoticeableStep.HASH.mark(Act.quiet(Act.Kind.CHECK, "data hashes", condition));
     }
 }

@@ -18,8 +18,15 @@ import java.util.stream.Stream;
  *
  * @param groups the compared members, divided by their data, largest group first. Several groups prove a difference
  * @param obstacles why members that answer could not be compared
+ * @param note what the operator should know about how they were compared; may be empty
+ * @param partial whether the hashes end at the last compaction, before the groups' revision
  */
-public record DataComparison(ClusterState cluster, List<Group> groups, List<ClusterProblem> obstacles) {
+public record DataComparison(
+        ClusterState cluster, List<Group> groups, List<ClusterProblem> obstacles, String note, boolean partial) {
+    public DataComparison(ClusterState cluster, List<Group> groups, List<ClusterProblem> obstacles) {
+        this(cluster, groups, obstacles, "", false);
+    }
+
     /**
      * Members between which no difference was found.
      *
@@ -163,10 +170,21 @@ public record DataComparison(ClusterState cluster, List<Group> groups, List<Clus
     /** Describes a comparison that has found no difference. */
     public String summary() {
         return groups.stream()
-                .map(group -> group.voters().size() == 1
-                        ? "only one voter to compare"
-                        : "identical data on %s at revision %d".formatted(group.hosts(), group.revision()))
-                .collect(Collectors.joining("; "));
+                        .map(group -> group.voters().size() == 1
+                                ? "only one voter to compare"
+                                : "%s on %s at revision %d".formatted(verdict(), group.hosts(), group.revision()))
+                        .collect(Collectors.joining("; "))
+                + noteSuffix();
+    }
+
+    /** Says no more about a comparison without differences than it has covered. */
+    public String verdict() {
+        return partial ? "no difference found" : "identical data";
+    }
+
+    /** Returns the note as the continuation of a message. */
+    public String noteSuffix() {
+        return note.isEmpty() ? "" : "; " + note;
     }
 
     /** Returns a failure whose reason says whether a difference is proven. */

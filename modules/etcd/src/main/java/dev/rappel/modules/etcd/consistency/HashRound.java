@@ -91,12 +91,16 @@ record HashRound(HostAccess host, MemberAccessByHost connections, ClusterState c
     private DataHash hash(MemberReport.Answered voter, long revision) throws Failure, InterruptedException {
         try (EtcdClient rpc = connect(voter)) {
             DataHash hash = rpc.hash(revision, timeout);
-            // An advertised URL may lead to a load balancer, and so to any member.
-            if (hash.member() != voter.status().id()) {
-                throw Failure.of(Failure.Kind.FAILED, "another member answered at its address")
-                        .help("include its host in the play, and set etcd_endpoint to the address of its own member");
-            }
+            requireSameMember(voter, hash.member());
             return hash;
+        }
+    }
+
+    /** An advertised URL may lead to a load balancer, and so to any member. */
+    static void requireSameMember(MemberReport.Answered voter, long answering) throws Failure {
+        if (answering != voter.status().id()) {
+            throw Failure.of(Failure.Kind.FAILED, "another member answered at its address")
+                    .help("include its host in the play, and set etcd_endpoint to the address of its own member");
         }
     }
 

@@ -8,8 +8,9 @@ import java.time.Duration;
 
 /** The argument of the modules that hash the members' data. */
 public record HashTimeout(
-        @Doc("How long each member may take to hash its data. A member applies no writes meanwhile, so members hash"
-                + " one at a time, leader last.")
+        @Doc(
+                "How long each member may take to hash its data, or to send a copy if hashing would stall it for longer than"
+                        + " `etcd_max_stall`.")
         @DefaultFromVariable("etcd_hash_timeout")
         @DefaultValue("10m")
         @ExampleValue("30m")

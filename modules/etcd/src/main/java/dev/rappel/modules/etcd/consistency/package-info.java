@@ -4,7 +4,8 @@
  * <p>Reaching members is left to the {@code cluster} package, and removing them to {@code membership}.
  *
  * <p>{@code DataComparator} is the only code that compares the members' data. It returns a {@code DataComparison}, on
- * which {@code Diagnosis} and {@code DivergenceRules} decide without I/O. The tasks of a run share one
+ * which {@code Diagnosis} and {@code DivergenceRules} decide without I/O. It tries {@code GentleHashes} before a
+ * {@code HashRound} where that would stall the members. The tasks of a run share one
  * comparison through {@code HostAccess.runScoped}.
  */
 @NullMarked

@@ -15,7 +15,7 @@ import dev.rappel.modules.etcd.cluster.MemberReport;
 import dev.rappel.modules.etcd.cluster.MembersOutsidePlay;
 import dev.rappel.modules.etcd.consistency.DataComparator;
 import dev.rappel.modules.etcd.consistency.DataComparison;
-import dev.rappel.modules.etcd.consistency.HashTimeout;
+import dev.rappel.modules.etcd.consistency.HashSettings;
 import dev.rappel.modules.etcd.health.SplitCheck;
 import dev.rappel.modules.etcd.host.member.MemberDiscovery;
 import dev.rappel.modules.etcd.host.peer.PeerConnections;
@@ -53,7 +53,7 @@ public record ClusterExaminer(
     }
 
     /** Returns the diagnosis that a task has just {@linkplain #publish published}, or else a new one. */
-    public Diagnosis diagnose(Optional<HashTimeout> hashing) throws Failure, InterruptedException {
+    public Diagnosis diagnose(Optional<HashSettings> hashing) throws Failure, InterruptedException {
         return host.share(key(), LIFETIME, () -> {
             SplitCheck check =
                     SplitCheck.of(host, connections, () -> ClusterSurvey.ofAllMembersBriefly(host, connections));
@@ -61,9 +61,7 @@ public record ClusterExaminer(
             return Diagnosis.of(examine(
                     check,
                     List.of(),
-                    _ -> hashing.isPresent()
-                            ? data.hashes(hashing.get().hashTimeout())
-                            : data.revisions(check.cluster())));
+                    _ -> hashing.isPresent() ? data.hashes(hashing.get()) : data.revisions(check.cluster())));
         });
     }
 

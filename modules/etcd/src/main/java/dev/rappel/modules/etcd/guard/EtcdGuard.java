@@ -1,5 +1,6 @@
 package dev.rappel.modules.etcd.guard;
 
+import dev.rappel.engine.module.ClientForecast;
 import dev.rappel.engine.module.Disruption;
 import dev.rappel.engine.module.GuardSettings;
 import dev.rappel.engine.module.GuardVerdict;
@@ -18,9 +19,11 @@ import dev.rappel.engine.module.UpcomingStart;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.value.Value;
 import dev.rappel.modules.etcd.auth.KeptAuthentication;
+import dev.rappel.modules.etcd.auth.RaftSnapshotTimeout;
 import dev.rappel.modules.etcd.cluster.MemberAccess;
 import dev.rappel.modules.etcd.cluster.MemberAccessByHost;
 import dev.rappel.modules.etcd.consistency.DataComparison;
+import dev.rappel.modules.etcd.consistency.HashSettings;
 import dev.rappel.modules.etcd.consistency.HashTimeout;
 import dev.rappel.modules.etcd.diagnosis.ClusterExaminer;
 import dev.rappel.modules.etcd.diagnosis.DiagnosisSettings;
@@ -29,6 +32,7 @@ import dev.rappel.modules.etcd.host.member.ContainerDataCheck;
 import dev.rappel.modules.etcd.host.member.HostProblem;
 import dev.rappel.modules.etcd.host.member.MemberDiscovery;
 import dev.rappel.modules.etcd.host.start.Waivers;
+import dev.rappel.modules.etcd.impact.ImpactSettings;
 import dev.rappel.modules.etcd.space.DefragArguments;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -52,7 +56,9 @@ public final class EtcdGuard implements ServiceGuard {
                 Waivers.class,
                 KeptAuthentication.class,
                 DiagnosisSettings.class,
-                HashTimeout.class);
+                HashTimeout.class,
+                ImpactSettings.class,
+                RaftSnapshotTimeout.class);
     }
 
     @Override
@@ -150,7 +156,9 @@ public final class EtcdGuard implements ServiceGuard {
                             host,
                             member,
                             EtcdGuardSettings.connections(settings, host, member.unit(), alone),
-                            waits ? timeouts : new EtcdGuardSettings(Duration.ZERO, timeouts.startDeadline()))
+                            waits
+                                    ? timeouts
+                                    : new EtcdGuardSettings(Duration.ZERO, timeouts.startDeadline(), timeouts.impact()))
                     .ifPresent(affected::add);
         }
         return affected;
@@ -222,8 +230,10 @@ public final class EtcdGuard implements ServiceGuard {
         MemberAccessByHost connections =
                 EtcdGuardSettings.connections(settings, host, EtcdGuardSettings.unit(settings, host.name()), true);
         // Hashing stalls the members, so it needs a reason.
-        Optional<HashTimeout> hashing = symptoms.reason() == DataComparison.Reason.DIVERGED
-                ? Optional.of(settings.fromVariables(HashTimeout.class, host.name()))
+        Optional<HashSettings> hashing = symptoms.reason() == DataComparison.Reason.DIVERGED
+                ? Optional.of(new HashSettings(
+                        settings.fromVariables(HashTimeout.class, host.name()).hashTimeout(),
+                        settings.fromVariables(ImpactSettings.class, host.name())))
                 : Optional.empty();
         return new ClusterExaminer(
                         host,
@@ -233,5 +243,12 @@ public final class EtcdGuard implements ServiceGuard {
                         settings.fromVariables(DiagnosisSettings.class, host.name()))
                 .diagnose(hashing)
                 .remedies();
+    }
+
+    @Override
+    public Optional<ClientForecast> forecast(
+            HostAccess host, List<ClientForecast.PlannedAct> acts, GuardSettings settings)
+            throws Failure, InterruptedException {
+        return ClientForecasts.of(host, acts, settings);
     }
 }

@@ -5,10 +5,12 @@ import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.value.DefaultFromVariable;
 import dev.rappel.engine.value.DefaultValue;
+import dev.rappel.engine.value.FlattenedRecord;
 import dev.rappel.modules.etcd.cluster.MemberAccess;
 import dev.rappel.modules.etcd.cluster.MemberAccessByHost;
 import dev.rappel.modules.etcd.cluster.WithMemberAccess;
 import dev.rappel.modules.etcd.host.restart.MemberRebootArguments;
+import dev.rappel.modules.etcd.impact.ImpactSettings;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
@@ -20,7 +22,9 @@ record EtcdGuardSettings(
         Duration quorumTimeout,
 
         @DefaultFromVariable("etcd_start_deadline") @DefaultValue("3m")
-        Duration startDeadline) {
+        Duration startDeadline,
+
+        @FlattenedRecord ImpactSettings impact) {
 
     /**
      * The name of the etcd unit. It is read separately, so that an invalid value in another variable cannot block a

@@ -432,7 +432,7 @@ record GuardedMember(
 
     @Override
     public void prepare(HostAccess host, Act remedy) throws Failure, InterruptedException {
-        var _ = new LeadershipTransfer(connections, Optional.empty()).from(host);
+        var _ = new LeadershipTransfer(connections, Optional.empty(), settings.impact()).from(host);
     }
 
     @Override

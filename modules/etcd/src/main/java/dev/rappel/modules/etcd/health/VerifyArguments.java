@@ -34,8 +34,9 @@ public record VerifyArguments(
         @Doc("How long to wait for all checks to pass.") @DefaultValue("60s") @ExampleValue("2m")
         Duration timeout,
 
-        @Doc("How long each member may take to hash its data: seconds for a few gigabytes in memory, minutes from a"
-                + " slow disk. A member applies no writes meanwhile, so members hash one at a time, leader last.")
+        @Doc(
+                "How long each member may take to hash its data, or to send a copy if hashing would stall it for longer than"
+                        + " `etcd_max_stall`.")
         @DefaultFromVariable("etcd_hash_timeout")
         @DefaultValue("10m")
         @ExampleValue("30m")

@@ -21,7 +21,9 @@ import dev.rappel.modules.etcd.cluster.MemberConnector;
 import dev.rappel.modules.etcd.cluster.Poller;
 import dev.rappel.modules.etcd.consistency.DataComparator;
 import dev.rappel.modules.etcd.consistency.DataComparison;
+import dev.rappel.modules.etcd.consistency.HashSettings;
 import dev.rappel.modules.etcd.host.peer.PeerConnections;
+import dev.rappel.modules.etcd.impact.NoticeableStep;
 import dev.rappel.modules.etcd.rpc.EtcdClient;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -82,7 +84,8 @@ public final class VerifyModule implements ReadOnlyModule<VerifyArguments, Verif
             return new State(findings, 0, MemberVersionCheck.hostsNotRunning(cluster, args.version()));
         }
         // Hashing is expensive, so it runs only after all cheap checks pass.
-        DataComparison data = new DataComparator(host, connections).hashes(args.hashTimeout());
+        DataComparison data = new DataComparator(host, connections)
+                .hashes(HashSettings.of(call, args.hashTimeout()), DataComparator.Coverage.UP_TO_COMPACTION);
         data.requireNoDifference(Failure.Kind.FAILED);
         if (!data.whyInconclusive().isEmpty()) {
             return new State(data.whyInconclusive(), 0);
@@ -93,7 +96,7 @@ public final class VerifyModule implements ReadOnlyModule<VerifyArguments, Verif
         try (EtcdClient rpc = MemberConnector.open(cluster.voterHost(host), connections)) {
             keys = rpc.countKeys();
         }
-        host.reportOutcome("%s healthy on %s, identical data (%s, revision %d)"
+        host.reportOutcome("%s healthy on %s, %s (%s, revision %d)%s"
                 .formatted(
                         QuantityText.count(cluster.answered().size(), "member"),
                         cluster.answered().stream()
@@ -101,8 +104,10 @@ public final class VerifyModule implements ReadOnlyModule<VerifyArguments, Verif
                                 .distinct()
                                 .sorted()
                                 .collect(Collectors.joining(" and ")),
+                        data.verdict(),
                         QuantityText.count(keys, "key"),
-                        revision));
+                        revision,
+                        data.noteSuffix()));
         return new State(List.of(), keys);
     }
 
@@ -121,11 +126,11 @@ public final class VerifyModule implements ReadOnlyModule<VerifyArguments, Verif
             return new Change.None<>();
         }
         return new Change.Some<>(
-                List.of(Act.quiet(
+                List.of(NoticeableStep.HASH.mark(Act.quiet(
                                 Act.Kind.CHECK,
                                 "cluster",
                                 "at " + call.args().version() + ", healthy, data identical on all members")
-                        .withEffects(List.of(new AwaitsHosts(state.outdated)))),
+                        .withEffects(List.of(new AwaitsHosts(state.outdated))))),
                 state,
                 Set.of(KEYS));
     }

@@ -15,6 +15,7 @@ import dev.rappel.modules.ResultBuilder;
 import dev.rappel.modules.etcd.cluster.ClusterQuery;
 import dev.rappel.modules.etcd.cluster.MemberAccessByHost;
 import dev.rappel.modules.etcd.cluster.MemberConnector;
+import dev.rappel.modules.etcd.impact.ImpactSettings;
 import dev.rappel.modules.etcd.rpc.EtcdClient;
 import dev.rappel.modules.etcd.rpc.MemberStatus;
 import java.util.List;
@@ -35,7 +36,8 @@ public final class LeaderStepDownModule implements Module<LeaderStepDownArgument
                     Ensures that this host's member is not the leader. If it is, \
                     leadership is transferred to the most up-to-date voter, preferring \
                     one that already runs the target version. A cluster's only voter is \
-                    left alone.\
+                    left alone. With the variable `etcd_hold_clients`, the clients' \
+                    packets are held back for that moment.\
                     """, """
                     - name: Transfer leadership
                       etcd.leader:
@@ -80,7 +82,8 @@ public final class LeaderStepDownModule implements Module<LeaderStepDownArgument
             throws Failure, InterruptedException {
         return new LeadershipTransfer(
                         MemberAccessByHost.of(call, LeaderStepDownArguments::access),
-                        call.args().toVersion())
+                        call.args().toVersion(),
+                        ImpactSettings.of(call))
                 .from(host)
                 .map(successor ->
                         new ResultBuilder().put("handed_to", successor).fields())

@@ -2,7 +2,6 @@ package dev.rappel.modules.etcd.leadership;
 
 import dev.rappel.engine.module.Act;
 import dev.rappel.engine.module.Approval;
-import dev.rappel.engine.module.Effect;
 import dev.rappel.engine.module.GuardVerdict;
 import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.module.Parallel;
@@ -15,6 +14,8 @@ import dev.rappel.modules.etcd.cluster.MemberAccessByHost;
 import dev.rappel.modules.etcd.cluster.MemberConnector;
 import dev.rappel.modules.etcd.cluster.MemberDisk;
 import dev.rappel.modules.etcd.cluster.MemberReport;
+import dev.rappel.modules.etcd.impact.ImpactSettings;
+import dev.rappel.modules.etcd.impact.NoticeableStep;
 import dev.rappel.modules.etcd.rpc.EtcdClient;
 import dev.rappel.modules.etcd.rpc.MemberAlarm;
 import dev.rappel.modules.etcd.rpc.MemberStatus;
@@ -31,7 +32,8 @@ import java.util.stream.Collectors;
  *
  * @param wanted the full or minor version that the new leader should preferably run
  */
-public record LeadershipTransfer(MemberAccessByHost connections, Optional<VersionNumber> wanted) {
+public record LeadershipTransfer(
+        MemberAccessByHost connections, Optional<VersionNumber> wanted, ImpactSettings settings) {
     private static final String SUBJECT = "leadership";
     private static final Duration TRANSFER_TIMEOUT = Duration.ofSeconds(15);
     private static final Duration POLL_INTERVAL = Duration.ofMillis(50);
@@ -44,22 +46,20 @@ public record LeadershipTransfer(MemberAccessByHost connections, Optional<Versio
 
     private static final String STATUS_HELP = "check the cluster: etcdctl endpoint status --cluster";
 
-    private record Transfer() implements Effect {}
-
     /** Returns the action that represents a leadership transfer in the plan and in the run's journal. */
     public static Act act(Optional<VersionNumber> wanted) {
-        return Act.quiet(
+        return NoticeableStep.TRANSFER_LEADERSHIP.mark(Act.quiet(
                         Act.Kind.CHANGE,
                         SUBJECT,
                         "transfer to another voter"
                                 + wanted.map(v -> ", preferably one already on " + v)
                                         .orElse(""))
-                .withEffects(List.of(new Transfer(), Approval.FOLLOWS_ROLE));
+                .withEffects(List.of(Approval.FOLLOWS_ROLE)));
     }
 
     /** Whether the act is a leadership transfer. */
     public static boolean is(Act act) {
-        return act.effects(Transfer.class).findAny().isPresent();
+        return act.effects().contains(NoticeableStep.TRANSFER_LEADERSHIP);
     }
 
     /**
@@ -84,12 +84,23 @@ public record LeadershipTransfer(MemberAccessByHost connections, Optional<Versio
                             .help("start the other members first"));
             host.reportProgress("transferring leadership to " + successor.host());
             try (EtcdClient rpc = MemberConnector.open(host, connections)) {
-                if (tryTransfer(
-                        host,
-                        rpc,
-                        successor.status().id(),
-                        leader.get().status().raftTerm())) {
-                    host.reportOutcome("leadership " + host.name() + " → " + successor.host());
+                long id = successor.status().id();
+                Parallel.Piece<Boolean> transfer =
+                        () -> tryTransfer(host, rpc, id, leader.get().status().raftTerm());
+                ClientHold.Outcome<Boolean> outcome;
+                if (!settings.holdClients()) {
+                    outcome = new ClientHold.Outcome<>(transfer.run(), "");
+                } else if (attempt == 1) {
+                    var _ = rpc.status(); // opens the connection
+                    outcome = new ClientHold(host, connections, state).around(id, transfer);
+                } else {
+                    // A second hold could catch the packets that the clients are still repeating.
+                    outcome = new ClientHold.Outcome<>(
+                            transfer.run(), "warning: clients were not held for attempt " + attempt);
+                }
+                if (outcome.result()) {
+                    host.reportOutcome("leadership " + host.name() + " → " + successor.host()
+                            + (outcome.note().isEmpty() ? "" : "; " + outcome.note()));
                     return Optional.of(successor.host());
                 }
             } catch (Failure refused) {
@@ -101,6 +112,25 @@ public record LeadershipTransfer(MemberAccessByHost connections, Optional<Versio
         throw Failure.of(Failure.Kind.FAILED, "leadership keeps returning to " + host.name())
                 .why("leadership was transferred " + MAX_ATTEMPTS + " times, but the member was re-elected each time")
                 .help(STATUS_HELP);
+    }
+
+    /** Requests a transfer between two members that the caller has chosen, and does not wait for its end. */
+    public void request(HostAccess host, ClusterState cluster, MemberReport.Answered leader, long successor)
+            throws Failure, InterruptedException {
+        try (EtcdClient rpc = ClusterSurvey.connect(host, connections, cluster, leader)) {
+            Parallel.Piece<Boolean> transfer = () -> {
+                rpc.moveLeader(successor);
+                return true;
+            };
+            if (settings.holdClients()) {
+                var _ = rpc.status(); // opens the connection
+                host.reportProgress(new ClientHold(host, connections, cluster)
+                        .around(successor, transfer)
+                        .note());
+            } else {
+                var _ = transfer.run();
+            }
+        }
     }
 
     /** Returns the other voters' hosts whose disk is known to be nearly full. */

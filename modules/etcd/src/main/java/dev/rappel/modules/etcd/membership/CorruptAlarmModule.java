@@ -13,6 +13,7 @@ import dev.rappel.modules.ResultlessModule;
 import dev.rappel.modules.etcd.cluster.ClusterQuery;
 import dev.rappel.modules.etcd.cluster.MemberAccessByHost;
 import dev.rappel.modules.etcd.consistency.DataComparator;
+import dev.rappel.modules.etcd.consistency.HashSettings;
 import dev.rappel.modules.etcd.rpc.EtcdClient;
 import dev.rappel.modules.etcd.rpc.MemberAlarm;
 import java.util.List;
@@ -65,7 +66,7 @@ public final class CorruptAlarmModule implements ResultlessModule<CorruptAlarmAr
             throws Failure, InterruptedException {
         if (act.kind() == Act.Kind.CHECK) {
             DivergenceRules.requireUnanimity(new DataComparator(host, connections(call))
-                    .hashes(call.args().hash().hashTimeout()));
+                    .hashes(HashSettings.of(call, call.args().hash().hashTimeout())));
             return ModuleCall.nothing();
         }
         try (EtcdClient rpc = ClusterQuery.voter(host, connections(call))) {

@@ -14,13 +14,14 @@ import dev.rappel.modules.ResultlessModule;
 import dev.rappel.modules.etcd.cluster.ClusterProblem;
 import dev.rappel.modules.etcd.cluster.ClusterQuery;
 import dev.rappel.modules.etcd.cluster.ClusterState;
-import dev.rappel.modules.etcd.cluster.ClusterSurvey;
 import dev.rappel.modules.etcd.cluster.MemberAccessByHost;
 import dev.rappel.modules.etcd.cluster.MemberReport;
 import dev.rappel.modules.etcd.cluster.Poller;
 import dev.rappel.modules.etcd.consistency.DataComparator;
 import dev.rappel.modules.etcd.consistency.DataComparison;
-import dev.rappel.modules.etcd.rpc.EtcdClient;
+import dev.rappel.modules.etcd.consistency.HashSettings;
+import dev.rappel.modules.etcd.impact.ImpactSettings;
+import dev.rappel.modules.etcd.leadership.LeadershipTransfer;
 import dev.rappel.modules.etcd.rpc.ListedMember;
 import dev.rappel.modules.etcd.rpc.MemberAlarm;
 import java.time.Duration;
@@ -130,7 +131,7 @@ public final class DivergedMemberModule implements ResultlessModule<RemovalArgum
         MemberAccessByHost connections = connections(call);
         if (act.kind() == Act.Kind.CHECK) {
             DataComparison comparison = new DataComparator(host, connections)
-                    .hashes(call.args().hash().hashTimeout());
+                    .hashes(HashSettings.of(call, call.args().hash().hashTimeout()));
             DivergenceRules.requireDissent(comparison, RemovalCandidates.of(act).members());
             MemberReport.Answered successor =
                     comparison.majority().orElseThrow().members().getFirst();
@@ -138,7 +139,7 @@ public final class DivergedMemberModule implements ResultlessModule<RemovalArgum
         }
         long member = PlannedMemberRemoval.of(act).member();
         if (call.done().orElseThrow().fields().get(SUCCESSOR) instanceof Value.Int(long successor, var _)) {
-            transferLeadership(host, connections, member, successor);
+            transferLeadership(host, connections, ImpactSettings.of(call), member, successor);
         }
         new MembershipChange(host, connections).remove(member);
         host.reportOutcome(act.subject() + " removed");
@@ -156,17 +157,16 @@ public final class DivergedMemberModule implements ResultlessModule<RemovalArgum
         return ModuleCall.nothing();
     }
 
-    /** {@code LeadershipTransfer} would avoid the members that the alarm names, which may be the intact ones. */
-    private static void transferLeadership(HostAccess host, MemberAccessByHost connections, long from, long to)
+    /** {@link LeadershipTransfer#from} would avoid the members that the alarm names, which may be the intact ones. */
+    private static void transferLeadership(
+            HostAccess host, MemberAccessByHost connections, ImpactSettings settings, long from, long to)
             throws Failure, InterruptedException {
         ClusterState cluster = ClusterQuery.at(host, connections);
         Optional<MemberReport.Answered> leader =
                 cluster.leader().filter(member -> member.status().id() == from);
         if (leader.isPresent()) {
             host.reportProgress("transferring leadership to " + cluster.name(to));
-            try (EtcdClient rpc = ClusterSurvey.connect(host, connections, cluster, leader.get())) {
-                rpc.moveLeader(to);
-            }
+            new LeadershipTransfer(connections, Optional.empty(), settings).request(host, cluster, leader.get(), to);
         }
     }
 

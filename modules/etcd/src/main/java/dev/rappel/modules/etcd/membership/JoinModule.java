@@ -24,6 +24,7 @@ import dev.rappel.modules.etcd.cluster.ClusterState;
 import dev.rappel.modules.etcd.cluster.MemberAccessByHost;
 import dev.rappel.modules.etcd.cluster.MemberReport;
 import dev.rappel.modules.etcd.consistency.DataComparator;
+import dev.rappel.modules.etcd.consistency.HashSettings;
 import dev.rappel.modules.etcd.health.SplitCheck;
 import dev.rappel.modules.etcd.host.member.Member;
 import dev.rappel.modules.etcd.host.member.MemberDiscovery;
@@ -230,7 +231,7 @@ public record JoinModule(MemberDiscovery discovery, MemberRestartModule start)
             throws Failure, InterruptedException {
         if (act.kind() == Act.Kind.CHECK) {
             new DataComparator(host, connections(call))
-                    .hashesOncePerRun(call.args().hash().hashTimeout())
+                    .hashesOncePerRun(HashSettings.of(call, call.args().hash().hashTimeout()))
                     .requireAgreement(Failure.Kind.REFUSED);
             return ModuleCall.nothing();
         }

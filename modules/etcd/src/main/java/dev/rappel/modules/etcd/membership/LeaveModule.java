@@ -21,6 +21,7 @@ import dev.rappel.modules.etcd.cluster.ClusterState;
 import dev.rappel.modules.etcd.cluster.MemberAccessByHost;
 import dev.rappel.modules.etcd.cluster.MemberReport;
 import dev.rappel.modules.etcd.consistency.DataComparator;
+import dev.rappel.modules.etcd.consistency.HashSettings;
 import dev.rappel.modules.etcd.host.member.HostProblem;
 import dev.rappel.modules.etcd.host.member.Member;
 import dev.rappel.modules.etcd.host.member.MemberContainer;
@@ -31,6 +32,7 @@ import dev.rappel.modules.etcd.host.start.MemberStart;
 import dev.rappel.modules.etcd.host.start.Occasion;
 import dev.rappel.modules.etcd.host.start.StartChecks;
 import dev.rappel.modules.etcd.host.start.Waivers;
+import dev.rappel.modules.etcd.impact.ImpactSettings;
 import dev.rappel.modules.etcd.leadership.LeadershipTransfer;
 import dev.rappel.modules.etcd.probe.Deployment;
 import dev.rappel.modules.etcd.rpc.ListedMember;
@@ -185,7 +187,9 @@ public record LeaveModule(MemberDiscovery discovery) implements ResultlessModule
                 && voters == 2
                 && divergence.isEmpty()
                 && DivergenceRules.dissents(
-                        comparator.hashesOncePerRun(call.args().hash().hashTimeout()), serving.get());
+                        comparator.hashesOncePerRun(
+                                HashSettings.of(call, call.args().hash().hashTimeout())),
+                        serving.get());
         return new State(
                 serving, voters, Optional.of(member), DataDirectories.of(member).held(host), divergence, dissents);
     }
@@ -330,10 +334,11 @@ public record LeaveModule(MemberDiscovery discovery) implements ResultlessModule
         if (act.kind() == Act.Kind.CHECK) {
             DivergenceRules.requireSafeLeave(
                     new DataComparator(host, connections)
-                            .hashesOncePerRun(call.args().hash().hashTimeout()),
+                            .hashesOncePerRun(
+                                    HashSettings.of(call, call.args().hash().hashTimeout())),
                     RemovalCandidates.of(act).members());
         } else if (LeadershipTransfer.is(act)) {
-            var _ = new LeadershipTransfer(connections, Optional.empty()).from(host);
+            var _ = new LeadershipTransfer(connections, Optional.empty(), ImpactSettings.of(call)).from(host);
         } else if (act.disrupts() && act.steps().isEmpty()) {
             new MembershipChange(host, connections)
                     .remove(PlannedMemberRemoval.of(act).member());

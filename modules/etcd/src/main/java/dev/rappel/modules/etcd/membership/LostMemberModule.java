@@ -14,6 +14,7 @@ import dev.rappel.modules.etcd.cluster.ClusterProblem;
 import dev.rappel.modules.etcd.cluster.ClusterState;
 import dev.rappel.modules.etcd.cluster.MemberAccessByHost;
 import dev.rappel.modules.etcd.consistency.DataComparator;
+import dev.rappel.modules.etcd.consistency.HashSettings;
 import dev.rappel.modules.etcd.health.SplitCheck;
 import dev.rappel.modules.etcd.rpc.ListedMember;
 import java.util.ArrayList;
@@ -130,7 +131,7 @@ public final class LostMemberModule implements ResultlessModule<RemovalArguments
             throws Failure, InterruptedException {
         if (act.kind() == Act.Kind.CHECK) {
             DivergenceRules.requireMajority(new DataComparator(host, connections(call))
-                    .hashes(call.args().hash().hashTimeout()));
+                    .hashes(HashSettings.of(call, call.args().hash().hashTimeout())));
         } else {
             new MembershipChange(host, connections(call))
                     .remove(PlannedMemberRemoval.of(act).member());

@@ -64,7 +64,7 @@ public record SnapshotArguments(
         @ExampleValue("true")
         boolean preferFollower,
 
-        @Doc("Compare the hashes of the voters that serve beforehand. Each applies no writes while it hashes its data.")
+        @Doc("Compare the hashes of the voters that serve beforehand. For a large database, each sends a copy.")
         @DefaultValue("true")
         @ExampleValue("false")
         boolean compare,

@@ -4,6 +4,7 @@ import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.module.ModuleCall;
 import dev.rappel.engine.module.Parallel;
 import dev.rappel.engine.module.RemotePath;
+import dev.rappel.engine.module.Variables;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.modules.etcd.cluster.ClusterQuery;
 import dev.rappel.modules.etcd.cluster.ClusterState;
@@ -11,7 +12,9 @@ import dev.rappel.modules.etcd.cluster.MemberAccessByHost;
 import dev.rappel.modules.etcd.cluster.MemberConnector;
 import dev.rappel.modules.etcd.cluster.MemberReport;
 import dev.rappel.modules.etcd.consistency.DataComparator;
+import dev.rappel.modules.etcd.consistency.HashSettings;
 import dev.rappel.modules.etcd.health.SplitCheck;
+import dev.rappel.modules.etcd.impact.ImpactSettings;
 import dev.rappel.modules.etcd.rpc.EtcdClient;
 import dev.rappel.modules.etcd.rpc.MemberStatus;
 import dev.rappel.modules.etcd.rpc.TimeLimitHelp;
@@ -35,6 +38,7 @@ import java.util.stream.Stream;
 final class SnapshotJob {
     private final HostAccess host;
     private final SnapshotArguments args;
+    private final Variables variables;
     private final MemberAccessByHost connections;
     private final Path directory;
     private final String name;
@@ -78,6 +82,7 @@ final class SnapshotJob {
     SnapshotJob(HostAccess host, ModuleCall<SnapshotArguments> call) {
         this.host = host;
         this.args = call.args();
+        this.variables = call.variables();
         this.connections = MemberAccessByHost.of(call, SnapshotArguments::access);
         this.directory = args.directory();
         this.name = args.job().isEmpty() ? call.playbook() : args.job();
@@ -137,7 +142,7 @@ final class SnapshotJob {
         SnapshotResult result = shared.take(source.clusterId(), request, starting -> {
             if (args.compare()) {
                 new DataComparator(host, connections)
-                        .hashesOncePerRun(args.hashTimeout())
+                        .hashesOncePerRun(new HashSettings(args.hashTimeout(), variables.read(ImpactSettings.class)))
                         .requireAgreement(Failure.Kind.FAILED);
             }
             starting.run();

@@ -15,6 +15,7 @@ import dev.rappel.engine.value.Value;
 import dev.rappel.modules.etcd.cluster.ClusterState;
 import dev.rappel.modules.etcd.cluster.MemberAccessByHost;
 import dev.rappel.modules.etcd.health.SplitCheck;
+import dev.rappel.modules.etcd.impact.NoticeableStep;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -137,12 +138,14 @@ public final class SnapshotModule implements LocalFileWriter<SnapshotArguments, 
         return switch (state) {
             case Taken _ -> new Change.None<>();
             case Blocked blocked -> new Change.Blocked<>(blocked.why(), blocked.help(), blocked.lifted());
-            case Pending pending ->
-                new Change.Some<>(
-                        List.of(Act.quiet(Act.Kind.CREATE, call.args().folder() + "/", pending.description())
-                                .withAddedEffects(List.of(new ControlMachineWrite()))),
+            case Pending pending -> {
+                Act act = Act.quiet(Act.Kind.CREATE, call.args().folder() + "/", pending.description())
+                        .withAddedEffects(List.of(new ControlMachineWrite()));
+                yield new Change.Some<>(
+                        List.of(call.args().compare() ? NoticeableStep.HASH.mark(act) : act),
                         state,
                         SnapshotResult.placeholder().fields().keySet());
+            }
         };
     }
 

@@ -25,6 +25,8 @@ import dev.rappel.modules.etcd.cluster.ClusterSurvey;
 import dev.rappel.modules.etcd.cluster.MemberAccessByHost;
 import dev.rappel.modules.etcd.cluster.MemberConnector;
 import dev.rappel.modules.etcd.host.restart.RestartGuard;
+import dev.rappel.modules.etcd.impact.ImpactSettings;
+import dev.rappel.modules.etcd.impact.NoticeableStep;
 import dev.rappel.modules.etcd.leadership.LeadershipTransfer;
 import dev.rappel.modules.etcd.rpc.EtcdClient;
 import dev.rappel.modules.etcd.rpc.MemberAlarm;
@@ -146,6 +148,7 @@ public final class DefragModule implements DisruptingModule<DefragArguments, Def
         }
         Act act = Act.quiet(Act.Kind.INTERRUPT, "database", "defragment")
                 .withAddedEffects(List.of(
+                        NoticeableStep.DEFRAGMENT,
                         new Disruption(new Disruption.Unit(call.args().access().unit()), Disruption.Extent.TEMPORARY)));
         Act annotated = state.version
                 .flatMap(EtcdVersions::inconsistencyWarning)
@@ -165,7 +168,7 @@ public final class DefragModule implements DisruptingModule<DefragArguments, Def
             throws Failure, InterruptedException {
         MemberAccessByHost connections = connections(call);
         if (LeadershipTransfer.is(act)) {
-            var _ = new LeadershipTransfer(connections, Optional.empty()).from(host);
+            var _ = new LeadershipTransfer(connections, Optional.empty(), ImpactSettings.of(call)).from(host);
             return ModuleCall.nothing();
         }
         String dataDir = MemberConnector.dataDir(host, connections);

@@ -19,7 +19,7 @@ public record StatusArguments(
         @ExampleValue("90d")
         Duration certificateWarning,
 
-        @Doc("Also compare the voters' data by hash, which finds damaged values but stalls each member in turn.")
+        @Doc("Also compare the voters' data by hash, which finds damaged values but reads each whole database.")
         @DefaultFromVariable("etcd_compare_hashes")
         @DefaultValue("false")
         @ExampleValue("true")

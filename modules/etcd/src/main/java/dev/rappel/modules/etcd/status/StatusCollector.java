@@ -15,6 +15,7 @@ import dev.rappel.modules.etcd.cluster.MemberDisk;
 import dev.rappel.modules.etcd.cluster.MemberReport;
 import dev.rappel.modules.etcd.cluster.PendingDowngradeProbe;
 import dev.rappel.modules.etcd.consistency.DataComparator;
+import dev.rappel.modules.etcd.consistency.HashSettings;
 import dev.rappel.modules.etcd.diagnosis.ClusterEvidence;
 import dev.rappel.modules.etcd.diagnosis.ClusterExaminer;
 import dev.rappel.modules.etcd.diagnosis.Diagnosis;
@@ -25,6 +26,7 @@ import dev.rappel.modules.etcd.host.start.MemberStart;
 import dev.rappel.modules.etcd.host.start.Occasion;
 import dev.rappel.modules.etcd.host.start.StartChecks;
 import dev.rappel.modules.etcd.host.start.StartFindings;
+import dev.rappel.modules.etcd.impact.ImpactSettings;
 import dev.rappel.modules.etcd.rpc.DowngradeStatus;
 import dev.rappel.modules.etcd.rpc.EtcdClient;
 import dev.rappel.modules.etcd.rpc.MemberStatus;
@@ -40,7 +42,8 @@ import java.util.stream.Stream;
 record StatusCollector(HostAccess host, MemberAccessByHost connections, MemberDiscovery discovery) {
 
     /** @param excludedHosts those that the play's pattern matches, but that the play leaves out */
-    StatusReport collect(StatusArguments args, Set<String> excludedHosts) throws Failure, InterruptedException {
+    StatusReport collect(StatusArguments args, ImpactSettings impact, Set<String> excludedHosts)
+            throws Failure, InterruptedException {
         ClusterQuery.anew(host);
         SplitCheck check = SplitCheck.of(
                 host,
@@ -74,7 +77,7 @@ record StatusCollector(HostAccess host, MemberAccessByHost connections, MemberDi
                 check,
                 passwords.problems(),
                 unhealthy -> args.hashes() && (!host.isPlanning() || unhealthy)
-                        ? data.hashes(args.hash().hashTimeout())
+                        ? data.hashes(new HashSettings(args.hash().hashTimeout(), impact))
                         : data.revisions(cluster));
         return new StatusReport(
                 Instant.now(),

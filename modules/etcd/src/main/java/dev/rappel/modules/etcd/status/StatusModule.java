@@ -8,6 +8,7 @@ import dev.rappel.engine.value.Value;
 import dev.rappel.modules.ReadOnlyModule;
 import dev.rappel.modules.etcd.cluster.MemberAccessByHost;
 import dev.rappel.modules.etcd.host.member.MemberDiscovery;
+import dev.rappel.modules.etcd.impact.ImpactSettings;
 import java.util.List;
 import java.util.Optional;
 
@@ -65,7 +66,10 @@ public record StatusModule(MemberDiscovery discovery) implements ReadOnlyModule<
     public ObservationMethod<State> observe(ModuleCall<StatusArguments> call) {
         MemberAccessByHost connections = MemberAccessByHost.of(call, StatusArguments::access);
         return new ObservationMethod.Direct<>(host -> new State(new StatusCollector(host, connections, discovery)
-                .collect(call.args(), call.excludedHosts().get().keySet())));
+                .collect(
+                        call.args(),
+                        ImpactSettings.of(call),
+                        call.excludedHosts().get().keySet())));
     }
 
     @Override

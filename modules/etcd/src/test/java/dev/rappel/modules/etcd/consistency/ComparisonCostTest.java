@@ -17,8 +17,8 @@ import org.junit.jupiter.api.Test;
 final class ComparisonCostTest {
     @Test
     void only_the_comparison_of_a_large_database_is_slow() {
-        assertThat(CompareModule.check(1 << 20).effects()).isEmpty();
-        assertThat(CompareModule.check(1 << 30).effects()).containsExactly(new SlowCheck());
+        assertThat(CompareModule.check(1 << 20).effects(SlowCheck.class)).isEmpty();
+        assertThat(CompareModule.check(1 << 30).effects(SlowCheck.class)).containsExactly(new SlowCheck());
     }
 
     @Test

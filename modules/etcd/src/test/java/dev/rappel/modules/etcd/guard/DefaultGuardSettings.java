@@ -4,6 +4,7 @@ import dev.rappel.engine.module.GuardSettings;
 import dev.rappel.modules.etcd.auth.KeptAuthentication;
 import dev.rappel.modules.etcd.cluster.MemberAccess;
 import dev.rappel.modules.etcd.host.start.Waivers;
+import dev.rappel.modules.etcd.impact.ImpactSettings;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -17,7 +18,8 @@ public record DefaultGuardSettings(Waivers waivers) implements GuardSettings {
     @Override
     public <R extends Record> R fromVariables(Class<R> type, String host) {
         return Stream.of(
-                        new EtcdGuardSettings(Duration.ofSeconds(1), Duration.ofSeconds(1)),
+                        new EtcdGuardSettings(Duration.ofSeconds(1), Duration.ofSeconds(1), ImpactSettings.DEFAULTS),
+                        ImpactSettings.DEFAULTS,
                         new EtcdGuardSettings.ConfiguredUnit("etcd"),
                         new EtcdGuardSettings.Mounts(false),
                         waivers,

@@ -71,13 +71,14 @@ public final class MemberRebootModule implements DisruptingModule<MemberRebootAr
 
     private static ModuleCall<MemberRestartArguments> member(ModuleCall<MemberRebootArguments> call) {
         return new ModuleCall<>(
-                call.args().start(),
-                Map.of(),
-                Map.of(),
-                Map.of(),
-                call.secret(),
-                Optional.empty(),
-                name -> Optional.of(call.on(name).start()));
+                        call.args().start(),
+                        Map.of(),
+                        Map.of(),
+                        Map.of(),
+                        call.secret(),
+                        Optional.empty(),
+                        name -> Optional.of(call.on(name).start()))
+                .withVariables(call.variables());
     }
 
     @Override

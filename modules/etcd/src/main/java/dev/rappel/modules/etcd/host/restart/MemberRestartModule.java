@@ -51,6 +51,7 @@ import dev.rappel.modules.etcd.host.start.Occasion;
 import dev.rappel.modules.etcd.host.start.StartChecks;
 import dev.rappel.modules.etcd.host.start.StartFindings;
 import dev.rappel.modules.etcd.host.start.Waivers;
+import dev.rappel.modules.etcd.impact.ImpactSettings;
 import dev.rappel.modules.etcd.leadership.LeadershipTransfer;
 import dev.rappel.modules.etcd.probe.Deployment;
 import dev.rappel.modules.etcd.probe.OtherEtcdInstances;
@@ -285,7 +286,8 @@ public final class MemberRestartModule implements DisruptingModule<MemberRestart
     public Value.MapValue act(HostAccess host, ModuleCall<MemberRestartArguments> call, Act act)
             throws Failure, InterruptedException {
         if (LeadershipTransfer.is(act)) {
-            var _ = new LeadershipTransfer(connections(call), installed(host, call)).from(host);
+            var _ = new LeadershipTransfer(connections(call), installed(host, call), ImpactSettings.of(call))
+                    .from(host);
             return ModuleCall.nothing();
         }
         if (act.startsService() && !call.args().peerUrls().isEmpty()) { // a start passes no guard

@@ -1,0 +1,77 @@
+package dev.rappel.modules.etcd.guard;
+
+import dev.rappel.engine.module.ClientForecast;
+import dev.rappel.engine.module.ClientForecast.PlannedAct;
+import dev.rappel.engine.module.GuardSettings;
+import dev.rappel.engine.module.HostAccess;
+import dev.rappel.engine.text.Failure;
+import dev.rappel.modules.etcd.cluster.ClusterState;
+import dev.rappel.modules.etcd.cluster.ClusterSurvey;
+import dev.rappel.modules.etcd.cluster.MemberAccessByHost;
+import dev.rappel.modules.etcd.impact.ClusterFacts;
+import dev.rappel.modules.etcd.impact.ForecastText;
+import dev.rappel.modules.etcd.impact.HashCost;
+import dev.rappel.modules.etcd.impact.ImpactSettings;
+import dev.rappel.modules.etcd.impact.NoticeableStep;
+import dev.rappel.modules.etcd.impact.PlannedWork;
+import dev.rappel.modules.etcd.leadership.ClientHold;
+import dev.rappel.modules.etcd.rpc.MemberStatus;
+import java.util.EnumSet;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/** Finds out what a plan's acts do to a cluster, and collects the facts for its estimate. */
+final class ClientForecasts {
+    private ClientForecasts() {}
+
+    static Optional<ClientForecast> of(HostAccess host, List<PlannedAct> acts, GuardSettings guardSettings)
+            throws Failure, InterruptedException {
+        ImpactSettings settings = guardSettings.fromVariables(ImpactSettings.class, host.name());
+        MemberAccessByHost connections = acts.getFirst().interrupted().orElse(null) instanceof GuardedMember member
+                ? member.connections()
+                : EtcdGuardSettings.connections(
+                        guardSettings, host, EtcdGuardSettings.unit(guardSettings, host.name()), true);
+        ClusterState cluster = ClusterSurvey.of(host, connections);
+        if (!cluster.hasQuorum()) {
+            return Optional.empty(); // no client is served now
+        }
+
+        Set<NoticeableStep> steps = EnumSet.noneOf(NoticeableStep.class);
+        Set<String> restarted = new HashSet<>();
+        boolean reboots = false;
+        for (PlannedAct planned : acts) {
+            planned.act().effects(NoticeableStep.class).forEach(steps::add);
+            if (planned.interrupted().isEmpty() || !planned.act().disrupts()) {
+                continue;
+            }
+            if (cluster.voters().size() > 1
+                    && cluster.leader()
+                            .filter(leader -> leader.host().equals(planned.host()))
+                            .isPresent()) {
+                steps.add(NoticeableStep.TRANSFER_LEADERSHIP); // the guard's remedy
+            }
+            if (!planned.act().effects().contains(NoticeableStep.DEFRAGMENT)) {
+                restarted.add(planned.host());
+                reboots |= planned.act().reboots();
+            }
+        }
+        boolean onlyHashes = restarted.isEmpty() && steps.stream().allMatch(NoticeableStep.HASH::equals);
+        if (onlyHashes && (steps.isEmpty() || HashCost.isNegligible(cluster.answered()))) {
+            return Optional.empty();
+        }
+
+        Optional<String> holdObstacle = settings.holdClients() && steps.contains(NoticeableStep.TRANSFER_LEADERSHIP)
+                ? ClientHold.obstacle(host, connections, cluster)
+                : Optional.empty();
+        ClusterFacts facts = ClusterFacts.read(host, connections, cluster);
+        ClientForecast forecast = new ForecastText(
+                        facts, new PlannedWork(steps, restarted, reboots, holdObstacle), settings)
+                .forecast("etcd cluster "
+                        + MemberStatus.hex(
+                                cluster.answered().getFirst().status().cluster()));
+        return Optional.of(forecast)
+                .filter(found -> found.warning().isPresent() || !found.lines().isEmpty());
+    }
+}
