@@ -1,0 +1,257 @@
+package dev.rappel.e2e.etcd.versions;
+
+import static dev.rappel.e2e.etcd.Operator.exec;
+import static dev.rappel.e2e.etcd.Operator.plan;
+import static dev.rappel.e2e.etcd.Operator.remedy;
+import static dev.rappel.e2e.etcd.Operator.run;
+import static dev.rappel.testkit.ExitCodes.REFUSED;
+import static dev.rappel.testkit.ExitCodes.ROLLED_BACK;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.rappel.e2e.etcd.Command;
+import dev.rappel.e2e.etcd.SharedLab;
+import dev.rappel.e2e.etcd.TestRoll;
+import dev.rappel.e2e.etcd.TestSite;
+import dev.rappel.engine.platform.LocalCommand;
+import dev.rappel.lab.cluster.ClusterSpec;
+import dev.rappel.lab.load.LoadClient;
+import dev.rappel.lab.load.LoadReport;
+import dev.rappel.testkit.LabTest;
+import java.nio.file.Path;
+import java.util.concurrent.FutureTask;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+
+/** What a plan predicts for the clients, what a run does to spare them, and what it reports. */
+@LabTest
+@ExtendWith(SharedLab.class)
+@Tag("versions")
+final class ClientImpactIT {
+    private static final Path DOWN = Command.PLAYBOOKS.resolve(TestRoll.DOWN);
+    private static final String HOLD = "etcd_hold_clients=true";
+
+    /** Below the time for hashing the smallest database that is worth a copy. */
+    private static final String NO_STALL = "etcd_max_stall=1ms";
+
+    private static TestSite site;
+
+    @BeforeAll
+    static void up(TestSite shared) {
+        site = shared;
+    }
+
+    private static void write(TestRoll roll, int megabytes) throws Exception {
+        exec(roll, "etcd1", """
+            head -c 1000000 /dev/urandom >/tmp/value
+            for n in $(seq %d); do etcdctl --command-timeout 1m put "large$n" </tmp/value >/dev/null; done
+            """.formatted(megabytes));
+    }
+
+    private static long metric(TestRoll roll, String host, String name) throws Exception {
+        return Long.parseLong(exec(roll, host, "curl -s http://127.0.0.1:2379/metrics | sed -n 's/^" + name + " //p'"));
+    }
+
+    private static long hashCount(TestRoll roll) throws Exception {
+        return metric(roll, "etcd1", "etcd_mvcc_hash_rev_duration_seconds_count");
+    }
+
+    private static Path task(TestRoll roll, String hosts, String task) throws Exception {
+        return roll.written("task.yml", "- {hosts: %s, become: true, tasks: [{%s}]}\n".formatted(hosts, task));
+    }
+
+    private static String tables(TestRoll roll, String host) throws Exception {
+        return exec(roll, host, "/usr/sbin/nft list tables");
+    }
+
+    /** Runs the script in place of a host's nft. */
+    private static AutoCloseable replaceNft(TestRoll roll, String host, String script) throws Exception {
+        exec(
+                roll,
+                host,
+                "cat >/usr/local/sbin/nft <<'END'\n#!/bin/sh\n" + script + "\nEND\nchmod +x /usr/local/sbin/nft");
+        return () -> exec(roll, host, "rm -f /usr/local/sbin/nft /tmp/held /tmp/answered");
+    }
+
+    @Test
+    void a_busy_cluster_with_a_long_wal_is_downgraded_without_a_failed_write() throws Exception {
+        TestRoll roll = site.cluster(ClusterSpec.of(3, TestSite.OLD).flag("snapshot-count", "3000"));
+        write(roll, 70);
+        roll.lead("etcd2");
+        String output;
+        LoadReport report;
+        try (LoadClient clients = LoadClient.start(roll.load("load/").perSecond(50))) {
+            assertThat(plan(roll, DOWN, "-e", "etcd_shorten_wal=false"))
+                    .contains("above etcd_max_stall (1s)", HOLD)
+                    .doesNotContain("raft snapshots");
+            output = run(roll, 0, DOWN, "-e", HOLD, "-e", NO_STALL);
+            report = clients.stop();
+        }
+        roll.assertAllOn(TestSite.NEW.toString());
+        assertThat(report.verdict()).isEqualTo(LoadReport.Verdict.KEPT);
+        assertThat(output)
+                .contains(
+                        "~ raft snapshots", "raft snapshots written on etcd1, etcd2, etcd3", "slowest answers: etcd1");
+        assertThat(output.split("compared by copies", -1)).hasSize(3);
+        assertThat(hashCount(roll)).isZero();
+        assertThat(output).doesNotContain("clients were not held", "not measured");
+        // On an overloaded machine the kernel may end the hold first, and the run must then say so.
+        assertThat(output).containsPattern("clients held for \\d+ms(?!;).*failed writes: 0,|; warning: the (hold|log)");
+        assertThat(tables(roll, "etcd1")).doesNotContain("rappel");
+    }
+
+    @Test
+    @Tag("slow")
+    void snapshots_that_take_too_long_stop_the_downgrade_only_if_a_limit_is_set() throws Exception {
+        TestRoll roll = site.cluster(ClusterSpec.of(3, TestSite.OLD));
+        write(roll, 70);
+        Path enable = task(roll, "etcd", "etcd.downgrade: {target: '3.6'}, run_once: true");
+        String noTime = "etcd_raft_snapshot_timeout=1ms";
+        String stopped = run(roll, ROLLED_BACK, enable, "-e", "etcd_max_stall=1s", "-e", noTime);
+        assertThat(stopped).contains("the downgrade was not enabled").doesNotContain("stays: etcd1");
+        roll.storageIs("3.7.0");
+
+        assertThat(run(roll, 0, enable, "-e", noTime)).contains("warning: enabling the downgrade may stall");
+        roll.storageIs("3.6.0");
+
+        run(roll, 0, task(roll, "etcd", "etcd.downgrade: {state: cancelled}, run_once: true"));
+        write(roll, 70);
+        String accept = remedy(stopped, "-e (etcd_shorten_wal=false)").group(1);
+        enable = task(roll, "etcd", "etcd.downgrade: {target: '3.6'}, run_once: true");
+        assertThat(run(roll, 0, enable, "-e", "etcd_max_stall=1s", "-e", accept))
+                .doesNotContain("raft snapshots");
+    }
+
+    @Test
+    @Tag("slow")
+    void a_damaged_value_is_not_passed_by_copies_and_only_etcd_blames_its_member() throws Exception {
+        TestRoll roll = site.cluster(ClusterSpec.of(3, TestSite.NEW));
+        exec(roll, "etcd1", "etcdctl put balance value-GOOD");
+        write(roll, 20);
+        exec(roll, "etcd1", "etcdctl del large3; etcdctl compact 10 --physical");
+        exec(roll, "etcd2", "etcdctl defrag --endpoints http://127.0.0.1:2379");
+        Path compare = task(roll, "etcd", "etcd.compare: {}, run_once: true");
+        assertThat(run(roll, 0, compare, "-e", NO_STALL)).contains("identical data", "compared by copies");
+        assertThat(hashCount(roll)).isZero();
+
+        exec(roll, "etcd3", """
+            systemctl stop etcd
+            LC_ALL=C sed -i s/value-GOOD/value-EVIL/g /var/lib/etcd/member/snap/db
+            systemctl start etcd
+            etcdctl get balance --command-timeout 30s | grep -q value-EVIL""");
+        assertThat(run(roll, REFUSED, compare, "-e", NO_STALL)).contains("etcd3: its data differs");
+        assertThat(hashCount(roll)).isPositive();
+    }
+
+    @Test
+    @Tag("slow")
+    void near_the_quota_stored_hashes_serve_only_while_every_member_has_them() throws Exception {
+        TestRoll roll = site.cluster(ClusterSpec.of(3, TestSite.NEW));
+        write(roll, 20);
+        for (String host : roll.hosts()) {
+            exec(roll, host, """
+                etcdctl defrag --endpoints http://127.0.0.1:2379
+                mkdir -p /etc/systemd/system/etcd.service.d
+                printf '[Service]\\nEnvironment=ETCD_QUOTA_BACKEND_BYTES=21500000\\n' >/etc/systemd/system/etcd.service.d/zz-test.conf
+                systemctl daemon-reload
+                systemctl restart etcd""");
+        }
+        exec(roll, "etcd1", "etcdctl compact 10 --physical");
+        Path compare = task(roll, "etcd", "etcd.compare: {}, run_once: true");
+        assertThat(run(roll, 0, compare, "-e", NO_STALL))
+                .contains("too close to its quota", "no difference found", "revisions 11 to 21 were not compared")
+                .doesNotContain("identical data");
+        assertThat(hashCount(roll)).isZero();
+
+        exec(roll, "etcd3", "systemctl restart etcd");
+        assertThat(run(roll, 0, compare, "-e", NO_STALL))
+                .contains("identical data", "the members hashed it themselves");
+        assertThat(hashCount(roll)).isOne();
+    }
+
+    @Test
+    @Tag("slow")
+    void if_one_host_cannot_hold_all_are_released_and_the_leadership_still_moves() throws Exception {
+        TestRoll roll = site.cluster(ClusterSpec.of(3, TestSite.NEW));
+        roll.lead("etcd1");
+        // The guard's own transfer, for a task that knows nothing of etcd.
+        Path restart =
+                task(roll, "etcd", "systemd: {name: etcd, state: restarted}, when: \"inventory_hostname == 'etcd1'\"");
+        try (AutoCloseable _ = replaceNft(
+                roll, "etcd3", "case $1 in create*) echo no sets >&2; exit 1 ;; esac; exec /usr/sbin/nft \"$@\"")) {
+            assertThat(run(roll, 0, restart, "-e", HOLD)).contains("clients were not held: nft failed on etcd3");
+        }
+        assertThat(roll.leader()).isNotEqualTo("etcd1");
+        for (String host : roll.hosts()) {
+            assertThat(tables(roll, host)).doesNotContain("rappel");
+        }
+        assertThat(run(roll, 0, task(roll, roll.leader(), "etcd.availability: {}}, {etcd.leader: {}"), "-e", HOLD))
+                .contains(
+                        "clients cannot be held",
+                        "etcd1 has no host in the play",
+                        "failed writes: at least 0",
+                        "not measured throughout on etcd1");
+    }
+
+    @Test
+    @Tag("slow")
+    void the_kernel_ends_the_hold_of_a_run_that_is_killed() throws Exception {
+        TestRoll roll = site.cluster(ClusterSpec.of(3, TestSite.NEW));
+        roll.lead("etcd1");
+        Path transfer = task(roll, "etcd", "etcd.leader: {}, when: \"inventory_hostname == 'etcd1'\"");
+        // Once the hold has begun, this host's connection is cut, so nobody releases it.
+        String cut = """
+            /usr/sbin/nft "$@" || exit
+            case $1 in create*)
+              curl -s -m 0.15 http://127.0.0.1:2379/version >/dev/null || : >/tmp/held
+              if curl -s -m 2 http://127.0.0.1:2379/version >/dev/null; then : >/tmp/answered; fi
+              exec sleep 30 ;;
+            esac""";
+        try (AutoCloseable _ = replaceNft(roll, "etcd2", cut)) {
+            FutureTask<LocalCommand.Result> run = roll.begin(transfer, "-e", HOLD);
+            roll.until(
+                    run, () -> roll.host("etcd2").exec("test -e /tmp/answered").ok());
+            ProcessHandle.current()
+                    .descendants()
+                    .filter(process -> process.info().commandLine().orElse("").contains(transfer.toString()))
+                    .forEach(ProcessHandle::destroyForcibly);
+            assertThat(run.get().status()).isNotZero();
+            exec(roll, "etcd2", "test -e /tmp/held");
+        }
+        for (String host : roll.hosts()) {
+            assertThat(tables(roll, host)).contains("rappel_hold");
+            exec(roll, host, "etcdctl --endpoints http://127.0.0.1:2379 put after kill");
+        }
+
+        LocalCommand.Result resumed = roll.resume();
+        assertThat(resumed.status()).as(resumed.out() + resumed.err()).isZero();
+        assertThat(roll.leader()).isNotEqualTo("etcd1");
+        assertThat(tables(roll, "etcd2")).doesNotContain("rappel");
+    }
+
+    @Test
+    @Tag("slow")
+    void failed_writes_are_counted_across_restarts_and_a_resume_and_a_stalled_member_shows() throws Exception {
+        TestRoll roll = site.cluster(ClusterSpec.of(3, TestSite.OLD));
+        roll.lead("etcd3");
+        // While it is cut off from its peers, a member can neither commit a write nor answer a read.
+        Path hook = roll.written("fail-a-write.yml", """
+            - shell: |
+                /usr/sbin/nft 'table inet cut { chain c { type filter hook output priority 0; meta skuid etcd oif != lo drop; }; }'
+                /usr/local/bin/etcdctl --endpoints http://127.0.0.1:2379 --command-timeout 1500ms put lost write
+                /usr/sbin/nft delete table inet cut
+                until /usr/local/bin/etcdctl --endpoints http://127.0.0.1:2379 get lost; do sleep 0.2; done
+              when: inventory_hostname == 'etcd1'
+            """);
+        String paused = run(roll, 11, DOWN, "--stop-after", "1", "-e", "etcd_before_member=" + hook);
+        assertThat(paused)
+                .contains("failed writes: 1, by", "(etcd1 1)")
+                .containsPattern("slowest answers: etcd1 \\d[.\\d]* s");
+
+        LocalCommand.Result resumed = roll.resume();
+        assertThat(resumed.status()).as(resumed.out() + resumed.err()).isZero();
+        assertThat(resumed.out()).contains("failed writes: 1, by", "1 of them before this resume");
+        assertThat(run(roll, 0, Command.PLAYBOOKS.resolve(TestRoll.CANCEL))).contains("failed writes: 0, by");
+    }
+}
