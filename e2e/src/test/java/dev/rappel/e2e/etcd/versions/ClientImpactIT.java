@@ -95,9 +95,11 @@ final class ClientImpactIT {
                         "~ raft snapshots", "raft snapshots written on etcd1, etcd2, etcd3", "slowest answers: etcd1");
         assertThat(output.split("compared by copies", -1)).hasSize(3);
         assertThat(hashCount(roll)).isZero();
-        assertThat(output).doesNotContain("clients were not held", "not measured");
+        assertThat(output).doesNotContain("clients were not held");
         // On an overloaded machine the kernel may end the hold first, and the run must then say so.
-        assertThat(output).containsPattern("clients held for \\d+ms(?!;).*failed writes: 0,|; warning: the (hold|log)");
+        assertThat(output)
+                .containsPattern(
+                        "clients held for \\d+ms(?!;).*failed writes: (at least )?0,|; warning: the (hold|log)");
         assertThat(tables(roll, "etcd1")).doesNotContain("rappel");
     }
 
@@ -168,6 +170,13 @@ final class ClientImpactIT {
         assertThat(run(roll, 0, compare, "-e", NO_STALL))
                 .contains("identical data", "the members hashed it themselves");
         assertThat(hashCount(roll)).isOne();
+
+        Path overflow = task(
+                roll,
+                "etcd",
+                "etcd.availability: {}, run_once: true}, {run_once: true, shell: "
+                        + "'for n in 1 2 3; do /usr/local/bin/etcdctl put more </tmp/value || :; done'");
+        assertThat(run(roll, 0, overflow)).containsPattern("failed writes: [1-3], by");
     }
 
     @Test

@@ -12,6 +12,7 @@ import java.util.OptionalLong;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Adds up the proposals that the members have failed, from readings of their own counters. A counter starts at zero
@@ -27,16 +28,22 @@ final class FailedProposals {
     record Reading(long started, long failed, long pending) {
         private static final String STARTED = "process_start_time_seconds";
         private static final String PREFIX = "etcd_server_proposals_";
+        private static final String HANDLED = "grpc_server_handled_total";
+        private static final String REFUSED = HANDLED + "{grpc_code=\"ResourceExhausted\"";
 
         static Optional<Reading> parse(String text) {
-            MetricSamples metrics = MetricSamples.parse(text, STARTED, PREFIX);
+            MetricSamples metrics = MetricSamples.parse(text, STARTED, PREFIX, REFUSED);
+            // A write that meets the quota, or a backlog of entries, is refused without counting as a failed proposal.
+            long refused = Stream.of("Put", "Txn", "DeleteRange", "LeaseGrant")
+                    .mapToLong(method -> metrics.sum(HANDLED, "grpc_method=\"" + method + "\""))
+                    .sum();
             OptionalLong started = metrics.whole(STARTED);
             OptionalLong failed = metrics.whole(PREFIX + "failed_total");
             return started.isEmpty() || failed.isEmpty()
                     ? Optional.empty()
                     : Optional.of(new Reading(
                             started.getAsLong(),
-                            failed.getAsLong(),
+                            failed.getAsLong() + refused,
                             metrics.whole(PREFIX + "pending").orElse(0)));
         }
     }
@@ -140,7 +147,7 @@ final class FailedProposals {
                 .map(entry -> entry.getKey() + " " + AvailabilityText.count(entry.getValue().total))
                 .collect(Collectors.joining(", "));
         return "failed writes: " + (incomplete.isEmpty() ? "" : "at least ") + AvailabilityText.count(total())
-                + ", by the members' counters of failed proposals"
+                + ", by the members' own counters"
                 + (members.isEmpty() ? "" : " (" + members + ")")
                 + (beforeThisRun == 0
                         ? ""

@@ -40,6 +40,8 @@ record GentleHashes(HostAccess host, MemberAccessByHost connections, ClusterStat
     /** The rate of a shorter time says little. */
     private static final Duration MIN_SAMPLE_TIME = Duration.ofSeconds(20);
 
+    private static final Duration SIZE_INTERVAL = Duration.ofSeconds(1);
+
     /**
      * @param agreement the voters, if they agree
      * @param note how they were compared, or why they must hash after all; empty if there is nothing to say
@@ -69,7 +71,9 @@ record GentleHashes(HostAccess host, MemberAccessByHost connections, ClusterStat
             String whyNoCopies = "a member is too close to its quota or a full disk to send a copy";
             if (HashCost.prefersCopies(costs, limit)) {
                 try {
-                    return byCopies(voters);
+                    return byCopies(
+                            voters,
+                            costs.stream().mapToLong(HashCost::maxBytes).min().orElseThrow());
                 } catch (Failure failure) {
                     whyNoCopies = failure.getMessage() + (failure.is(RpcReason.TIMEOUT) ? " (etcd_hash_timeout)" : "");
                     facts = Parallel.all(voters, this::facts); // the members may have compacted meanwhile
@@ -96,11 +100,11 @@ record GentleHashes(HostAccess host, MemberAccessByHost connections, ClusterStat
                 ClusterFacts.tuning(host, connections, voter));
     }
 
-    private Result byCopies(List<MemberReport.Answered> voters) throws Failure, InterruptedException {
+    private Result byCopies(List<MemberReport.Answered> voters, long maxBytes) throws Failure, InterruptedException {
         // One copy at a time is lighter. A compaction between two makes them differ, so the retry starts all at once.
         for (int concurrency : List.of(1, voters.size())) {
             long revision = commonRevision(voters);
-            List<Long> digests = new Parallel(concurrency).map(voters, voter -> digest(voter, revision));
+            List<Long> digests = new Parallel(concurrency).map(voters, voter -> digest(voter, revision, maxBytes));
             if (Set.copyOf(digests).size() == 1) {
                 return new Result(
                         group(voters, revision, Long.hashCode(digests.getFirst())), "compared by copies", false);
@@ -118,17 +122,24 @@ record GentleHashes(HostAccess host, MemberAccessByHost connections, ClusterStat
         }));
     }
 
-    private long digest(MemberReport.Answered voter, long revision) throws Failure, InterruptedException {
+    private long digest(MemberReport.Answered voter, long revision, long maxBytes)
+            throws Failure, InterruptedException {
         long size = voter.status().dbSize();
         host.reportProgress("hashing a copy of the data of " + voter.host() + " (" + QuantityText.size(size) + ")");
         KeyDigest digest = new KeyDigest(revision);
         Countdown countdown = new Countdown(host, settings.timeout());
         AtomicLong received = new AtomicLong();
-        try (EtcdClient rpc = ClusterSurvey.connect(host, connections, cluster, voter)) {
+        AtomicLong present = new AtomicLong(size);
+        try (EtcdClient rpc = ClusterSurvey.connect(host, connections, cluster, voter);
+                Parallel.Pending<Long> _ = Parallel.start(() -> watchSize(rpc, present))) {
             // A snapshot does not say who has sent it, but a load balancer keeps a connection to one member.
             HashRound.requireSameMember(voter, rpc.status().id());
             long _ = rpc.snapshot(
                     bytes -> {
+                        if (present.get() > maxBytes) {
+                            throw new IOException(
+                                    "its database has used up half of the space below its quota meanwhile");
+                        }
                         requireProgress(countdown, received.addAndGet(bytes.remaining()), size);
                         digest.write(bytes);
                     },
@@ -137,6 +148,18 @@ record GentleHashes(HostAccess host, MemberAccessByHost connections, ClusterStat
         } catch (IOException e) {
             throw Failure.of(Failure.Kind.FAILED, "no copy of the data of " + voter.host())
                     .why(String.valueOf(e.getMessage()));
+        }
+    }
+
+    /** Keeps the size of a member's database up to date, until it is interrupted. */
+    private static Long watchSize(EtcdClient rpc, AtomicLong size) throws InterruptedException {
+        while (true) {
+            try {
+                size.set(rpc.status().dbSize());
+            } catch (Failure busy) {
+                // The copy itself fails if the member is gone.
+            }
+            Thread.sleep(SIZE_INTERVAL);
         }
     }
 

@@ -14,8 +14,9 @@ import java.util.List;
  *
  * @param revisions how many key revisions the database holds
  * @param hasSpaceToGrow whether both its quota and its disk leave ample space for that growth
+ * @param maxBytes the size at which copying must stop
  */
-public record HashCost(long bytesInUse, long revisions, boolean hasSpaceToGrow) {
+public record HashCost(long bytesInUse, long revisions, boolean hasSpaceToGrow, long maxBytes) {
     private static final double NANOS_PER_BYTE = 0.6;
     private static final long NANOS_PER_REVISION = 1_500;
 
@@ -39,10 +40,11 @@ public record HashCost(long bytesInUse, long revisions, boolean hasSpaceToGrow) 
         // A restore may have raised the revision by far more than the database can hold.
         long revisions = Math.min(keys + Math.max(0, status.revision() - compacted), status.dbInUse() / 64);
         long quota = metrics.whole("etcd_server_quota_backend_bytes").orElse(DEFAULT_QUOTA_BYTES);
-        // A negative quota disables it. Growth starts only when the free pages are used up, but they may be fragmented.
-        boolean belowQuota = quota < 0 || status.dbSize() + status.dbInUse() / 10 < quota;
+        // A negative quota disables it. The clients' own writes also count, for the minutes that the copies take.
+        long headroom = quota < 0 ? Long.MAX_VALUE : quota - status.dbSize();
+        boolean belowQuota = headroom > status.dbInUse() / 3;
         boolean diskHasSpace = disks.stream().noneMatch(disk -> disk.isNearlyFull(status.dbSize()));
-        return new HashCost(status.dbInUse(), revisions, belowQuota && diskHasSpace);
+        return new HashCost(status.dbInUse(), revisions, belowQuota && diskHasSpace, status.dbSize() + headroom / 2);
     }
 
     /** Returns an upper estimate of the time for which etcd's own hash stalls the member. */

@@ -32,7 +32,7 @@ final class FailedProposalsTest {
     void failures_from_before_the_run_do_not_count() {
         read("a", 100, 70);
         read("a", 101, 73);
-        assertThat(counts.line()).isEqualTo("failed writes: 3, by the members' counters of failed proposals (a 3)");
+        assertThat(counts.line()).isEqualTo("failed writes: 3, by the members' own counters (a 3)");
     }
 
     @Test
@@ -94,5 +94,16 @@ final class FailedProposalsTest {
             assertThat(field("failed_proposals")).as("seed %d", seed).isEqualTo(new Value.Int(failed));
             assertThat(counts.line()).as("seed %d", seed).doesNotContain("at least");
         }
+    }
+
+    @Test
+    void writes_that_the_quota_refuses_count_too() {
+        assertThat(Reading.parse("""
+            process_start_time_seconds 100
+            etcd_server_proposals_failed_total 2
+            grpc_server_handled_total{grpc_code="OK",grpc_method="Put",grpc_service="etcdserverpb.KV"} 500
+            grpc_server_handled_total{grpc_code="ResourceExhausted",grpc_method="Range",grpc_service="etcdserverpb.KV"} 1
+            grpc_server_handled_total{grpc_code="ResourceExhausted",grpc_method="Txn",grpc_service="etcdserverpb.KV"} 30
+            """)).contains(new Reading(100, 32, 0));
     }
 }

@@ -30,7 +30,7 @@ final class ClientEstimateTest {
                         .map(host -> new ClusterFacts.Member(
                                 host,
                                 bytes,
-                                new HashCost(bytes, bytes / 4_000, hasSpace),
+                                new HashCost(bytes, bytes / 4_000, hasSpace, Long.MAX_VALUE),
                                 MemberTuning.of(options),
                                 wal))
                         .toList(),
@@ -114,8 +114,9 @@ final class ClientEstimateTest {
         MetricSamples metrics = MetricSamples.parse("etcd_server_quota_backend_bytes 2e+09\n");
         LongFunction<HashCost> cost = bytes ->
                 HashCost.of(StatusBuilder.member(1).dbSize(bytes).dbInUse(bytes).build(), metrics, List.of());
-        assertThat(cost.apply(1_700_000_000L).hasSpaceToGrow()).isTrue();
-        assertThat(cost.apply(1_900_000_000L).hasSpaceToGrow()).isFalse();
+        assertThat(cost.apply(1_400_000_000L).hasSpaceToGrow()).isTrue();
+        assertThat(cost.apply(1_400_000_000L).maxBytes()).isEqualTo(1_700_000_000L);
+        assertThat(cost.apply(1_600_000_000L).hasSpaceToGrow()).isFalse();
     }
 
     @Test
