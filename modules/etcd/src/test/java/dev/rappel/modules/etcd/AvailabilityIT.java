@@ -118,8 +118,8 @@ final class AvailabilityIT {
             assertThat(number(members, host.name())).isGreaterThan(1_000);
             assertThat(summary).anyMatch(line -> line.startsWith(host.name() + " "));
         }
-        assertThat(summary.get(summary.size() - 2)).startsWith("all");
-        assertThat(summary.getLast()).startsWith("(gap: ");
+        assertThat(summary.get(summary.size() - 4)).startsWith("all");
+        assertThat(summary.getLast()).startsWith("(failed: ");
         assertThat(number(result, "writes")).isPositive();
     }
 
