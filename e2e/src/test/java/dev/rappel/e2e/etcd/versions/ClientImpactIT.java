@@ -135,6 +135,11 @@ final class ClientImpactIT {
         exec(roll, "etcd2", "etcdctl defrag --endpoints http://127.0.0.1:2379");
         Path compare = task(roll, "etcd", "etcd.compare: {}, run_once: true");
         assertThat(run(roll, 0, compare, "-e", NO_STALL)).contains("identical data", "compared by copies");
+        Path verify = roll.written(
+                "verify.yml",
+                "- {hosts: etcd, become: true, tasks: [{etcd.verify: {version: '%s'}, run_once: true}]}"
+                        .formatted(TestSite.NEW));
+        assertThat(plan(roll, verify)).contains("data identical on all members");
         assertThat(hashCount(roll)).isZero();
 
         exec(roll, "etcd3", """
@@ -144,6 +149,7 @@ final class ClientImpactIT {
             etcdctl get balance --command-timeout 30s | grep -q value-EVIL""");
         assertThat(run(roll, REFUSED, compare, "-e", NO_STALL)).contains("etcd3: its data differs");
         assertThat(hashCount(roll)).isPositive();
+        assertThat(run(roll, ROLLED_BACK, verify)).contains("etcd3: its data differs");
     }
 
     @Test
@@ -237,6 +243,31 @@ final class ClientImpactIT {
         assertThat(resumed.status()).as(resumed.out() + resumed.err()).isZero();
         assertThat(roll.leader()).isNotEqualTo("etcd1");
         assertThat(tables(roll, "etcd2")).doesNotContain("rappel");
+    }
+
+    @Test
+    @Tag("slow")
+    void the_kernel_ends_the_hold_of_a_host_whose_connection_is_cut() throws Exception {
+        TestRoll roll = site.cluster(ClusterSpec.of(3, TestSite.NEW));
+        roll.lead("etcd1");
+        Path transfer = task(roll, "etcd", "etcd.leader: {}, when: \"inventory_hostname == 'etcd1'\"");
+        // From the start of the hold, no SSH packet reaches this host for 8 s.
+        String cut = """
+          /usr/sbin/nft "$@" || exit
+          case $1 in create*)
+            /usr/sbin/nft 'table inet cut { chain c { type filter hook input priority 0; tcp dport 22 drop; }; }'
+            curl -s -m 0.15 http://127.0.0.1:2379/version >/dev/null || : >/tmp/held
+            if curl -s -m 1.8 http://127.0.0.1:2379/version >/dev/null; then : >/tmp/answered; fi
+            systemd-run -q --on-active=8 --timer-property=AccuracySec=1ms /usr/sbin/nft delete table inet cut ;;
+          esac""";
+
+        try (AutoCloseable _ = replaceNft(roll, "etcd2", cut)) {
+            assertThat(run(roll, 0, transfer, "-e", HOLD)).contains("leadership etcd1 →", "; warning: ");
+            exec(roll, "etcd2", "test -e /tmp/held && test -e /tmp/answered");
+        }
+
+        assertThat(roll.leader()).isNotEqualTo("etcd1");
+        exec(roll, "etcd2", "etcdctl --endpoints http://127.0.0.1:2379 put after cut");
     }
 
     @Test

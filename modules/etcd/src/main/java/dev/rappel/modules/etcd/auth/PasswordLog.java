@@ -4,15 +4,16 @@ import dev.rappel.engine.module.Act;
 import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.module.Parallel;
 import dev.rappel.engine.text.Failure;
+import dev.rappel.modules.Countdown;
 import dev.rappel.modules.SafetyQuery;
 import dev.rappel.modules.ScriptFactory;
 import dev.rappel.modules.etcd.cluster.ClusterProblem;
 import dev.rappel.modules.etcd.cluster.ClusterQuery;
 import dev.rappel.modules.etcd.cluster.ClusterState;
+import dev.rappel.modules.etcd.cluster.EmptyEntries;
 import dev.rappel.modules.etcd.cluster.MemberAccessByHost;
 import dev.rappel.modules.etcd.cluster.MemberConnector;
 import dev.rappel.modules.etcd.cluster.Poller;
-import dev.rappel.modules.etcd.rpc.EtcdClient;
 import dev.rappel.modules.etcd.version.EtcdVersions;
 import dev.rappel.modules.etcd.version.MinorVersion;
 import java.time.Duration;
@@ -26,9 +27,6 @@ import java.util.List;
  * entries that change nothing gets there without a restart or an edit, and can be interrupted at any point.
  */
 public record PasswordLog(HostAccess host, MemberAccessByHost connections) {
-
-    /** Far below the 5,000 unapplied entries at which etcd rejects requests. */
-    private static final int IN_FLIGHT = 256;
 
     private static final int ENTRIES_PER_POLL = 5_000;
 
@@ -87,6 +85,7 @@ public record PasswordLog(HostAccess host, MemberAccessByHost connections) {
 
     /** Makes every member write a raft snapshot. */
     public void truncate(Duration timeout) throws Failure, InterruptedException {
+        Countdown countdown = new Countdown(host, timeout);
         Poller.until(
                 host,
                 timeout,
@@ -97,7 +96,7 @@ public record PasswordLog(HostAccess host, MemberAccessByHost connections) {
                     ClusterState cluster = ClusterQuery.at(host, connections);
                     List<String> unsafe = unsafeHosts(cluster);
                     if (!unsafe.isEmpty()) {
-                        append(cluster);
+                        append(cluster, countdown);
                     }
                     return unsafe.stream()
                             .map(name -> new ClusterProblem(
@@ -112,11 +111,18 @@ public record PasswordLog(HostAccess host, MemberAccessByHost connections) {
                 });
     }
 
-    private void append(ClusterState cluster) throws Failure, InterruptedException {
-        try (EtcdClient rpc = MemberConnector.open(cluster.voterHost(host), connections)) {
-            for (int sent = 0; sent < ENTRIES_PER_POLL; sent += IN_FLIGHT) {
-                rpc.appendEmptyEntries(IN_FLIGHT);
+    private void append(ClusterState cluster, Countdown countdown) throws Failure, InterruptedException {
+        long committed = cluster.answered().stream()
+                .mapToLong(member -> member.status().raftIndex())
+                .max()
+                .orElseThrow();
+        try {
+            long _ = new EmptyEntries(host, connections, cluster).appendUntil(committed + ENTRIES_PER_POLL, countdown);
+        } catch (Failure failure) {
+            if (!failure.is(EmptyEntries.Reason.TOO_SLOW)) {
+                throw failure;
             }
+            // These entries count towards the next run's snapshot too. The poller reports how far the log has got.
         }
     }
 }

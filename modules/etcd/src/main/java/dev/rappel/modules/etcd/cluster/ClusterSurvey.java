@@ -111,10 +111,9 @@ public final class ClusterSurvey {
     public static EtcdClient connect(
             HostAccess host, MemberAccessByHost connections, ClusterState state, MemberReport.Answered member)
             throws Failure, InterruptedException {
-        for (HostAccess own : host.partitionHosts()) {
-            if (own.name().equals(member.host())) {
-                return MemberConnector.open(own, connections);
-            }
+        Optional<HostAccess> own = ClusterState.hostOf(member, host);
+        if (own.isPresent()) {
+            return MemberConnector.open(own.get(), connections);
         }
         HostAccess via = state.voterHost(host);
         return MemberConnector.remote(via, connections.of(via), clientUrl(state, member));

@@ -53,7 +53,7 @@ record GentleHashes(HostAccess host, MemberAccessByHost connections, ClusterStat
         }
     }
 
-    private record Facts(MetricSamples metrics, HashCost cost, MemberTuning tuning) {}
+    private record Facts(MemberReport.Answered voter, MetricSamples metrics, HashCost cost, MemberTuning tuning) {}
 
     /** @param mayBePartial whether a comparison up to the last compaction will do if there is no space for copies */
     Result compare(List<MemberReport.Answered> voters, boolean mayBePartial) throws InterruptedException {
@@ -71,9 +71,7 @@ record GentleHashes(HostAccess host, MemberAccessByHost connections, ClusterStat
             String whyNoCopies = "a member is too close to its quota or a full disk to send a copy";
             if (HashCost.prefersCopies(costs, limit)) {
                 try {
-                    return byCopies(
-                            voters,
-                            costs.stream().mapToLong(HashCost::maxBytes).min().orElseThrow());
+                    return byCopies(facts);
                 } catch (Failure failure) {
                     whyNoCopies = failure.getMessage() + (failure.is(RpcReason.TIMEOUT) ? " (etcd_hash_timeout)" : "");
                     facts = Parallel.all(voters, this::facts); // the members may have compacted meanwhile
@@ -95,16 +93,21 @@ record GentleHashes(HostAccess host, MemberAccessByHost connections, ClusterStat
     private Facts facts(MemberReport.Answered voter) throws Failure, InterruptedException {
         MetricSamples metrics = ClusterFacts.metrics(host, connections, cluster, voter);
         return new Facts(
+                voter,
                 metrics,
                 ClusterFacts.hashCost(host, connections, voter, metrics),
                 ClusterFacts.tuning(host, connections, voter));
     }
 
-    private Result byCopies(List<MemberReport.Answered> voters, long maxBytes) throws Failure, InterruptedException {
+    private Result byCopies(List<Facts> facts) throws Failure, InterruptedException {
+        List<MemberReport.Answered> voters = facts.stream().map(Facts::voter).toList();
         // One copy at a time is lighter. A compaction between two makes them differ, so the retry starts all at once.
         for (int concurrency : List.of(1, voters.size())) {
             long revision = commonRevision(voters);
-            List<Long> digests = new Parallel(concurrency).map(voters, voter -> digest(voter, revision, maxBytes));
+            List<Long> digests = new Parallel(concurrency)
+                    .map(
+                            facts,
+                            each -> digest(each.voter(), revision, each.cost().maxBytes()));
             if (Set.copyOf(digests).size() == 1) {
                 return new Result(
                         group(voters, revision, Long.hashCode(digests.getFirst())), "compared by copies", false);

@@ -42,10 +42,9 @@ record HashRound(HostAccess host, MemberAccessByHost connections, ClusterState c
     /** Reads the voters' databases into the page cache. Doing so during {@link #run} would give compactions more time to interfere. */
     void prefetch(List<MemberReport.Answered> voters) throws InterruptedException {
         for (MemberReport.Answered voter : voters) {
-            for (HostAccess own : host.partitionHosts()) {
-                if (own.name().equals(voter.host())) {
-                    DatabasePrefetch.run(own, connections, voter.status().dbSize(), timeout);
-                }
+            Optional<HostAccess> own = ClusterState.hostOf(voter, host);
+            if (own.isPresent()) {
+                DatabasePrefetch.run(own.get(), connections, voter.status().dbSize(), timeout);
             }
         }
     }

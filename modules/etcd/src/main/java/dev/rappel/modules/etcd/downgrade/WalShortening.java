@@ -10,6 +10,7 @@ import dev.rappel.modules.Countdown;
 import dev.rappel.modules.etcd.cluster.ClusterProblem;
 import dev.rappel.modules.etcd.cluster.ClusterQuery;
 import dev.rappel.modules.etcd.cluster.ClusterState;
+import dev.rappel.modules.etcd.cluster.EmptyEntries;
 import dev.rappel.modules.etcd.cluster.MemberAccessByHost;
 import dev.rappel.modules.etcd.cluster.Poller;
 import dev.rappel.modules.etcd.impact.ForecastText;
@@ -60,7 +61,7 @@ record WalShortening(HostAccess host, MemberAccessByHost connections, ImpactSett
         }
     }
 
-    /** Returns the act if it is needed now. A WAL that cannot be read fails the downgrade itself, with its own message. */
+    /** Returns the act unless the WAL is known to be short enough. */
     Optional<Act> plan(ClusterState cluster) throws InterruptedException {
         if (!settings.shortenWal()) {
             return Optional.empty();
@@ -69,7 +70,7 @@ record WalShortening(HostAccess host, MemberAccessByHost connections, ImpactSett
         try {
             need = measure(cluster);
         } catch (Failure unreadable) {
-            return Optional.empty();
+            return Optional.of(act("if the WAL is long; it could not be measured: " + unreadable.getMessage()));
         }
         if (!need.exists()) {
             return Optional.empty();
@@ -80,8 +81,11 @@ record WalShortening(HostAccess host, MemberAccessByHost connections, ImpactSett
         String description = need.entries() == 0
                 ? "needed, but probably too many log entries away; " + risk
                 : String.format(Locale.ROOT, "forced by up to %,d empty log entries, or %s", need.entries(), risk);
-        return Optional.of(
-                Act.quiet(Act.Kind.CHANGE, "raft snapshots", description).withEffects(List.of(Approval.PRECAUTION)));
+        return Optional.of(act(description));
+    }
+
+    private static Act act(String description) {
+        return Act.quiet(Act.Kind.CHANGE, "raft snapshots", description).withEffects(List.of(Approval.PRECAUTION));
     }
 
     private Need measure(ClusterState cluster) throws Failure, InterruptedException {

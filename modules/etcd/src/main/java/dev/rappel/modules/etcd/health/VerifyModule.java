@@ -23,6 +23,7 @@ import dev.rappel.modules.etcd.consistency.DataComparator;
 import dev.rappel.modules.etcd.consistency.DataComparison;
 import dev.rappel.modules.etcd.consistency.HashSettings;
 import dev.rappel.modules.etcd.host.peer.PeerConnections;
+import dev.rappel.modules.etcd.impact.HashCost;
 import dev.rappel.modules.etcd.impact.NoticeableStep;
 import dev.rappel.modules.etcd.rpc.EtcdClient;
 import java.time.Duration;
@@ -65,15 +66,27 @@ public final class VerifyModule implements ReadOnlyModule<VerifyArguments, Verif
         Optional<Value> keys = call.done().map(d -> d.fields().get(KEYS));
         return keys.isPresent() && keys.get() instanceof Value.Int(long number, var _)
                 ? new ObservationMethod.Known<>(new State(List.of(), number))
-                : new ObservationMethod.Direct<>(host -> inspect(host, call));
+                : new ObservationMethod.Direct<>(host -> observe(host, call));
     }
 
-    private static State inspect(HostAccess host, ModuleCall<VerifyArguments> call)
+    private static State observe(HostAccess host, ModuleCall<VerifyArguments> call)
+            throws Failure, InterruptedException {
+        ClusterQuery.anew(host);
+        ClusterState cluster = ClusterQuery.at(host, MemberAccessByHost.of(call, VerifyArguments::access));
+        if (HashCost.isNegligible(cluster.answered())) {
+            return inspect(host, call, cluster);
+        }
+        // A plan observes too, and must neither stall the members nor copy their data.
+        return new State(
+                List.of(new ClusterProblem("the cluster", "its data has not been compared yet", "")),
+                0,
+                MemberVersionCheck.hostsNotRunning(cluster, call.args().version()));
+    }
+
+    private static State inspect(HostAccess host, ModuleCall<VerifyArguments> call, ClusterState cluster)
             throws Failure, InterruptedException {
         VerifyArguments args = call.args();
         MemberAccessByHost connections = MemberAccessByHost.of(call, VerifyArguments::access);
-        ClusterQuery.anew(host);
-        ClusterState cluster = ClusterQuery.at(host, connections);
         List<ClusterProblem> findings = new ArrayList<>(ClusterHealthCheck.findings(cluster));
         findings.addAll(MemberVersionCheck.findings(cluster, args.version()));
         args.members().ifPresent(before -> findings.addAll(MemberVersionCheck.others(cluster, before)));
@@ -147,7 +160,9 @@ public final class VerifyModule implements ReadOnlyModule<VerifyArguments, Verif
                 "a healthy cluster on " + args.version(),
                 "the cluster is not at " + args.version(),
                 () -> {
-                    State now = inspect(host, call);
+                    ClusterQuery.anew(host);
+                    State now = inspect(
+                            host, call, ClusterQuery.at(host, MemberAccessByHost.of(call, VerifyArguments::access)));
                     keys.set(now.keys());
                     return now.findings();
                 });

@@ -60,7 +60,11 @@ public final class ClientHold {
      *
      * @param note what has become of the clients
      */
-    record Outcome<T>(T result, String note) {}
+    record Outcome<T>(T result, String note) {
+        String noteSuffix() {
+            return note.isEmpty() ? "" : "; " + note;
+        }
+    }
 
     private record Voter(HostAccess host, HoldTable table) {}
 

@@ -87,20 +87,13 @@ public record LeadershipTransfer(
                 long id = successor.status().id();
                 Parallel.Piece<Boolean> transfer =
                         () -> tryTransfer(host, rpc, id, leader.get().status().raftTerm());
-                ClientHold.Outcome<Boolean> outcome;
-                if (!settings.holdClients()) {
-                    outcome = new ClientHold.Outcome<>(transfer.run(), "");
-                } else if (attempt == 1) {
-                    var _ = rpc.status(); // opens the connection
-                    outcome = new ClientHold(host, connections, state).around(id, transfer);
-                } else {
-                    // A second hold could catch the packets that the clients are still repeating.
-                    outcome = new ClientHold.Outcome<>(
-                            transfer.run(), "warning: clients were not held for attempt " + attempt);
-                }
+                // A second hold could catch the packets that the clients are still repeating.
+                ClientHold.Outcome<Boolean> outcome = attempt > 1 && settings.holdClients()
+                        ? new ClientHold.Outcome<>(
+                                transfer.run(), "warning: clients were not held for attempt " + attempt)
+                        : holdIfWanted(host, state, rpc, id, transfer);
                 if (outcome.result()) {
-                    host.reportOutcome("leadership " + host.name() + " → " + successor.host()
-                            + (outcome.note().isEmpty() ? "" : "; " + outcome.note()));
+                    host.reportOutcome("leadership " + host.name() + " → " + successor.host() + outcome.noteSuffix());
                     return Optional.of(successor.host());
                 }
             } catch (Failure refused) {
@@ -114,23 +107,31 @@ public record LeadershipTransfer(
                 .help(STATUS_HELP);
     }
 
-    /** Requests a transfer between two members that the caller has chosen, and does not wait for its end. */
-    public void request(HostAccess host, ClusterState cluster, MemberReport.Answered leader, long successor)
+    /**
+     * Requests a transfer between two members that the caller has chosen, and does not wait for its end.
+     *
+     * @return what has become of the clients, as the continuation of a message; may be empty
+     */
+    public String request(HostAccess host, ClusterState cluster, MemberReport.Answered leader, long successor)
             throws Failure, InterruptedException {
         try (EtcdClient rpc = ClusterSurvey.connect(host, connections, cluster, leader)) {
             Parallel.Piece<Boolean> transfer = () -> {
                 rpc.moveLeader(successor);
                 return true;
             };
-            if (settings.holdClients()) {
-                var _ = rpc.status(); // opens the connection
-                host.reportProgress(new ClientHold(host, connections, cluster)
-                        .around(successor, transfer)
-                        .note());
-            } else {
-                var _ = transfer.run();
-            }
+            return holdIfWanted(host, cluster, rpc, successor, transfer).noteSuffix();
         }
+    }
+
+    /** @param leader the connection that the transfer uses */
+    private ClientHold.Outcome<Boolean> holdIfWanted(
+            HostAccess host, ClusterState cluster, EtcdClient leader, long successor, Parallel.Piece<Boolean> transfer)
+            throws Failure, InterruptedException {
+        if (!settings.holdClients()) {
+            return new ClientHold.Outcome<>(transfer.run(), "");
+        }
+        var _ = leader.status(); // opens the connection, so that it passes the hold
+        return new ClientHold(host, connections, cluster).around(successor, transfer);
     }
 
     /** Returns the other voters' hosts whose disk is known to be nearly full. */

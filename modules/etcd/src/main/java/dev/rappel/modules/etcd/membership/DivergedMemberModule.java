@@ -138,11 +138,12 @@ public final class DivergedMemberModule implements ResultlessModule<RemovalArgum
             return new ResultBuilder().put(SUCCESSOR, successor.status().id()).fields();
         }
         long member = PlannedMemberRemoval.of(act).member();
+        String aboutClients = "";
         if (call.done().orElseThrow().fields().get(SUCCESSOR) instanceof Value.Int(long successor, var _)) {
-            transferLeadership(host, connections, ImpactSettings.of(call), member, successor);
+            aboutClients = transferLeadership(host, connections, ImpactSettings.of(call), member, successor);
         }
         new MembershipChange(host, connections).remove(member);
-        host.reportOutcome(act.subject() + " removed");
+        host.reportOutcome(act.subject() + " removed" + aboutClients);
         // Until it exits, later tasks would take its host for one that has a member.
         Poller.until(
                 host,
@@ -158,16 +159,17 @@ public final class DivergedMemberModule implements ResultlessModule<RemovalArgum
     }
 
     /** {@link LeadershipTransfer#from} would avoid the members that the alarm names, which may be the intact ones. */
-    private static void transferLeadership(
+    private static String transferLeadership(
             HostAccess host, MemberAccessByHost connections, ImpactSettings settings, long from, long to)
             throws Failure, InterruptedException {
         ClusterState cluster = ClusterQuery.at(host, connections);
         Optional<MemberReport.Answered> leader =
                 cluster.leader().filter(member -> member.status().id() == from);
-        if (leader.isPresent()) {
-            host.reportProgress("transferring leadership to " + cluster.name(to));
-            new LeadershipTransfer(connections, Optional.empty(), settings).request(host, cluster, leader.get(), to);
+        if (leader.isEmpty()) {
+            return "";
         }
+        host.reportProgress("transferring leadership to " + cluster.name(to));
+        return new LeadershipTransfer(connections, Optional.empty(), settings).request(host, cluster, leader.get(), to);
     }
 
     @Override

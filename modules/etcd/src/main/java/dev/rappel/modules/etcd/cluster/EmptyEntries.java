@@ -1,14 +1,9 @@
-package dev.rappel.modules.etcd.downgrade;
+package dev.rappel.modules.etcd.cluster;
 
 import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.module.Parallel;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.modules.Countdown;
-import dev.rappel.modules.etcd.cluster.ClusterState;
-import dev.rappel.modules.etcd.cluster.ClusterSurvey;
-import dev.rappel.modules.etcd.cluster.MemberAccessByHost;
-import dev.rappel.modules.etcd.cluster.MemberConnector;
-import dev.rappel.modules.etcd.cluster.MemberReport;
 import dev.rappel.modules.etcd.rpc.EtcdClient;
 import dev.rappel.modules.etcd.rpc.MemberStatus;
 import java.time.Duration;
@@ -22,7 +17,11 @@ import java.util.Locale;
  * <p>A quorum commits faster than its slowest member applies. That member's clients would wait for it, and 5,000 entries
  * behind it would get the whole database. So a batch waits for every member that is more than one batch behind.
  */
-record EmptyEntries(HostAccess host, MemberAccessByHost connections, ClusterState cluster) {
+public record EmptyEntries(HostAccess host, MemberAccessByHost connections, ClusterState cluster) {
+    public enum Reason implements Failure.Reason {
+        TOO_SLOW
+    }
+
     /** A member applies this many within a heartbeat or so, and a client's request waits for at most one batch. */
     private static final int BATCH = 256;
 
@@ -38,7 +37,7 @@ record EmptyEntries(HostAccess host, MemberAccessByHost connections, ClusterStat
      * @return how many entries it has appended
      * @throws Failure as soon as that cannot be done in time, because entries that lead to no snapshot only lengthen the WAL
      */
-    long appendUntil(long target, Countdown countdown) throws Failure, InterruptedException {
+    public long appendUntil(long target, Countdown countdown) throws Failure, InterruptedException {
         List<EtcdClient> members = new ArrayList<>();
         try (EtcdClient writer = MemberConnector.open(cluster.voterHost(host), connections)) {
             for (MemberReport.Answered member : cluster.answered()) {
@@ -91,6 +90,7 @@ record EmptyEntries(HostAccess host, MemberAccessByHost connections, ClusterStat
 
     private static Failure noSnapshot(String why) {
         return Failure.of(Failure.Kind.FAILED, "the members have not written a raft snapshot")
-                .why(why);
+                .why(why)
+                .reason(Reason.TOO_SLOW);
     }
 }
