@@ -10,5 +10,6 @@ use=$3
 shift 3
 case $use in run) access=-x ;; *) access=-w ;; esac
 for file; do
-  if [ -e "$file" ] && is_denied "$access" "$file"; then printf '%s\n' "$use $file"; fi
+  # A busy member may rename its spare WAL file meanwhile, and a file that is gone looks denied.
+  if [ -e "$file" ] && is_denied "$access" "$file" && [ -e "$file" ]; then printf '%s\n' "$use $file"; fi
 done
