@@ -90,6 +90,7 @@
         token: "{{restore.token}}"
         bump_revision: "{{restore.bump_revision}}"
         while_serving: "{{etcd_restore_while_serving}}"
+        no_block: "{{restore.shared_machine}}"
       register: restored
 
 - name: Kubernetes
@@ -113,7 +114,14 @@
 - name: After
   hosts: etcd
   become: true
+  defaults:
+    etcd_start_deadline: 10m
   tasks:
+    - name: Wait for the members that share a machine
+      etcd.serving:
+        timeout: "{{etcd_start_deadline}}"
+      when: restore.shared_machine
+
     # The credentials of the snapshot's time may be unknown.
     - name: Wait until the member serves
       etcd.serving:

@@ -278,6 +278,11 @@ final class PlanAndRun {
             output.text(UnknownHostsText.lines(style, made.warnings()));
             output.text(List.of(text.end(plan, Optional.empty())));
         } else if (plan.isReadOnly() || brief) {
+            if (!output.json()) {
+                PlanText.inferred(plan)
+                        .forEach(line -> output.err()
+                                .println(OutputCapabilities.err(secrets()).line(line)));
+            }
             output.warnings(Stream.concat(
                             plan.plays().stream().flatMap(play -> play.warnings().stream()),
                             plan.clientImpact().forecasts().stream().flatMap(forecast -> forecast.warning().stream()))

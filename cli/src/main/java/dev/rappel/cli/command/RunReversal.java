@@ -182,7 +182,7 @@ final class RunReversal {
                 resumes ? begun.leftOut() : remaining.replacesLimit() ? List.of() : RemainingHosts.of(chain);
         List<String> leftOut = new ArrayList<>(
                 Stream.concat(changed.stream(), others.stream()).distinct().toList());
-        PlanCreation.Continuation undo = (secrets, hosts) -> {
+        PlanCreation.Continuation undo = PlanCreation.Continuation.of(recorded.plan(), (secrets, hosts) -> {
             List<String> selected =
                     changed.stream().filter(Set.copyOf(hosts)::contains).toList();
             if (selected.isEmpty()) {
@@ -192,7 +192,7 @@ final class RunReversal {
             return recorded.ledger(secrets)
                     .leavingOut(leftOut)
                     .undoing(selected, new UndoOptions(choices.skip(), choices.overwrite(), later, runsAlways.get()));
-        };
+        });
         PlanAndRun.Planning step = planning -> {
             LoadedPlaybooks loaded = planning.load(saved.playbooks(), options);
             if (remaining.isNoneLeft(changed, loaded, latest)) {

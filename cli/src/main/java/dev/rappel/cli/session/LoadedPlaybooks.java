@@ -18,9 +18,12 @@ import dev.rappel.engine.text.DiagnosticCollector;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.text.SourceText;
 import dev.rappel.engine.value.NamedSecrets;
+import dev.rappel.engine.value.Value;
 import java.nio.file.Path;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.Set;
@@ -41,7 +44,14 @@ public record LoadedPlaybooks(
         SequencedMap<Path, DocumentKind> kinds,
         List<Playbook> playbooks,
         DiagnosticCollector problems,
-        Set<Path> sources) {
+        Set<Path> sources,
+        Rereader rereader) {
+    /** Reads the same playbooks in another context. */
+    @FunctionalInterface
+    public interface Rereader {
+        LoadedPlaybooks read(PlaybookContext context) throws Failure, InterruptedException;
+    }
+
     public LoadedPlaybooks {
         sources = Set.copyOf(sources);
         kinds = Collections.unmodifiableSequencedMap(kinds);
@@ -69,6 +79,23 @@ public record LoadedPlaybooks(
     public static LoadedPlaybooks of(SourceText playbook, PlaybookOptions options)
             throws Failure, InterruptedException {
         return new PlaybookLoader(List.of(), Optional.of(playbook), options, false, 0).loadForConnecting();
+    }
+
+    /** Returns the playbooks as if the inventory set these variables, by host. A task's defaults are bound when it is read. */
+    LoadedPlaybooks withHostVariables(Map<String, Map<String, String>> values) throws Failure, InterruptedException {
+        if (values.isEmpty() || request.inventory().isEmpty() || problems.hasErrors()) {
+            return this;
+        }
+        Map<String, List<InventoryVariable>> variables = new HashMap<>();
+        values.forEach((host, own) -> variables.put(
+                host,
+                own.entrySet().stream()
+                        .map(entry -> new InventoryVariable(
+                                entry.getKey(),
+                                new Value.Text(entry.getValue()),
+                                new SourceText("found on " + host, entry.getKey()).all()))
+                        .toList()));
+        return rereader.read(request.with(request.inventory().get().withHostVars(variables)));
     }
 
     boolean hasHosts() {

@@ -9,12 +9,14 @@ import dev.rappel.engine.inventory.Inventory;
 import dev.rappel.engine.journal.RecordedRun;
 import dev.rappel.engine.ledger.Ledger;
 import dev.rappel.engine.ledger.UndoOptions;
+import dev.rappel.engine.module.InferredVariables;
 import dev.rappel.engine.module.ReportsUnreachableHosts;
 import dev.rappel.engine.module.Silences;
 import dev.rappel.engine.plan.Plan;
 import dev.rappel.engine.plan.PlanRequest;
 import dev.rappel.engine.plan.check.MissingLocalFileCheck;
 import dev.rappel.engine.plan.observe.ProcessScan;
+import dev.rappel.engine.plan.observe.VariableInference;
 import dev.rappel.engine.plan.planner.ObservedResult;
 import dev.rappel.engine.plan.resolve.CallResolver;
 import dev.rappel.engine.plan.resolve.LearnedValues;
@@ -31,6 +33,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.Set;
@@ -66,6 +69,26 @@ public final class PlanCreation implements AutoCloseable {
             return RunMachines.NONE;
         }
 
+        /** Returns the variables that were inferred for the earlier run, by host. They are not inferred again. */
+        default Map<String, Map<String, String>> inferred() {
+            return Map.of();
+        }
+
+        /** Returns a continuation with the {@link #inferred} variables of a plan. */
+        static Continuation of(Plan plan, Continuation ledger) {
+            return new Continuation() {
+                @Override
+                public Ledger ledger(KnownSecrets secrets, List<String> hosts) throws Failure {
+                    return ledger.ledger(secrets, hosts);
+                }
+
+                @Override
+                public Map<String, Map<String, String>> inferred() {
+                    return plan.binding().inferred();
+                }
+            };
+        }
+
         /**
          * Continues the playbook after this run, even if that was an {@code undo}.
          *
@@ -76,6 +99,11 @@ public final class PlanCreation implements AutoCloseable {
                 @Override
                 public RunMachines machines() {
                     return RunMachines.of(run);
+                }
+
+                @Override
+                public Map<String, Map<String, String>> inferred() {
+                    return run.plan().binding().inferred();
                 }
 
                 @Override
@@ -307,7 +335,10 @@ public final class PlanCreation implements AutoCloseable {
 
     private Result plan(LoadedPlaybooks loaded, PlanRequest request, boolean allowPartial)
             throws Failure, InterruptedException {
-        Optional<PlaybookSession> valid = open(loaded, request);
+        Map<String, Map<String, String>> inferred =
+                continuation.map(Continuation::inferred).orElse(Map.of());
+
+        Optional<PlaybookSession> valid = open(loaded.withHostVariables(inferred), request);
         if (valid.isEmpty()) {
             return new Result.Failed(new LinkedHashMap<>());
         }
@@ -341,10 +372,21 @@ public final class PlanCreation implements AutoCloseable {
             new SessionConnector(opened).tryLock(RunExecution.lockHolder(StateDirectory.name(locksFirst.get(), id)));
         }
         long start = System.nanoTime();
+        // A host that does not answer may be the one that contradicts the others.
+        if (continuation.isEmpty() && scope.isEmpty() && unreachable.isEmpty()) {
+            InferredVariables found;
+            try (WaitLine _ = waiting(() -> "observing " + hosts + awaited(silences))) {
+                found = new VariableInference(opened.inventory(), opened.calls(), opened.connections())
+                        .of(opened.plays());
+            }
+            output.warnings(found.warnings());
+            inferred = found.byHost();
+            opened = inferred.isEmpty() ? opened : withVariables(opened, inferred, request);
+        }
         AtomicReference<String> task = new AtomicReference<>("");
         SessionPlanner.Planned planned;
         try (WaitLine _ = waiting(() -> "observing " + hosts + awaited(silences) + task.get())) {
-            planned = new SessionPlanner(opened, known)
+            planned = new SessionPlanner(opened, known, inferred)
                     .plan(id, request, List.copyOf(unreachable.keySet()), title -> task.set(": " + title));
         }
         return new Result.Created(
@@ -355,6 +397,29 @@ public final class PlanCreation implements AutoCloseable {
                 opened,
                 Duration.ofNanos(System.nanoTime() - start),
                 List.copyOf(unreachable.keySet()));
+    }
+
+    /** Returns a session on the same connections whose hosts have further variables. */
+    private PlaybookSession withVariables(
+            PlaybookSession session, Map<String, Map<String, String>> variables, PlanRequest request)
+            throws Failure, InterruptedException {
+        LoadedPlaybooks loaded = session.loaded().withHostVariables(variables);
+        Inventory inventory = loaded.requireInventory();
+        OfflineChecks checked =
+                OfflineChecks.run(loaded, inventory, become || request.become(), session.secrets(), scope);
+        if (loaded.problems().hasErrors()) {
+            output.problems(loaded.problems());
+            throw Failure.of(Failure.Kind.INVALID, "the playbooks cannot be read with the variables found on the hosts")
+                    .help("set these in the inventory: " + variables);
+        }
+        return new PlaybookSession(
+                loaded,
+                inventory,
+                session.hosts(),
+                checked.calls(),
+                session.connections(),
+                session.secrets(),
+                session.forks());
     }
 
     private static String awaited(Silences silences) {

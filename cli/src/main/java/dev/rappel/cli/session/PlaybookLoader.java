@@ -129,6 +129,26 @@ final class PlaybookLoader {
                         .toList(),
                 options.selection(),
                 ansible);
+        LoadedPlaybooks loaded = readPlaybooks(request, kinds, problems);
+        if (sources.isEmpty()) {
+            warnIfInventoryMissing(problems);
+        }
+        return loaded;
+    }
+
+    /** The inventory is not read again, since a script or a pipe may answer only once. */
+    private LoadedPlaybooks reread(PlaybookContext request, SequencedMap<Path, DocumentKind> kinds)
+            throws Failure, InterruptedException {
+        return options.hosts()
+                .access()
+                .inputs()
+                .vault()
+                .whileUnlocked(() -> readPlaybooks(request, kinds, new DiagnosticCollector()));
+    }
+
+    private LoadedPlaybooks readPlaybooks(
+            PlaybookContext request, SequencedMap<Path, DocumentKind> kinds, DiagnosticCollector problems) {
+        Optional<Inventory> inventory = request.inventory();
         List<Playbook> playbooks = new ArrayList<>();
         PlaybookReader reader =
                 new PlaybookReader(request, () -> options.ansibleRemedy(files, ansible.become()), problems);
@@ -147,10 +167,8 @@ final class PlaybookLoader {
             inventory.ifPresent(reader::checkGuards);
         }
         MissingPlaybookInputs.rewrite(problems, ShippedFiles.installed(), request.extra());
-        if (sources.isEmpty()) {
-            warnIfInventoryMissing(problems);
-        }
-        return new LoadedPlaybooks(request, options.ansible().config(), kinds, playbooks, problems, parsed);
+        return new LoadedPlaybooks(
+                request, options.ansible().config(), kinds, playbooks, problems, parsed, other -> reread(other, kinds));
     }
 
     /** Reads a role as the only role of a play on all hosts. The roles next to it can be its dependencies. */

@@ -15,10 +15,11 @@ import dev.rappel.engine.plan.resolve.LearnedValues;
 import dev.rappel.engine.text.Failure;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Consumer;
 
 /** Creates the plan of a session, with the file hashes and host identities that show later whether it is stale. */
-record SessionPlanner(PlaybookSession session, RunMachines ofEarlierRuns) {
+record SessionPlanner(PlaybookSession session, RunMachines ofEarlierRuns, Map<String, Map<String, String>> inferred) {
     /** A plan and the values learned on each host while planning. */
     record Planned(
             Plan plan, LearnedValues learnedValues, boolean printsMessages, List<ObservedResult> observedResults) {}
@@ -57,7 +58,7 @@ record SessionPlanner(PlaybookSession session, RunMachines ofEarlierRuns) {
                         session.calls().modules().pluginGuards(),
                         session.loaded().request().ansible().core().version(),
                         true,
-                        PlanBinding.here(machines.ids()),
+                        PlanBinding.here(machines.ids()).withInferred(inferred),
                         new ClientImpact(true, planned.forecasts())),
                 planned.values(),
                 planned.speaks(),

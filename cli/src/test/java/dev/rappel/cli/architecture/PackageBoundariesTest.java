@@ -53,7 +53,7 @@ final class PackageBoundariesTest {
                     + " ContainerDataCheck CrashLoopWatch DirectoryProblem Member FileRevert HostProblem ImageName"
                     + " KeepsStartConditions LiveManifest LoadedUnit LocalReleaseCache MemberContainer MemberDiscovery MemberModules"
                     + " MemberRebootArguments MemberRestartArguments MemberRestartModule MemberScripts MemberStart MemberTimeouts"
-                    + " MissingMount Occasion OptionConflicts OutageRestart PackagedBinary PeerConnections PeerHandshake PeerMemberList"
+                    + " MissingMount Mounts MountSettings Occasion OptionConflicts OutageRestart PackagedBinary PeerConnections PeerHandshake PeerMemberList"
                     + " PeerReachability PeerUrlCheck PeerUrlUpdate ReleaseArchive ReleaseArchives"
                     + " RestartGuard RestartNeed RollbackVersion StagingOptions StartCheck StartChecks"
                     + " StartFindings StartForecast Supervisor SystemdUnit TlsFiles UnreadableWalEntries V2KeysCheck"

@@ -20,6 +20,19 @@ public interface ServiceGuard {
     }
 
     /**
+     * Finds values for this service's variables that the hosts leave no doubt about. Called before the plan of playbooks
+     * that use a module named after the service, such as {@code etcd.status}. The plan records the values, and a resumed
+     * run keeps to them. Read-only, and must not fail: the tasks report what is wrong.
+     *
+     * @param hosts those of the plays with such a module
+     * @param modules the names of all modules in the playbooks
+     */
+    default InferredVariables inferVariables(List<HostAccess> hosts, Set<String> modules, GuardSettings settings)
+            throws InterruptedException {
+        return InferredVariables.NONE;
+    }
+
+    /**
      * Adds the disruptions that an act causes without its module knowing, such as by changing a file that a supervisor
      * watches. Called for every modifying act, so it must query the host only if the act may be of that kind.
      */

@@ -1,9 +1,12 @@
 package dev.rappel.engine.plan;
 
 import dev.rappel.engine.text.LocalPaths;
+import java.util.ArrayList;
 import java.util.Collections;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
@@ -11,16 +14,32 @@ import java.util.TreeMap;
  *
  * @param directory the absolute working directory
  * @param machines the digest of each host's machine ID, as far as it is known
+ * @param inferred by host, the variables that were inferred from it
  */
-public record PlanBinding(Optional<String> directory, Map<String, String> machines) {
-    public static final PlanBinding NONE = new PlanBinding(Optional.empty(), Map.of());
+public record PlanBinding(
+        Optional<String> directory, Map<String, String> machines, Map<String, Map<String, String>> inferred) {
+    public static final PlanBinding NONE = new PlanBinding(Optional.empty(), Map.of(), Map.of());
 
     public PlanBinding {
         machines = Collections.unmodifiableMap(new TreeMap<>(machines));
+        inferred = Collections.unmodifiableMap(new TreeMap<>(inferred));
     }
 
     /** Returns the binding of a plan that is being created. */
     public static PlanBinding here(Map<String, String> machines) {
-        return new PlanBinding(Optional.of(LocalPaths.directory().toString()), machines);
+        return new PlanBinding(Optional.of(LocalPaths.directory().toString()), machines, Map.of());
+    }
+
+    public PlanBinding withInferred(Map<String, Map<String, String>> variables) {
+        return new PlanBinding(directory, machines, variables);
+    }
+
+    /** Returns the hosts by their inferred variables, each as {@code NAME=VALUE}. */
+    public SortedMap<String, List<String>> inferredAssignments() {
+        SortedMap<String, List<String>> hosts = new TreeMap<>();
+        inferred.forEach((host, variables) ->
+                variables.forEach((name, value) -> hosts.computeIfAbsent(name + "=" + value, _ -> new ArrayList<>())
+                        .add(host)));
+        return hosts;
     }
 }

@@ -258,14 +258,23 @@ public final class PlanText {
     }
 
     private List<String> head(Plan plan, String observed) {
-        return style.wrap(
+        List<String> lines = new ArrayList<>(style.wrap(
                 0,
                 style.paint(TextStyle.BOLD, "plan") + "  ",
                 String.join(
                         "   ",
                         style.line(plan.line()),
                         QuantityText.count(hosts(plan), "host"),
-                        "observed " + observed));
+                        "observed " + observed)));
+        inferred(plan).forEach(line -> lines.addAll(style.wrap(0, "      ", style.line(line))));
+        return lines;
+    }
+
+    /** Names the variables that Rappel has set from what it found on the hosts. */
+    public static List<String> inferred(Plan plan) {
+        return plan.binding().inferredAssignments().entrySet().stream()
+                .map(found -> found.getKey() + ", as found on " + HostNameRanges.brief(found.getValue()))
+                .toList();
     }
 
     private List<String> heading(PlayPlan play) {

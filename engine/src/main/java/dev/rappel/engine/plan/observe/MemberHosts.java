@@ -60,7 +60,17 @@ public record MemberHosts(ServiceCluster cluster, SequencedMap<String, Integer> 
         Set<String> machines = new HashSet<>();
         List<Reply> replies = new ArrayList<>();
         for (List<String> stage : stages) {
-            replies.addAll(parallel.each(stage, host -> query(hosts, finder, member, host, certain.contains(host))));
+            List<Reply> answers =
+                    parallel.each(stage, host -> query(hosts, finder, member, host, certain.contains(host)));
+            for (Reply answer : answers) {
+                // Several names of one machine may stand for one member or for several, which only the machine can
+                // tell.
+                boolean shared = certain.contains(answer.host())
+                        && answers.stream()
+                                .anyMatch(other -> other.machine().equals(answer.machine())
+                                        && !other.host().equals(answer.host()));
+                replies.add(shared ? query(hosts, finder, member, answer.host(), false) : answer);
+            }
             // The groups beyond the last one with a running member are probably unrelated.
             if (replies.stream().anyMatch(reply -> reply.members() > 0)) {
                 replies.stream()

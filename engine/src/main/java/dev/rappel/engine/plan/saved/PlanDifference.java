@@ -122,6 +122,14 @@ public final class PlanDifference {
     }
 
     private void compareIdentities(Plan saved, Plan now) {
+        now.binding().inferredAssignments().forEach((assignment, hosts) -> {
+            if (!saved.binding()
+                    .inferredAssignments()
+                    .getOrDefault(assignment, List.of())
+                    .containsAll(hosts)) {
+                lines.add(assignment + " is now found on " + String.join(", ", hosts));
+            }
+        });
         for (HostIdentity planned : saved.identities()) {
             now.identities().stream()
                     .filter(planned::isReplacedBy)

@@ -60,7 +60,10 @@ public final class PlanJson {
         SCHEMA.record(MachineIdentity.class, unmasked("id"), unmasked("addresses"));
         SCHEMA.record(HostIdentity.class, unmasked("host"), inline("identity"), "machine");
         SCHEMA.record(
-                PlanBinding.class, unmasked("directory"), omitEmpty("machines").using(Codec.UNMASKED.byName()));
+                PlanBinding.class,
+                unmasked("directory"),
+                omitEmpty("machines").using(Codec.UNMASKED.byName()),
+                omitEmpty("inferred").using(Codec.UNMASKED.byName().byName()));
         SCHEMA.record(
                 ClientForecast.class,
                 unmasked("cluster"),

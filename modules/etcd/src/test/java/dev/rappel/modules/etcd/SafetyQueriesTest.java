@@ -9,13 +9,13 @@ import dev.rappel.modules.SafetyQuery;
 import dev.rappel.modules.ScriptFactory;
 import dev.rappel.modules.etcd.database.HostDatabase;
 import dev.rappel.modules.etcd.host.member.MemberScripts;
-import dev.rappel.modules.etcd.host.member.MissingMount;
 import dev.rappel.modules.etcd.host.member.V2KeysCheck;
+import dev.rappel.modules.etcd.host.mount.Mounts;
 import dev.rappel.modules.etcd.probe.ProbeScripts;
 import dev.rappel.modules.systemd.ProcessFinder;
 import dev.rappel.testkit.QueryFaults;
 import java.nio.file.Path;
-import java.util.stream.Collectors;
+import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
@@ -49,24 +49,10 @@ final class SafetyQueriesTest {
     private static final String WALS = """
             mkdir a b c; printf 'x\\0\\0\\0' > a/0.wal; printf 'xy\\0\\0' > b/0.wal; : > c/1.wal
             """;
-    private static final String MOUNT = """
-            put data/db; put etc/fstab; tool stat 'echo ext4'; tool systemctl 'echo FragmentPath='
-            tool systemd-escape 'echo data.mount'; tool systemd-detect-virt 'exit 1'
-            tool findmnt 'case $* in *fstab*) exit 1 ;; *TARGET*) echo "$PWD/data" ;; *) echo ext4 ;; esac'
-            """;
-    private static final String UNMOUNTED = """
-            put etc/fstab; tool findmnt 'exit 1'; tool mountpoint 'exit 32'; tool systemctl 'echo FragmentPath='
-            tool systemd-escape 'echo "${4##*/}.mount"'
-            """;
-    private static final String FSTAB_ENTRY =
-            "tool findmnt 'case $* in */disk) echo \"$PWD/disk\" ;; *) exit 1 ;; esac'\n";
-    private static final String REQUIRED_UNIT = """
-            tool mountpoint 'exit 32'
-            tool systemctl 'case $3 in Where) echo "Where=$PWD/disk" ;; *) echo Requires=-.mount disk.mount a.slice ;; esac'
-            """;
-    private static final String REQUIRED_ENTRY = """
-            put etc/fstab; tool mountpoint 'exit 32'; tool findmnt 'echo /; echo none; echo "$PWD/disk/"'
-            tool systemctl 'echo "RequiresMountsFor=/var/tmp $PWD/disk/data"'
+    private static final String MOUNTS = """
+            mkdir -p disk/data source; put etc/fstab "$PWD/source $PWD/disk none bind 0 0"
+            put proc/self/mountinfo "1 0 8:1 / / rw - ext4 /dev/none rw" "2 1 8:2 / $PWD/disk rw - xfs /dev/none rw"
+            tool systemd-escape 'echo disk'; tool systemd-detect-virt 'exit 1'; tool systemctl 'echo Id=disk.mount'
             """;
     private static final String MISSING_DATA = """
             mkdir -p disk/wal; tool find 'exit 1'; tool mountpoint 'exit 32'
@@ -119,10 +105,18 @@ final class SafetyQueriesTest {
                 row("names", NETWORK, script("restore/addresses.sh", "a"), "own 192.*name a 192.0.2.1", true),
                 row("routes", NETWORK, script("cluster/routes.sh", "a"), "192.0.2.1 local .*", true),
                 row(
-                        "manual mount",
-                        MOUNT,
-                        after(MemberScripts.MOUNT_FUNCTIONS, "host/start/mounts.sh", "data"),
-                        "manual\n/data\ndata",
+                        "mounts",
+                        MOUNTS,
+                        Mounts.query("etcd.service", List.of("disk/data"))::output,
+                        "directory disk/data.*fstab /disk bind /source.*source /disk other\nbind /disk /source.*mounted /disk xfs .*container no",
+                        true),
+                row("copy", "put a/db x; put b/db x", script("host/start/same-data.sh", "a", "b"), "same", true),
+                row("old copy", "put a/db x; put b/db y", script("host/start/same-data.sh", "a", "b"), "", true),
+                row(
+                        "conflicts",
+                        "mkdir -p run/systemd/system; tool systemctl 'echo Conflicts=etcd.service shutdown.target; echo ConflictedBy=a.service'",
+                        script("guard/conflicts.sh", "kv"),
+                        "etcd.service\na.service",
                         true),
                 row(
                         "stores",
@@ -161,66 +155,11 @@ final class SafetyQueriesTest {
                                 .replaceAll("free \\d+", "free"),
                         "directory opt\nproblem noexec\nproblem shared\nfree",
                         true),
-                row(
-                        "mount in fstab",
-                        UNMOUNTED + FSTAB_ENTRY,
-                        SafetyQueriesTest::missingMounts,
-                        "mkdir -p /disk && mount /disk",
-                        true),
-                row(
-                        "mount point exists",
-                        UNMOUNTED + FSTAB_ENTRY + "mkdir disk",
-                        SafetyQueriesTest::missingMounts,
-                        "mount /disk",
-                        true),
-                row(
-                        "mount unit",
-                        UNMOUNTED + mountUnit("loaded", "local-fs.target"),
-                        SafetyQueriesTest::missingMounts,
-                        "systemctl start disk.mount",
-                        true),
-                row(
-                        "disabled mount unit",
-                        UNMOUNTED + mountUnit("loaded", ""),
-                        SafetyQueriesTest::missingMounts,
-                        "systemctl start disk.mount",
-                        true),
-                row(
-                        "masked mount",
-                        UNMOUNTED + mountUnit("masked", "local-fs.target"),
-                        SafetyQueriesTest::missingMounts,
-                        "",
-                        true),
-                row(
-                        "mounted unit",
-                        UNMOUNTED + mountUnit("loaded", "local-fs.target") + "tool mountpoint 'exit 0'",
-                        SafetyQueriesTest::missingMounts,
-                        "",
-                        true),
-                row(
-                        "required mount unit",
-                        REQUIRED_UNIT,
-                        requiredMounts("disk/data"),
-                        "required\n/disk\ndisk/data",
-                        true),
-                row("required entry", REQUIRED_ENTRY, requiredMounts("disk/data"), "required\n/disk\ndisk/data", true),
-                row("required mount beside the data", REQUIRED_UNIT, requiredMounts("disk2/data"), "", true),
-                row(
-                        "required and mounted",
-                        REQUIRED_ENTRY + "tool mountpoint 'exit 0'",
-                        requiredMounts("disk/data"),
-                        "",
-                        true),
-                row(
-                        "entry that is not required",
-                        REQUIRED_ENTRY + "tool systemctl 'echo RequiresMountsFor=/var/tmp'",
-                        requiredMounts("disk/data"),
-                        "",
-                        true),
                 row("lost data", MISSING_DATA, SafetyQueriesTest::search, "database no\nwal no", true),
                 row(
                         "data elsewhere",
-                        MISSING_DATA + "tool find 'echo /srv/a/0.wal; echo /srv/a/1.wal; exit 1'",
+                        MISSING_DATA
+                                + "tool find 'case $* in *-lname*) echo /srv/b/0000000000000000-0.wal ;; *) echo /srv/a/0.wal; echo /srv/a/1.wal; echo /srv/b/0.wal ;; esac; exit 1'",
                         SafetyQueriesTest::search,
                         "database no\nwal no\nelsewhere /srv/a",
                         true),
@@ -438,10 +377,6 @@ final class SafetyQueriesTest {
                 .isEmpty();
     }
 
-    private static QueryFaults.Query requiredMounts(String directory) {
-        return script("host/start/required-mounts.sh", "etcd.service", directory);
-    }
-
     /** A search that says that it is unfinished has given no answer. */
     private static String search(HostAccess host) throws Failure, InterruptedException {
         String answer = after(MemberScripts.HIDDEN_DATA_FUNCTIONS, "diagnosis/find-data.sh", "disk", "disk/wal", "60")
@@ -450,22 +385,6 @@ final class SafetyQueriesTest {
             throw Failure.of(Failure.Kind.FAILED, "the search is unfinished");
         }
         return answer;
-    }
-
-    private static String mountUnit(String state, String wantedBy) {
-        return """
-            tool systemctl 'case "$3 $5" in
-              "LoadState disk.mount") echo LoadState=%s ;;
-              "FragmentPath disk.mount") echo FragmentPath=/lib/disk.mount ;;
-              Wanted*" disk.mount") echo WantedBy=%s ;;
-            esac'
-            """.formatted(state, wantedBy);
-    }
-
-    private static String missingMounts(HostAccess host) throws Failure, InterruptedException {
-        return MissingMount.above(host, "disk/data", "disk/wal", "").stream()
-                .map(MissingMount::command)
-                .collect(Collectors.joining(";"));
     }
 
     private static Arguments row(

@@ -45,7 +45,7 @@ public record CertificateFilesModule(MemberDiscovery discovery)
                 the member's configuration. All files are swapped together and keep the \
                 owner and mode of the old ones, which are backed up next to them as \
                 `.NAME.rappel-before`. etcd reloads certificates and keys for each \
-                connection; CAs take effect after `etcd.start`.\
+                connection; CAs and systemd's credentials take effect after `etcd.start`.\
                 """, """
                 - name: Install the new certificates
                   etcd.certificate_files:
@@ -94,7 +94,7 @@ public record CertificateFilesModule(MemberDiscovery discovery)
             }
             acts.add(Act.quiet(Act.Kind.CHANGE, file.old().path(), file.description(), steps.toArray(Step[]::new)));
         }
-        if (verifies(call.args())) {
+        if (verifies(call.args()) && changes.stream().noneMatch(RenewedFile::needsRestart)) {
             acts.add(Act.quiet(Act.Kind.CHECK, "connections", "verify that the member presents the new certificates"));
         }
         return new Change.Some<>(acts, List.of(), Set.of());

@@ -187,12 +187,12 @@ record MemberTlsFiles(
     }
 
     /**
-     * Resolves an option's path. A relative path requires the running process's working directory.
+     * Resolves an option's path, that of a credential to its source. A relative path requires the running process's working directory.
      */
     private static Optional<String> path(Member member, String name) {
         return member.option(name)
                 .flatMap(path -> path.startsWith("/")
-                        ? Optional.of(path)
+                        ? member.credentials().source(path).or(() -> Optional.of(path))
                         : member.process().map((EtcdProcess p) -> p.workingDirectory() + "/" + path));
     }
 
@@ -229,10 +229,32 @@ record MemberTlsFiles(
 
     /** Whether a CA file was modified after etcd started, so that the change needs a restart. */
     boolean waitsForRestart() {
-        return member.process()
-                .filter(process -> member.files().stream()
-                        .filter(t -> t.role() == MemberFile.Role.TRUSTED)
-                        .anyMatch(t -> t.changed() > process.started()))
-                .isPresent();
+        List<String> keyPairs = copiedKeyPairs().stream().map(HostFile::path).toList();
+        return newerFiles().anyMatch(path -> !keyPairs.contains(path));
+    }
+
+    /** Whether the process has the copy of a certificate or key whose source has changed since. */
+    boolean hasOutdatedCopy() {
+        return newerFiles()
+                .anyMatch(path ->
+                        copiedKeyPairs().stream().anyMatch(file -> file.path().equals(path)));
+    }
+
+    private Stream<String> newerFiles() {
+        return member.process().stream()
+                .flatMap(process -> member.files().stream()
+                        .filter(file -> file.role() == MemberFile.Role.TRUSTED && file.changed() > process.started()))
+                .map(MemberFile::path)
+                .filter(path ->
+                        files.values().stream().anyMatch(file -> file.path().equals(path)));
+    }
+
+    /** Returns the certificates and keys that systemd copies at the start, and that etcd therefore cannot reload. */
+    List<HostFile> copiedKeyPairs() {
+        return files.keySet().stream()
+                .filter(name -> !CA_OPTIONS.contains(name)
+                        && option(name).filter(member.credentials()::isCopy).isPresent())
+                .flatMap(name -> file(name).stream())
+                .toList();
     }
 }

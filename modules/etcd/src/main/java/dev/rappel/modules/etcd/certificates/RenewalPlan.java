@@ -7,16 +7,24 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /**
  * The next step of a cluster's certificate renewal.
  *
  * @param step the next step
+ * @param restarts whether that step needs a rolling restart
  * @param later whether the old CA remains to be dropped after that step
  * @param working whether all members are running with unexpired certificates
  * @param expired whether a member has an expired certificate
  */
-record RenewalPlan(RenewalStep step, boolean later, boolean working, boolean expired, List<ClusterProblem> problems) {
+record RenewalPlan(
+        RenewalStep step,
+        boolean restarts,
+        boolean later,
+        boolean working,
+        boolean expired,
+        List<ClusterProblem> problems) {
     RenewalPlan {
         problems = List.copyOf(problems);
     }
@@ -73,7 +81,43 @@ record RenewalPlan(RenewalStep step, boolean later, boolean working, boolean exp
                                     "the play leaves it out, so it would be cut off when the others replace the CA",
                                     "run the playbook without -l; if the host is lost, remove its member and delete it from the inventory first")));
         }
-        return new RenewalPlan(step, old && step != RenewalStep.DROP, working, expired, problems);
+        boolean copied = false;
+        for (RenewedMember member : members) {
+            problems.addAll(credentialProblems(member, step, working));
+            copied |= !member.current().copiedKeyPairs().isEmpty();
+        }
+        boolean restarts =
+                step == RenewalStep.TRUST || step == RenewalStep.DROP || (step == RenewalStep.CERTIFICATES && copied);
+        return new RenewalPlan(step, restarts, old && step != RenewalStep.DROP, working, expired, problems);
+    }
+
+    private static List<ClusterProblem> credentialProblems(RenewedMember member, RenewalStep step, boolean working) {
+        MemberTlsFiles current = member.current();
+        List<ClusterProblem> problems = new ArrayList<>();
+        for (String option : member.newFiles().keySet()) {
+            String path = current.file(option).orElseThrow().path();
+            if (current.member().credentials().isCopy(path)) {
+                problems.add(new ClusterProblem(
+                        current.host(),
+                        path + " is a credential of systemd without a plain source file",
+                        "replace it where `systemctl cat " + current.member().unit()
+                                + "` defines it, and run etcd-rolling-restart.yml -e etcd_restart_all=true"));
+            }
+        }
+        if (step == RenewalStep.CERTIFICATES
+                && !working
+                && !current.copiedKeyPairs().isEmpty()) {
+            problems.add(new ClusterProblem(
+                    current.host(),
+                    "systemd copies its certificates at the start, and a rolling restart needs members that run with valid ones",
+                    "replace "
+                            + current.copiedKeyPairs().stream()
+                                    .map(HostFile::path)
+                                    .distinct()
+                                    .collect(Collectors.joining(", "))
+                            + " by hand, and restart one member at a time, those that do not serve first"));
+        }
+        return problems;
     }
 
     /** A rolling restart needs a healthy cluster, so it must not precede the repair of expired certificates. */
@@ -102,7 +146,8 @@ record RenewalPlan(RenewalStep step, boolean later, boolean working, boolean exp
         if (any(members, RenewalStep.TRUST)) {
             return RenewalStep.TRUST;
         }
-        boolean certificates = any(members, RenewalStep.CERTIFICATES);
+        boolean certificates = any(members, RenewalStep.CERTIFICATES)
+                || members.stream().anyMatch(m -> m.current().hasOutdatedCopy());
         if (drop && dropping && !certificates) {
             return RenewalStep.DROP;
         }
@@ -127,7 +172,7 @@ record RenewalPlan(RenewalStep step, boolean later, boolean working, boolean exp
 
     /** Returns a copy with the given problems. */
     RenewalPlan with(List<ClusterProblem> all) {
-        return new RenewalPlan(step, later, working, expired, all);
+        return new RenewalPlan(step, restarts, later, working, expired, all);
     }
 
     private static boolean any(List<RenewedMember> members, RenewalStep step) throws Failure {
@@ -146,7 +191,10 @@ record RenewalPlan(RenewalStep step, boolean later, boolean working, boolean exp
                 "the CA has expired or is replaced at once, so a restarted member could not rejoin the cluster; all members receive the new CA and certificates and restart at the same time, which causes an outage";
             case TRUST ->
                 "all members are restarted to trust the new CA in addition to the old one; the new certificates are installed in the next run";
-            case CERTIFICATES -> "new certificates are installed without a restart";
+            case CERTIFICATES ->
+                restarts
+                        ? "new certificates are installed, and the members restarted, because systemd copies the files at the start"
+                        : "new certificates are installed without a restart";
             case DROP -> "the old CA is removed, which restarts the members";
             case NONE -> "";
         };

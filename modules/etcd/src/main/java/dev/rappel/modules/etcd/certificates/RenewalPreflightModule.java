@@ -162,7 +162,7 @@ public record RenewalPreflightModule(MemberDiscovery discovery)
         RenewalStep step = state.renewal.step();
         return new ResultBuilder()
                 .put("step", step.toString())
-                .put("restarts", step == RenewalStep.TRUST || step == RenewalStep.DROP)
+                .put("restarts", state.renewal.restarts())
                 .put("working", state.renewal.working())
                 .put(
                         "expired",

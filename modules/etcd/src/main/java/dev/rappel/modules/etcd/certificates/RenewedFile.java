@@ -7,8 +7,9 @@ import dev.rappel.modules.etcd.host.member.FileRevert;
  * A member's TLS file and its new content.
  *
  * @param description the description for the plan
+ * @param needsRestart whether etcd reads it only when it starts
  */
-record RenewedFile(HostFile old, FileContent content, String description) {
+record RenewedFile(HostFile old, FileContent content, String description, boolean needsRestart) {
     /**
      * Returns the temporary path on the host at which the new file is staged until all files are moved into place.
      */

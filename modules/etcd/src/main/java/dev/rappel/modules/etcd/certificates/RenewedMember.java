@@ -118,7 +118,8 @@ record RenewedMember(MemberTlsFiles current, SequencedMap<String, PemReader> new
         return Optional.of(new RenewedFile(
                 old,
                 FileContent.Inline.of(new Value.Text(text.toString())),
-                (dropExpired ? "drops expired CAs, and trusts " : "also trusts ") + names(missing)));
+                (dropExpired ? "drops expired CAs, and trusts " : "also trusts ") + names(missing),
+                true));
     }
 
     private Optional<RenewedFile> dropOldCas(String option) throws Failure {
@@ -140,10 +141,13 @@ record RenewedMember(MemberTlsFiles current, SequencedMap<String, PemReader> new
     private RenewedFile upload(String option, String description) {
         PemReader file = newFiles(option).orElseThrow();
         byte[] bytes = file.text().getBytes(StandardCharsets.ISO_8859_1);
+        HostFile old = current.file(option).orElseThrow();
         return new RenewedFile(
-                current.file(option).orElseThrow(),
+                old,
                 new FileContent.Local(Path.of(file.name()), Sha256.of(bytes), bytes.length),
-                description);
+                description,
+                MemberTlsFiles.CA_OPTIONS.contains(option)
+                        || current.copiedKeyPairs().contains(old));
     }
 
     private static String names(List<X509Certificate> caCertificates) {

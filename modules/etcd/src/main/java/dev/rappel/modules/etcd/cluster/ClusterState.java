@@ -1,9 +1,11 @@
 package dev.rappel.modules.etcd.cluster;
 
 import dev.rappel.engine.module.HostAccess;
+import dev.rappel.modules.etcd.rpc.Endpoint;
 import dev.rappel.modules.etcd.rpc.ListedMember;
 import dev.rappel.modules.etcd.rpc.MemberAlarm;
 import dev.rappel.modules.etcd.rpc.MemberStatus;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -71,6 +73,30 @@ public record ClusterState(List<MemberReport> reports, Map<String, String> units
         return listed().stream()
                 .filter(member -> member.id() == id)
                 .flatMap(member -> member.peerUrls().stream())
+                .toList();
+    }
+
+    /** Whether a member's peer URLs have the address of another member that has answered. */
+    public boolean sharesMachine(ListedMember member) {
+        return answered().stream().anyMatch(other -> other.status().id() != member.id() && isBeside(member, other));
+    }
+
+    /** Returns the client URLs at which a host may reach a member. Those on localhost count only on its own machine. */
+    List<String> clientUrlsFrom(String host, ListedMember member) {
+        boolean sameMachine = on(host).filter(own -> isBeside(member, own)).isPresent();
+        return member.clientUrls().stream()
+                .filter(url -> url.startsWith("http") && (sameMachine || !Endpoint.isLocalUrl(url)))
+                .toList();
+    }
+
+    private boolean isBeside(ListedMember member, MemberReport.Answered other) {
+        return !Collections.disjoint(
+                addresses(member.peerUrls()), addresses(peerUrls(other.status().id())));
+    }
+
+    private static List<String> addresses(List<String> urls) {
+        return urls.stream()
+                .map(url -> Endpoint.isLocalUrl(url) ? "localhost" : url.replaceAll("^.*//|:\\d+/?$", ""))
                 .toList();
     }
 

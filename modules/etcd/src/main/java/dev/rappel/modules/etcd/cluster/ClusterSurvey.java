@@ -116,7 +116,11 @@ public final class ClusterSurvey {
             return MemberConnector.open(own.get(), connections);
         }
         HostAccess via = state.voterHost(host);
-        return MemberConnector.remote(via, connections.of(via), clientUrl(state, member));
+        Optional<String> url = state.listed().stream()
+                .filter(listed -> listed.id() == member.status().id())
+                .flatMap(listed -> state.clientUrlsFrom(via.name(), listed).stream())
+                .findFirst();
+        return MemberConnector.remote(via, connections.of(via), url.isPresent() ? url.get() : clientUrl(state, member));
     }
 
     /** Returns a URL at which other hosts reach a member. */
@@ -191,9 +195,8 @@ public final class ClusterSurvey {
             ClusterQuery.Wait wait)
             throws Failure, InterruptedException {
         String clusterVersion = state.answered().getFirst().clusterVersion();
-        for (String url : member.clientUrls()) {
-            if (!Endpoint.isLocalUrl(url)
-                    && ClusterQuery.remote(via, access, state.uniqueName(member), url, clusterVersion, wait)
+        for (String url : state.clientUrlsFrom(via.name(), member)) {
+            if (ClusterQuery.remote(via, access, state.uniqueName(member), url, clusterVersion, wait)
                             instanceof MemberReport.Answered answered
                     && wanted.test(answered.status())) {
                 return Optional.of(answered);

@@ -16,6 +16,9 @@ public record MembersOutsidePlay(List<String> excludedHosts, List<String> unreac
     /** For callers that know only the answers of the play's own hosts. */
     public static final MembersOutsidePlay UNQUERIED = excluding(List.of());
 
+    public static final String LIST_EACH_MEMBER =
+            "list that machine in the inventory once for each member, each name with its etcd_unit";
+
     private static final String CLUSTER = "the cluster";
 
     public MembersOutsidePlay {
@@ -58,6 +61,9 @@ public record MembersOutsidePlay(List<String> excludedHosts, List<String> unreac
                 + state.uniqueName(member);
         if (unreachableHosts.contains(member.name())) {
             return new ClusterProblem(who, "does not answer", remove);
+        } else if (state.sharesMachine(member) && excludedHosts.isEmpty()) {
+            return new ClusterProblem(
+                    who, "runs on the machine of another member, and has no name in the inventory", LIST_EACH_MEMBER);
         } else if (!queried) {
             return new ClusterProblem(
                     who,

@@ -10,6 +10,7 @@ import dev.rappel.modules.etcd.probe.ProbeOutput;
 import dev.rappel.modules.systemd.StartLimitHelp;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /** Explains why a probe has not described the process of the member with this unit. */
 record ProcessProbeCheck(String host, String unit, ProbeOutput facts) {
@@ -27,6 +28,14 @@ record ProcessProbeCheck(String host, String unit, ProbeOutput facts) {
                     "permission denied for process " + facts.find("unreadable").orElse(facts.text("exited")));
         } else if (!facts.has("pid")) {
             throw withoutProcess(DeploymentReader.read(facts, unit));
+        } else if (facts.all("cmdline").stream().skip(1).limit(1).anyMatch(Set.of("gateway", "grpc-proxy")::contains)) {
+            // It would answer with the status of some member behind it.
+            OtherEtcdInstances other = OtherEtcdInstances.of(facts);
+            throw Failure.of(Failure.Kind.FAILED, "the member cannot be found")
+                    .reason(MemberReason.PROCESS_NOT_FOUND)
+                    .why("the unit " + unit + " runs etcd's "
+                            + facts.all("cmdline").get(1) + ", not a member" + other.suffix())
+                    .help(other.anyOnHost() ? other.help() : "remove this host from the inventory group");
         }
     }
 
@@ -67,12 +76,21 @@ record ProcessProbeCheck(String host, String unit, ProbeOutput facts) {
         // A package's unit is out of use beside the unit that runs the member.
         boolean unused = own.state().enablement() == Deployment.Enablement.DISABLED
                 || own.state().enablement() == Deployment.Enablement.MASKED;
+        OtherEtcdInstances others = OtherEtcdInstances.of(facts);
+        String help = reason.flatMap(ExitExplainer::help).orElse(statusHelp);
+        if (others.anyOnHost()) {
+            help = "if that is this cluster's member, " + others.help() + "; otherwise " + help;
+        } else if (reason.isEmpty() && unused) {
+            help += "; set etcd_unit if the unit has another name";
+        }
         return notRunning(
                 "the unit " + name + " has no process"
-                        + reason.map(text -> ": " + text).orElse(""),
-                reason.isEmpty() && unused
-                        ? statusHelp + "; set etcd_unit if the unit has another name"
-                        : reason.flatMap(ExitExplainer::help).orElse(statusHelp));
+                        + own.run()
+                                .whyStopped()
+                                .or(() -> reason)
+                                .map(text -> ": " + text)
+                                .orElse("") + others.suffix(),
+                help);
     }
 
     private Failure ofContainer(EtcdContainer stopped) {

@@ -3,6 +3,7 @@ package dev.rappel.modules.etcd.config;
 import dev.rappel.modules.etcd.config.ConfigTranslation.FileChange;
 import dev.rappel.modules.etcd.config.ConfigTranslation.Refusal;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -49,7 +50,7 @@ final class ConfigFileRewriter {
         this.config = config;
         this.outcomes = List.copyOf(outcomes);
         this.added = added;
-        dropIn = "/etc/systemd/system/" + config.source().unit() + ".d/" + DROP_IN;
+        dropIn = "/etc/systemd/system/" + config.source().unit() + ".d/" + dropInName(config.source());
         boolean hidden = outcomes.stream()
                 .anyMatch(o -> o.changed() && o.setting().location() instanceof SettingLocation.Running);
         for (ConfigTranslator.Outcome outcome : outcomes) {
@@ -77,6 +78,17 @@ final class ConfigFileRewriter {
         } else {
             config.source().manifest().ifPresentOrElse(manifest -> edit(manifest.add(added)), this::addToUnit);
         }
+    }
+
+    /** Returns {@link #DROP_IN}, or a name that sorts after the operator's drop-in which would override that. */
+    private static String dropInName(ConfigSources source) {
+        return source.unitFiles().stream()
+                .map(file -> file.path().substring(file.path().lastIndexOf('/') + 1))
+                .filter(name ->
+                        name.endsWith(".conf") && !name.endsWith("rappel-start.conf") && name.compareTo(DROP_IN) > 0)
+                .max(Comparator.naturalOrder())
+                .map(last -> last.replaceFirst("(_rappel)?\\.conf$", "_rappel.conf"))
+                .orElse(DROP_IN);
     }
 
     /**

@@ -46,8 +46,36 @@ public record MemberConfig(
         return new Reading(source, KnownOptions.of(minor), true).config();
     }
 
+    /** Returns a copy that counts as unreadable, so that no missing option is taken for etcd's default. */
+    public MemberConfig withParseError(String why) {
+        return new MemberConfig(source, settings, executable, wrapper, configFile, Optional.of(why));
+    }
+
+    /**
+     * Returns a copy of this planned configuration in which the options that a wrapper passes today keep their present
+     * location, because the file that they will move to does not exist yet.
+     */
+    public MemberConfig locatedAs(MemberConfig present) {
+        List<ConfigSetting> located = settings.stream()
+                .map(planned -> present.setting(planned.name())
+                        .filter(now -> now.location() instanceof SettingLocation.Running
+                                && now.value().equals(planned.value()))
+                        .orElse(planned))
+                .toList();
+        return new MemberConfig(source, located, executable, wrapper, configFile, parseError);
+    }
+
+    /** Returns the configuration file that the last of its flags names, with links unresolved. */
+    public Optional<String> configFileFlag() {
+        return settings.stream()
+                .filter(setting -> setting.form() == ConfigSetting.Form.FLAG
+                        && setting.name().equals("config-file"))
+                .map(ConfigSetting::value)
+                .reduce((_, last) -> last);
+    }
+
     /** Returns {@link #asWritten} if the wrapper of a stopped member can be followed up to all of etcd's arguments. */
-    MemberConfig forEditing(MinorVersion minor) {
+    public MemberConfig forEditing(MinorVersion minor) {
         return wrapper && source.process().isEmpty() && ScriptedFlags.areKnown(source) ? asWritten(minor) : this;
     }
 
@@ -336,6 +364,7 @@ public record MemberConfig(
 
         private List<ConfigSetting> own(ParsedUnitFile unit, List<UnitWord> words) {
             Map<String, String> values = environment.values();
+            values.putIfAbsent("CREDENTIALS_DIRECTORY", UnitCredentials.directory(source.unit()));
             return FlagParser.read(unit.path(), unit.text(), words, false).stream()
                     .map(s -> new ConfigSetting(
                             s.name(),

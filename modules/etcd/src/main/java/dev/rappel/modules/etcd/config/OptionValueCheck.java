@@ -2,6 +2,8 @@ package dev.rappel.modules.etcd.config;
 
 import dev.rappel.modules.etcd.version.EtcdVersions;
 import dev.rappel.modules.etcd.version.MinorVersion;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -28,6 +30,7 @@ public record OptionValueCheck(MemberConfig config, MinorVersion minor) {
                         supersededOptions(),
                         leaseCheckpoints(),
                         authToken(),
+                        socketPaths(),
                         reject("heartbeat-interval", "0+", "it must be greater than 0"),
                         reject("compact-hash-check-time", "-.*|0+[a-zµ]*", "it must be greater than 0"),
                         reject(EXPERIMENTAL + "compact-hash-check-time", "-.*|0+[a-zµ]*", "it must be greater than 0"),
@@ -104,6 +107,26 @@ public record OptionValueCheck(MemberConfig config, MinorVersion minor) {
                         : Stream.empty());
     }
 
+    private Stream<Rejection> socketPaths() {
+        List<String> options = new ArrayList<>();
+        if (!EtcdVersions.ADVERTISES_SOCKET_PATH.includes(minor)) {
+            Collections.addAll(options, "advertise-client-urls", "initial-advertise-peer-urls");
+        }
+        if (!EtcdVersions.LISTENS_ON_SOCKET_PATH.includes(minor)) {
+            Collections.addAll(
+                    options,
+                    "listen-client-urls",
+                    "listen-client-http-urls",
+                    "listen-peer-urls",
+                    "listen-metrics-urls");
+        }
+        return options.stream()
+                .flatMap(option -> reject(
+                        option,
+                        "(.*,)?\\s*unixs?://(?![^,/]+:\\w*(,|$)).*",
+                        "a unix:// URL must have the form unix://host:port, or be removed"));
+    }
+
     private Stream<Rejection> authToken() {
         return require(
                 "auth-token",
@@ -137,7 +160,10 @@ public record OptionValueCheck(MemberConfig config, MinorVersion minor) {
     private Optional<ConfigSetting> given(String option) {
         return config.setting(option)
                 .filter(s -> isSet(option) && !s.value().matches("(?s).*[$%].*"))
-                .filter(s -> !(s.location() instanceof SettingLocation.Running));
+                // A wrapper may pass other flags than its process has. Without a process, they were read from the
+                // script.
+                .filter(s -> !(s.location() instanceof SettingLocation.Running)
+                        || config.source().process().isEmpty());
     }
 
     private boolean isSet(String option) {

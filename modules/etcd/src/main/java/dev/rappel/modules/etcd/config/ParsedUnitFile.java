@@ -23,7 +23,8 @@ record ParsedUnitFile(String path, String text, List<Directive> directives) {
     static ParsedUnitFile of(String path, String text) {
         List<Directive> found = new ArrayList<>();
         String section = "";
-        int at = 0;
+        // systemd skips a byte order mark.
+        int at = text.startsWith("\uFEFF") ? 1 : 0;
         while (at < text.length()) {
             int lineStart = at;
             int end = lineEnd(text, at);
@@ -47,7 +48,8 @@ record ParsedUnitFile(String path, String text, List<Directive> directives) {
                 section = line.substring(1, line.length() - 1);
             } else if (equals > 0 && equals < end) {
                 String key = text.substring(lineStart, equals).strip();
-                found.add(new Directive(section, key, equals + 1, end, lineStart, next));
+                int valueEnd = text.charAt(end - 1) == '\r' ? end - 1 : end;
+                found.add(new Directive(section, key, equals + 1, valueEnd, lineStart, next));
             }
             at = next;
         }

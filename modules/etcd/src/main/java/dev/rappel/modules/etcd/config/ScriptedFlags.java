@@ -21,6 +21,10 @@ final class ScriptedFlags {
         start.environment().options().stream()
                 .filter(option -> !unit.environment().options().contains(option))
                 .forEach(option -> command.add("--" + option.name() + "=" + option.value()));
+        start.environment()
+                .last("ETCD_CONFIG_FILE")
+                .filter(file -> !unit.environment().all().contains(file))
+                .ifPresent(file -> command.add("--config-file=" + file.value()));
         prefix(start)
                 .map(word -> word.split("=", 2))
                 .filter(parts -> parts.length == 2)

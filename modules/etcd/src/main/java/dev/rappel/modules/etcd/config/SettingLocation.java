@@ -82,7 +82,7 @@ public sealed interface SettingLocation {
         }
 
         private static boolean isGap(char c) {
-            return c == ' ' || c == '\t' || c == '\n' || c == '\\';
+            return c == ' ' || c == '\t' || c == '\r' || c == '\n' || c == '\\';
         }
     }
 

@@ -80,7 +80,9 @@ final class UnitCommands {
         Map<String, String> files = source.containerFiles();
         boolean shell = SHELLS.contains(executable(words).baseName()) && words.size() > 1;
         if (shell && words.size() > 2 && words.get(1).value().matches("-[a-z]*c")) {
-            return WrapperScript.commands("", words.get(2).value(), List.of(), environment, files);
+            return WrapperScript.commands("", words.get(2).value(), List.of(), environment, files).stream()
+                    .flatMap(command -> intoScript(command).stream())
+                    .toList();
         }
         String name = shell ? words.get(1).value() : executable(words).value();
         String path = source.links().getOrDefault(name, name);
@@ -95,6 +97,22 @@ final class UnitCommands {
                         environment,
                         files)
                 : List.of(new WrapperScript.Command(words, environment));
+    }
+
+    /** Returns the commands of the script that a shell's command starts, or else that command. */
+    private List<WrapperScript.Command> intoScript(WrapperScript.Command command) {
+        List<CommandWord> words = command.words();
+        if (words.isEmpty()
+                || ContainerDefinition.ENGINES.contains(words.getFirst().baseName())) {
+            return List.of(command);
+        }
+        String name = words.getFirst().value();
+        String path = source.links().getOrDefault(name, name);
+        String text = source.isScript(name) ? source.containerFiles().getOrDefault(path, "") : "";
+        return text.isEmpty()
+                ? List.of(command)
+                : WrapperScript.commands(
+                        path, text, words.subList(1, words.size()), command.environment(), source.containerFiles());
     }
 
     /** Returns the first argument without systemd's prefixes. */

@@ -70,7 +70,7 @@ final class UnitWordSplitter {
     }
 
     private boolean isContinuation(int i) {
-        return text.charAt(i) == '\\' && i + 1 < end && text.charAt(i + 1) == '\n';
+        return i + 1 < end && (text.startsWith("\\\n", i) || text.startsWith("\\\r\n", i));
     }
 
     private UnitWord word() {
@@ -85,7 +85,8 @@ final class UnitWordSplitter {
                     break;
                 }
                 value.append(' ');
-                at += 2;
+                at = text.indexOf('\n', at) + 1;
+                skipComments();
             } else if (c == '\\' && at + 1 < end) {
                 bare = false;
                 escape(value);

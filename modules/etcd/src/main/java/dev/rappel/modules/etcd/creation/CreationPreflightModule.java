@@ -23,6 +23,7 @@ import dev.rappel.modules.etcd.host.binary.ArchiveRequest;
 import dev.rappel.modules.etcd.host.binary.LocalReleaseCache;
 import dev.rappel.modules.etcd.host.member.HostProblem;
 import dev.rappel.modules.etcd.host.member.MemberDiscovery;
+import dev.rappel.modules.etcd.host.mount.MountSettings;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -213,7 +214,7 @@ public record CreationPreflightModule(MemberDiscovery discovery, LocalReleaseCac
             case CreationRules.Finished() ->
                 token = traces.getFirst().bootstrap().map(BootstrapFile::token);
         }
-        NewClusterCheck check = new NewClusterCheck(candidates, cluster, reset);
+        NewClusterCheck check = new NewClusterCheck(candidates, cluster, reset, MountSettings.of(call));
         List<ClusterProblem> problems = check.problems();
         if (!problems.isEmpty()) {
             return State.refused(problems);

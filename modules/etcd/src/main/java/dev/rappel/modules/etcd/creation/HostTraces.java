@@ -132,10 +132,10 @@ record HostTraces(
     CreationRules.Host summary(String name) {
         OtherEtcdInstances others = member.host().otherInstances();
         Optional<String> foreign = Optional.empty();
-        if (!others.units().isEmpty()
-                || !others.users().isEmpty()
-                || others.container()
-                || others.managed().isPresent()) {
+        // A server beside a member that Rappel has created does not make that member foreign.
+        boolean supervised =
+                others.servers().stream().anyMatch(server -> server.place() != OtherEtcdInstances.Place.PROCESS);
+        if ((supervised && !isRappels) || others.managed().isPresent()) {
             foreign = Optional.of("another etcd runs there");
         } else if (member.isContained()) {
             foreign = Optional.of("it has a member in a container");

@@ -12,6 +12,7 @@ import dev.rappel.modules.etcd.cluster.ClusterProblem;
 import dev.rappel.modules.etcd.cluster.InitialCluster;
 import dev.rappel.modules.etcd.config.ReferencedFiles;
 import dev.rappel.modules.etcd.host.member.HostProblem;
+import dev.rappel.modules.etcd.host.mount.MountSettings;
 import dev.rappel.modules.etcd.host.peer.PeerReachability;
 import dev.rappel.modules.etcd.host.start.MemberStart;
 import dev.rappel.modules.etcd.host.start.StartCheck;
@@ -32,7 +33,7 @@ import java.util.stream.Stream;
  *
  * @param reset the hosts whose data is set aside first
  */
-record NewClusterCheck(List<Candidate> candidates, NewCluster cluster, List<String> reset) {
+record NewClusterCheck(List<Candidate> candidates, NewCluster cluster, List<String> reset, MountSettings mounts) {
     record Candidate(HostAccess host, HostTraces traces, NewMember member, CreationPreflightArguments args) {
         boolean hasStarted() {
             return traces.summary(host.name()).hasStarted();
@@ -124,10 +125,10 @@ record NewClusterCheck(List<Candidate> candidates, NewCluster cluster, List<Stri
                         .findFirst());
     }
 
-    private static StartFindings checkMounts(Candidate candidate) throws Failure, InterruptedException {
+    private StartFindings checkMounts(Candidate candidate) throws Failure, InterruptedException {
         var settings = candidate.member().settings();
         return StartChecks.ofNewData(
-                candidate.host(), settings.dataDir(), settings.option("wal-dir").orElse(""));
+                candidate.host(), settings.dataDir(), settings.option("wal-dir").orElse(""), mounts);
     }
 
     List<String> warnings() throws Failure, InterruptedException {

@@ -9,13 +9,19 @@ import static dev.rappel.modules.etcd.diagnosis.ClusterEvidence.names;
 import dev.rappel.engine.module.Remedy;
 import dev.rappel.engine.module.RollbackRecipe;
 import dev.rappel.modules.etcd.cluster.ClusterState;
+import dev.rappel.modules.etcd.cluster.MemberAccess;
 import dev.rappel.modules.etcd.cluster.MemberReason;
 import dev.rappel.modules.etcd.cluster.MemberReport;
+import dev.rappel.modules.etcd.probe.OtherEtcdInstances;
 import dev.rappel.modules.etcd.rpc.ListedMember;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SequencedMap;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -95,6 +101,51 @@ record AccessRemedies(ClusterEvidence evidence) {
                 List.of(),
                 "the repair depends on hosts that were left out",
                 List.of(run(Actions.HEALTH).limitedTo(all))));
+    }
+
+    /** Starting the unit, or moving data for it, could stop the server that is the real member. */
+    List<Remedy> unexplainedServers() {
+        SequencedMap<List<String>, List<String>> hostsByServers = new LinkedHashMap<>();
+        Set<String> units = new TreeSet<>();
+        for (String host : names(evidence.hosts())) {
+            List<OtherEtcdInstances.Server> servers = evidence.unexplained(host);
+            if (!servers.isEmpty()) {
+                hostsByServers
+                        .computeIfAbsent(
+                                servers.stream()
+                                        .map(OtherEtcdInstances.Server::where)
+                                        .sorted()
+                                        .toList(),
+                                _ -> new ArrayList<>())
+                        .add(host);
+                servers.forEach(server -> units.add(server.unit().isPresent() ? server.name() : ""));
+            }
+        }
+        // A variable on the command line applies to all hosts, so none may have its member in another unit.
+        boolean sameEverywhere = units.size() == 1
+                && !units.contains("")
+                && evidence.cluster().answered().isEmpty();
+        Remedy.Action action = sameEverywhere
+                ? run(
+                        Actions.HEALTH,
+                        MemberAccess.UNIT_VARIABLE + "=" + units.iterator().next())
+                : new Remedy.ByHand(
+                        "set each host's etcd_unit in the inventory to the unit of its member, and check again");
+        List<Remedy> remedies = new ArrayList<>();
+        hostsByServers.forEach((servers, hosts) -> remedies.add(repair(
+                hosts,
+                "its unit is not running, but etcd runs there " + String.join(" and ", servers)
+                        + ", which may be the member",
+                List.of(action))));
+        if (!remedies.isEmpty()) {
+            remedies.add(
+                    fallback(
+                            "that is not this cluster's member",
+                            List.of(
+                                    new Remedy.ByHand(
+                                            "give the two their own ports and data directories, and no Conflicts=; or stop that one; then check again"))));
+        }
+        return remedies;
     }
 
     /** Applies when all members serve. */

@@ -38,6 +38,7 @@ public enum ClusterCondition {
             return DEGRADED;
         }
         long stopped = cluster.unresponsive().stream()
+                .filter(report -> evidence.unexplained(report.host()).isEmpty())
                 .filter(report -> report.reason() == MemberReason.NOT_RUNNING
                         || report.crashing()
                         || evidence.peering().waiting().contains(report.host()))

@@ -5,7 +5,11 @@ import dev.rappel.modules.etcd.cluster.ClusterSplit;
 import dev.rappel.modules.etcd.cluster.ClusterState;
 import dev.rappel.modules.etcd.cluster.MemberReport;
 import dev.rappel.modules.etcd.consistency.DataComparison;
+import dev.rappel.modules.etcd.host.start.StartCheck;
+import dev.rappel.modules.etcd.probe.OtherEtcdInstances;
 import dev.rappel.modules.etcd.rpc.ListedMember;
+import java.util.Collections;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -69,6 +73,41 @@ public record ClusterEvidence(
 
     boolean serves(HostEvidence host) {
         return cluster.on(host.host()).filter(MemberReport.Answered::isHealthy).isPresent();
+    }
+
+    /**
+     * Returns the servers beside a member that is down, any of which may be the real member. A server is explained if it
+     * is another host's member, or belongs to another cluster.
+     */
+    public List<OtherEtcdInstances.Server> unexplained(String name) {
+        HostEvidence host = on(name);
+        return host.neighbours().others().stream()
+                .filter(other ->
+                        other.collides() || !(isMemberOfOtherHost(host, other) || isOfOtherCluster(host, other)))
+                .map(Neighbours.Neighbour::server)
+                .toList();
+    }
+
+    private boolean isMemberOfOtherHost(HostEvidence host, Neighbours.Neighbour other) {
+        return hosts.stream()
+                .map(HostEvidence::neighbours)
+                .anyMatch(each -> each.machine().equals(host.neighbours().machine())
+                        && each.pid() == other.server().pid());
+    }
+
+    private boolean isOfOtherCluster(HostEvidence host, Neighbours.Neighbour other) {
+        if (other.members().isEmpty()) {
+            return false;
+        }
+        Set<Long> own = listed.stream().map(ListedMember::id).collect(Collectors.toCollection(HashSet::new));
+        if (cluster.hasQuorum()) {
+            return Collections.disjoint(own, other.members());
+        }
+        // The list may come from a package's unit that ran once. Such a unit cannot start beside the real member.
+        boolean canRunBeside = host.faults().stream().noneMatch(fault -> fault.check() == StartCheck.LISTEN_URLS);
+        boolean inUse = host.neighbours().enabled() || host.data().revision() > 1;
+        own.addAll(host.data().members());
+        return canRunBeside && inUse && Collections.disjoint(own, other.members());
     }
 
     /** Returns the entry of a host's member in the member list. Names need not be unique, or match the inventory. */

@@ -9,7 +9,8 @@ import dev.rappel.modules.etcd.database.BackendProgress;
 import dev.rappel.modules.etcd.database.BackendSummary;
 import dev.rappel.modules.etcd.database.HostDatabase;
 import dev.rappel.modules.etcd.host.member.MemberScripts;
-import dev.rappel.modules.etcd.host.member.MissingMount;
+import dev.rappel.modules.etcd.host.mount.MissingMount;
+import dev.rappel.modules.etcd.host.mount.Mounts;
 import dev.rappel.modules.etcd.host.start.MemberStart;
 import dev.rappel.modules.etcd.rpc.ListedMember;
 import dev.rappel.modules.etcd.version.MinorVersion;
@@ -93,7 +94,8 @@ public record DataEvidence(
                         .map(ListedMember::id)
                         .collect(Collectors.toSet()),
                 database.flatMap(stored -> stored.getValue().version()),
-                MissingMount.above(host, directories.data(), directories.wal()),
+                Mounts.above(host, directories.data(), directories.wal())
+                        .missing(directories.data(), directories.wal()),
                 lines.all("elsewhere"),
                 lines.all("beneath").stream().distinct().toList(),
                 lines.first("unfinished").isPresent());

@@ -12,6 +12,7 @@ import dev.rappel.modules.etcd.cluster.ClusterSplit;
 import dev.rappel.modules.etcd.cluster.ClusterState;
 import dev.rappel.modules.etcd.cluster.ExitExplainer;
 import dev.rappel.modules.etcd.cluster.MemberReport;
+import dev.rappel.modules.etcd.cluster.MembersOutsidePlay;
 import dev.rappel.modules.etcd.consistency.DataComparison;
 import dev.rappel.modules.etcd.rpc.MemberAlarm;
 import java.util.ArrayList;
@@ -290,6 +291,12 @@ record DataRemedies(ClusterEvidence evidence, ClusterCondition condition) {
                             + " was added, but has never started; remove it, unless somebody is starting it",
                     names(evidence.hosts()),
                     List.of(Actions.remove(unstarted).limitedTo(serving))));
+        }
+        if (evidence.withoutHost().stream().anyMatch(evidence.cluster()::sharesMachine)) {
+            return List.of(repair(
+                    missing,
+                    "it runs on the machine of another member, and has no name in the inventory",
+                    List.of(new Remedy.ByHand(MembersOutsidePlay.LIST_EACH_MEMBER))));
         }
         return List.of(
                 repair(

@@ -9,11 +9,12 @@ import java.util.stream.Stream;
 /**
  * The condition of a cluster, and what to do next. Performs no I/O.
  *
- * <p>The first rule that applies decides, because a later one may see only its consequences. Three invariants hold:
+ * <p>The first rule that applies decides, because a later one may see only its consequences. Four invariants hold:
  *
  * <ul>
  *   <li>A remedy does not need what it repairs: members are started by commands on their hosts, and a playbook that needs a
  *       quorum is named only if there is one.
+ *   <li>Nothing is started or moved beside an etcd that may be the real member.
  *   <li>A member is replaced only while a quorum has the data.
  *   <li>A restore is named only if the files, or the operator, show that no quorum has the data. What is unknown counts as
  *       intact.
@@ -35,6 +36,7 @@ public record Diagnosis(ClusterCondition condition, List<Remedy> remedies) {
                 access::login,
                 access::severalClusters,
                 access::excludedHosts,
+                access::unexplainedServers,
                 access::expiredCertificates,
                 data::conflictingHistories,
                 data::lostMajority,

@@ -27,7 +27,8 @@ public record HostEvidence(
         Optional<Failure> exit,
         List<ExpiredFile> expired,
         List<String> listenUrls,
-        Controls controls) {
+        Controls controls,
+        Neighbours neighbours) {
 
     enum Presence {
         RUNNING,
@@ -72,7 +73,8 @@ public record HostEvidence(
                 Optional.empty(),
                 List.of(),
                 List.of(),
-                Controls.NONE);
+                Controls.NONE,
+                Neighbours.NONE);
     }
 
     boolean isDown() {

@@ -43,7 +43,11 @@ record HostExaminer(
     HostEvidence examine(boolean crashing) throws InterruptedException {
         try {
             Member member = discovery.on(host, connections.of(host).unit());
-            if (!member.host().isRoot() || member.host().otherInstances().anyOnHost()) {
+            boolean notFound = member.process().isEmpty()
+                    && (!member.isDeployed() || member.activity().isActive());
+            boolean masked = member.deployment().state().enablement() == Deployment.Enablement.MASKED;
+            if (!member.host().isRoot()
+                    || (notFound && !masked && member.host().otherInstances().anyOnHost())) {
                 return HostEvidence.without(host.name(), HostEvidence.Presence.UNKNOWN);
             } else if (member.deployment() instanceof Deployment.Absent) {
                 return HostEvidence.without(host.name(), HostEvidence.Presence.ABSENT);
@@ -91,7 +95,8 @@ record HostExaminer(
                                 .map(MinorVersion::of)
                                 .collect(Collectors.toSet()),
                         member.container().isEmpty(),
-                        !member.isContained()));
+                        !member.isContained()),
+                Neighbours.read(host, member, start.directories().map(MemberStart.Directories::data)));
     }
 
     private List<StartFindings.Finding> faults(MemberStart start, boolean down) throws Failure, InterruptedException {
@@ -135,7 +140,14 @@ record HostExaminer(
         String start = KeywordLines.parse(BestEffortQuery.output(host, supervisor.crashQuery(member.unit())))
                 .first("restarting")
                 .orElse("");
-        return Optional.of(supervisor.crashFailure(host, member.unit(), start, "etcd has exited"));
+        return Optional.of(supervisor.crashFailure(
+                host,
+                member.unit(),
+                start,
+                member.deployment()
+                        .unit()
+                        .flatMap(unit -> unit.run().whyStopped())
+                        .orElse("etcd has exited")));
     }
 
     /** Returns the expired files that the member's TLS listeners use. */

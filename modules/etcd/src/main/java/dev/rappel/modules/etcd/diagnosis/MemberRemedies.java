@@ -9,7 +9,7 @@ import static dev.rappel.modules.etcd.diagnosis.ClusterEvidence.names;
 import dev.rappel.engine.module.Remedy;
 import dev.rappel.modules.etcd.cluster.ExitExplainer;
 import dev.rappel.modules.etcd.cluster.MemberReason;
-import dev.rappel.modules.etcd.host.member.MissingMount;
+import dev.rappel.modules.etcd.host.mount.MissingMount;
 import dev.rappel.modules.etcd.host.peer.PeerUrlCheck;
 import dev.rappel.modules.etcd.host.start.StartCheck;
 import dev.rappel.modules.etcd.host.start.StartFindings;

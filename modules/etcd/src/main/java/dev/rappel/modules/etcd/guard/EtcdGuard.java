@@ -1,13 +1,16 @@
 package dev.rappel.modules.etcd.guard;
 
+import dev.rappel.engine.module.Act;
 import dev.rappel.engine.module.ClientForecast;
 import dev.rappel.engine.module.Disruption;
 import dev.rappel.engine.module.GuardSettings;
 import dev.rappel.engine.module.GuardVerdict;
 import dev.rappel.engine.module.HostAccess;
+import dev.rappel.engine.module.InferredVariables;
 import dev.rappel.engine.module.MemberData;
 import dev.rappel.engine.module.MemberRestart;
 import dev.rappel.engine.module.MembersOnHost;
+import dev.rappel.engine.module.ObservationMethod;
 import dev.rappel.engine.module.Remedy;
 import dev.rappel.engine.module.Script;
 import dev.rappel.engine.module.ScriptResult;
@@ -31,6 +34,7 @@ import dev.rappel.modules.etcd.host.member.BinaryVersionCache;
 import dev.rappel.modules.etcd.host.member.ContainerDataCheck;
 import dev.rappel.modules.etcd.host.member.HostProblem;
 import dev.rappel.modules.etcd.host.member.MemberDiscovery;
+import dev.rappel.modules.etcd.host.mount.MountSettings;
 import dev.rappel.modules.etcd.host.start.Waivers;
 import dev.rappel.modules.etcd.impact.ImpactSettings;
 import dev.rappel.modules.etcd.space.DefragArguments;
@@ -52,13 +56,24 @@ public final class EtcdGuard implements ServiceGuard {
         return List.of(
                 MemberAccess.class,
                 EtcdGuardSettings.class,
-                EtcdGuardSettings.Mounts.class,
+                MountSettings.class,
                 Waivers.class,
                 KeptAuthentication.class,
                 DiagnosisSettings.class,
                 HashTimeout.class,
                 ImpactSettings.class,
                 RaftSnapshotTimeout.class);
+    }
+
+    @Override
+    public ObservationMethod<Act> withImpliedEffects(Act act) {
+        return ConflictingStarts.withDisruptions(act);
+    }
+
+    @Override
+    public InferredVariables inferVariables(List<HostAccess> hosts, Set<String> modules, GuardSettings settings)
+            throws InterruptedException {
+        return new UnitInference(hosts, settings).infer(modules);
     }
 
     @Override

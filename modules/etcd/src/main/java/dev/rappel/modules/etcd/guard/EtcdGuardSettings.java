@@ -9,6 +9,7 @@ import dev.rappel.engine.value.FlattenedRecord;
 import dev.rappel.modules.etcd.cluster.MemberAccess;
 import dev.rappel.modules.etcd.cluster.MemberAccessByHost;
 import dev.rappel.modules.etcd.cluster.WithMemberAccess;
+import dev.rappel.modules.etcd.host.mount.MountSettings;
 import dev.rappel.modules.etcd.host.restart.MemberRebootArguments;
 import dev.rappel.modules.etcd.impact.ImpactSettings;
 import java.time.Duration;
@@ -34,16 +35,11 @@ record EtcdGuardSettings(
             @DefaultFromVariable(MemberAccess.UNIT_VARIABLE) @DefaultValue("etcd")
             String unit) {}
 
-    /** The setting for the check of data mounts, which is read only before a reboot. */
-    record Mounts(
-            @DefaultFromVariable("etcd_assume_mounted") @DefaultValue("false")
-            boolean assumeMounted) {}
-
     /** Whether the operator vouches for the data mounts, in the task's arguments or else in a variable. */
     static boolean assumeMounted(GuardSettings settings, String host) throws Failure {
         return settings.taskArguments(host).orElse(null) instanceof MemberRebootArguments arguments
                 ? arguments.assumeMounted()
-                : settings.fromVariables(Mounts.class, host).assumeMounted();
+                : settings.fromVariables(MountSettings.class, host).assumeMounted();
     }
 
     static String unit(GuardSettings settings, String host) throws Failure {

@@ -273,9 +273,7 @@ record StartGuard(HostAccess host, UpcomingStart upcoming, GuardSettings setting
                         MemberStart.Trait.KEEPS_AUTHENTICATION,
                         settings.fromVariables(KeptAuthentication.class, host.name())
                                 .keepAuthentication())
-                .with(
-                        MemberStart.Trait.ASSUME_MOUNTED,
-                        upcoming.reboots() && EtcdGuardSettings.assumeMounted(settings, host.name()))
+                .with(MemberStart.Trait.ASSUME_MOUNTED, EtcdGuardSettings.assumeMounted(settings, host.name()))
                 .withPeerUrls(peerUrls)
                 .withLastSeen(hasProcess ? Optional.empty() : lastSeen(start, now, unit));
     }

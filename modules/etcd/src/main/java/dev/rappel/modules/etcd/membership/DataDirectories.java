@@ -9,6 +9,7 @@ import dev.rappel.modules.etcd.config.ReferencedFiles;
 import dev.rappel.modules.etcd.config.UnitSandbox;
 import dev.rappel.modules.etcd.host.member.DataDirectory;
 import dev.rappel.modules.etcd.host.member.Member;
+import dev.rappel.modules.etcd.host.member.MemberScripts;
 import dev.rappel.modules.etcd.probe.Deployment;
 import java.util.List;
 
@@ -60,7 +61,12 @@ record DataDirectories(String data, String wal) {
 
     /** Returns the step that moves the data to {@link #kept}, and prints that directory. */
     Step moveAside() {
-        return ScriptFactory.step(ScriptFactory.text(DataDirectories.class, "aside.sh"), data, wal, keptPrefix());
+        return ScriptFactory.step(
+                MemberScripts.REQUIRE_CLOSED + "require_closed \"$1\" \"$2\" || exit\n"
+                        + ScriptFactory.text(DataDirectories.class, "aside.sh"),
+                data,
+                wal,
+                keptPrefix());
     }
 
     String kept() {

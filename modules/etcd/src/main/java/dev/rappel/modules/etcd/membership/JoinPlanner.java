@@ -23,6 +23,7 @@ import dev.rappel.modules.etcd.host.member.Member;
 import dev.rappel.modules.etcd.host.member.MemberContainer;
 import dev.rappel.modules.etcd.host.member.MemberDiscovery;
 import dev.rappel.modules.etcd.host.member.MemberTimeouts;
+import dev.rappel.modules.etcd.host.mount.MountSettings;
 import dev.rappel.modules.etcd.host.peer.PeerUrlCheck;
 import dev.rappel.modules.etcd.host.start.BinaryTrial;
 import dev.rappel.modules.etcd.host.start.MemberStart;
@@ -324,7 +325,7 @@ record JoinPlanner(
         StartFindings mounts = StartFindings.NONE;
         // A learner of an earlier run may have filled that space already.
         if (identity.listed().isEmpty()) {
-            mounts = StartChecks.ofNewData(host, directories.data(), directories.wal());
+            mounts = StartChecks.ofNewData(host, directories.data(), directories.wal(), MountSettings.of(call));
             mounts.blocker(call.args().waivers()).ifPresent(needs::addUnmet);
             needs.addStorage(directories, JoinModule.largestDatabase(cluster));
         }

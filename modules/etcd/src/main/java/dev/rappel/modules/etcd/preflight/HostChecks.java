@@ -121,12 +121,22 @@ final class HostChecks {
         }
         for (String other :
                 member.hostInstallation().map(Installation.Binaries::otherUsers).orElse(List.of())) {
+            if (isChangedToo(member, other)) {
+                continue;
+            }
             found.add(new ClusterProblem(
                     seen.host(),
                     other + " runs the same binary, and would use the new version at its next start",
                     "install a separate binary for that service; or, if you will change its version immediately afterwards, set"
                             + " etcd_allow_shared: true"));
         }
+    }
+
+    /** Whether a unit on a member's machine is the member of another host of this run. */
+    private boolean isChangedToo(Member member, String unit) {
+        return context.hosts().stream()
+                .flatMap(report -> report.member().stream())
+                .anyMatch(other -> other.unit().equals(unit) && other.host().isSameMachine(member.host()));
     }
 
     private static boolean setsUnsupportedArch(Member member) {

@@ -43,6 +43,7 @@ public sealed interface Deployment {
      * @param invocation identifies its latest start; empty before systemd 232
      * @param instance that start, for detecting a later crash
      * @param dependents the active units that stop with it, for {@code DependentUnits}
+     * @param misread a directive that Rappel reads differently from systemd
      */
     record Unit(
             String name,
@@ -52,7 +53,9 @@ public sealed interface Deployment {
             String invocation,
             ServiceInstance instance,
             List<String> dependents,
-            ServiceSettings settings)
+            ServiceSettings settings,
+            UnitRun run,
+            Optional<String> misread)
             implements Deployment {
         public enum Load {
             LOADED,
@@ -69,7 +72,12 @@ public sealed interface Deployment {
 
         @Override
         public Unit stopped() {
-            return new Unit(name, state.stopped(), load, needsReload, invocation, instance, dependents, settings);
+            return new Unit(
+                    name, state.stopped(), load, needsReload, invocation, instance, dependents, settings, run, misread);
+        }
+
+        public Unit withMisread(Optional<String> directive) {
+            return new Unit(name, state, load, needsReload, invocation, instance, dependents, settings, run, directive);
         }
     }
 

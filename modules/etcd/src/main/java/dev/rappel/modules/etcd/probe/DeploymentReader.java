@@ -55,7 +55,9 @@ public final class DeploymentReader {
                 property.apply("InvocationID"),
                 ServiceInstance.ofUnit(id, property),
                 facts.all("dependent"),
-                ServiceSettings.of(property));
+                ServiceSettings.of(property),
+                UnitRun.of(property),
+                Optional.empty());
     }
 
     private Deployment.Pod pod() {

@@ -1,10 +1,13 @@
 package dev.rappel.modules.etcd.probe;
 
+import java.util.List;
 import java.util.function.UnaryOperator;
 
 /**
  * The settings of a member's unit as systemd has loaded them, in the form of {@code systemctl show}. One that is not
  * set is empty.
+ *
+ * @param conflicts the units that its start stops, whichever of the two says so
  */
 public record ServiceSettings(
         String type,
@@ -14,7 +17,8 @@ public record ServiceSettings(
         String execStart,
         String environment,
         String startTimeout,
-        String stopTimeout) {
+        String stopTimeout,
+        List<String> conflicts) {
     /** For a member that no unit runs. */
     public static final ServiceSettings NONE = of(_ -> "");
 
@@ -28,6 +32,9 @@ public record ServiceSettings(
                 property.apply("ExecStart"),
                 property.apply("Environment"),
                 property.apply("TimeoutStartUSec"),
-                property.apply("TimeoutStopUSec"));
+                property.apply("TimeoutStopUSec"),
+                List.of((property.apply("Conflicts") + " " + property.apply("ConflictedBy"))
+                        .strip()
+                        .split("\\s+")));
     }
 }

@@ -26,6 +26,10 @@ import java.util.stream.Stream;
 
 /** The acts that move a member into the new cluster, in execution order. */
 record RestoreActs(MemberToRestore member, RestoreArguments args, SnapshotSummary snapshot) {
+    /** Once the restored data is in place, a repeated step moves nothing. */
+    private static final String REQUIRE_CLOSED = MemberScripts.REQUIRE_CLOSED
+            + "[ ! -d \"$1/restoring/data/member\" ] || require_closed \"$1\" \"$2\" || exit\n";
+
     private static final Duration DIRECTORY_TIMEOUT = Duration.ofSeconds(60);
 
     Act prepare() {
@@ -77,7 +81,7 @@ record RestoreActs(MemberToRestore member, RestoreArguments args, SnapshotSummar
                         member.hasData()
                                 ? "the restored data; the current data is kept as a backup next to it"
                                 : "the restored data",
-                        step(text("replace.sh"), args.deadline(), member.dataDir(), member.walDir()))
+                        step(REQUIRE_CLOSED + text("replace.sh"), args.deadline(), member.dataDir(), member.walDir()))
                 .withAddedEffects(List.of(new ServiceReplacement()));
     }
 
@@ -86,7 +90,7 @@ record RestoreActs(MemberToRestore member, RestoreArguments args, SnapshotSummar
                         Act.Kind.CHANGE,
                         member.unit(),
                         "start in the new cluster",
-                        supervisor().start(stopped(), timeouts()))
+                        args.noBlock() ? supervisor().launch(stopped(), timeouts()) : supervisor().start(stopped(), timeouts()))
                 .withAddedEffects(List.of(new MayStart(supervisor().target(stopped()), false)));
     }
 

@@ -87,7 +87,8 @@ public record RestorePreflightModule(MemberDiscovery discovery, SnapshotReader s
                     Outputs.text(
                             "other_minor", "The minor version that a host has installed instead; empty if none has."),
                     Outputs.bool("static_pods", "Whether any member is a static pod."),
-                    Outputs.bool("auth", "Whether authentication is enabled in the snapshot."));
+                    Outputs.bool("shared_machine", "Whether two members run on one machine."),
+Outputs.bool("auth", "Whether authentication is enabled in the snapshot."));
 
     @Override
     public ModuleSpec<RestorePreflightArguments> spec() {
@@ -229,7 +230,8 @@ public record RestorePreflightModule(MemberDiscovery discovery, SnapshotReader s
                         "static_pods",
                         state.cluster.members().stream()
                                 .anyMatch(member -> member.member().deployment() instanceof Deployment.Pod))
-                .put("auth", state.cluster.snapshot().backend().auth())
+                .put("shared_machine", state.cluster.members().stream().map(member -> member.member().host().identity()).distinct().count() < state.cluster.members().size())
+.put("auth", state.cluster.snapshot().backend().auth())
                 .fields();
     }
 

@@ -14,6 +14,7 @@ import dev.rappel.modules.etcd.host.member.DirectoryProblem;
 import dev.rappel.modules.etcd.host.member.HostProblem;
 import dev.rappel.modules.etcd.host.member.Member;
 import dev.rappel.modules.etcd.host.member.MemberScripts;
+import dev.rappel.modules.etcd.host.mount.MountSettings;
 import dev.rappel.modules.etcd.host.peer.PeerHandshake;
 import dev.rappel.modules.etcd.host.start.MemberStart;
 import dev.rappel.modules.etcd.host.start.StartChecks;
@@ -81,7 +82,8 @@ final class RestoredStartCheck {
             start = start.withKeptVersion();
         }
         Waivers waivers = call.on(host.name()).waivers();
-        StartFindings findings = StartChecks.ofNewData(host, restored.dataDir(), restored.walDir())
+        StartFindings findings = StartChecks.ofNewData(
+                        host, restored.dataDir(), restored.walDir(), MountSettings.of(call))
                 .and(StartChecks.run(host, start, MemberAccessByHost.of(call, RestorePreflightArguments::access)));
         problems.addAll(findings.blockers(waivers));
         Optional<PeerHandshake> peerTls = TlsFiles.load(host, start)

@@ -98,4 +98,9 @@ record MemberRow(String name, OptionalLong id, State state, Optional<Live> live,
     List<MemberDisk> disks() {
         return files.map(HostFiles::disks).orElse(List.of());
     }
+
+    /** Returns this row for a host on which another server may be the member. */
+    MemberRow unknown() {
+        return new MemberRow(name, id, State.UNKNOWN, live, files);
+    }
 }

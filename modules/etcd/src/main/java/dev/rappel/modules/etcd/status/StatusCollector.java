@@ -83,7 +83,9 @@ record StatusCollector(HostAccess host, MemberAccessByHost connections, MemberDi
                 Instant.now(),
                 cluster,
                 evidence.listed(),
-                MemberRows.of(cluster, evidence.listed(), live, files),
+                MemberRows.of(cluster, evidence.listed(), live, files).stream()
+                        .map(row -> evidence.unexplained(row.name()).isEmpty() ? row : row.unknown())
+                        .toList(),
                 evidence.problems(),
                 examiner.publish(Diagnosis.of(evidence)),
                 keys,

@@ -29,7 +29,8 @@ record StatusWarning(Kind kind, List<String> members, String message, String rem
         UNSUPPORTED_VERSION,
         FAULTY_RELEASE,
         CLIENT_URL,
-        NOT_ENABLED;
+        NOT_ENABLED,
+        SLOW_START;
 
         String id() {
             return name().toLowerCase(Locale.ROOT);

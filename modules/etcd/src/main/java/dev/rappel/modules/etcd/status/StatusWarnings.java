@@ -207,6 +207,11 @@ final class StatusWarnings {
                     "its unit is disabled, so it may not start after a reboot",
                     "systemctl enable " + member.unit()));
         }
+        member.slowStart()
+                .ifPresent(slow -> warnings.add(new StatusWarning(Kind.SLOW_START, hosts, slow.what(), slow.help())));
+        member.whyMisread()
+                .ifPresent(why ->
+                        warnings.add(new StatusWarning(Kind.UNCHECKED, hosts, "its options were not checked", why)));
         findings.all().stream()
                 .filter(finding -> !finding.checked())
                 .forEach(finding -> warnings.add(new StatusWarning(

@@ -48,6 +48,12 @@ public final class EtcdVersions {
     public static final ReleaseSet LEARNER_UPDATE_PROMOTES =
             between("3.4.0", "3.5.30").or(between("3.6.0", "3.6.11"));
 
+    /** Listens on a Unix socket with any path. Earlier versions need a name of the form {@code unix://host:port}. */
+    public static final ReleaseSet LISTENS_ON_SOCKET_PATH = since("3.5");
+
+    /** Also advertises such a socket (server/embed/config.go, checkHostURLs). */
+    public static final ReleaseSet ADVERTISES_SOCKET_PATH = since("3.7");
+
     // Authentication and TLS
 
     /** Logs passwords in clear text, and applies the hashed ones that 3.5 logs as empty. */

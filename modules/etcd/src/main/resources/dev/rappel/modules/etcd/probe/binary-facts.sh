@@ -1,4 +1,4 @@
-# shellcheck shell=sh disable=SC2034,SC2154,SC3043 # ProbeScriptsTest checks the variables of the assembled scripts
+# shellcheck shell=sh disable=SC2034,SC2154,SC3013,SC3043 # ProbeScriptsTest checks the variables of the assembled scripts
 # Describes the binaries that are installed and staged on the host.
 
 select_binary() { [ -x "$1" ] && is_binary "$1" && etcd_binary=$1; }
@@ -18,6 +18,17 @@ select_scripted_binary() {
   return 1
 }
 
+# Selects the binary of the process by the path that a wrapper has started, which may lead through a version's link.
+select_started_binary() {
+  local started_as real="${exe% (deleted)}"
+  started_as=$(tr '\0' '\n' < "/proc/$pid/cmdline" | head -n 1)
+  # Earlier releases replaced the target of such a link, and kept the backups there.
+  set -- "$real".[0-9]*.[0-9]*
+  if [ -L "$started_as" ] && [ -e "$1" ] && [ "$started_as" -ef "$real" ]; then started_as=$real; fi
+  case $started_as in /*/"${real##*/}" | /*/etcd) select_binary "$started_as" && return ;; esac
+  select_binary "$real"
+}
+
 # Sets etcd_binary to the binary that the unit starts.
 find_installed_etcd() {
   local word
@@ -31,7 +42,7 @@ find_installed_etcd() {
     case $word in /*/etcd*) ;; *) continue ;; esac
     case ${word##*/etcd} in *[!-.v0-9]*) ;; *) select_binary "$word" && return ;; esac
   done
-  [ -z "$pid" ] || { select_binary "${exe% (deleted)}"; return; }
+  [ -z "$pid" ] || { select_started_binary; return; }
   for word; do
     case $word in /*) select_scripted_binary "$word" && return ;; esac
   done

@@ -9,7 +9,8 @@ kind=unit pid='' exe='' container='' engine_pids=''
 # Sets unit_properties to what systemd has loaded of unit $1, and a variable for each that the probes follow.
 show_unit() {
   unit_properties=$(systemctl show -p Id,LoadState,ActiveState,SubState,UnitFileState,Job,MainPID,ControlGroup,InvocationID,NRestarts \
-    -p Type,User,Group,WorkingDirectory,ExecStart,Environment,TimeoutStartUSec,TimeoutStopUSec \
+    -p Type,User,Group,WorkingDirectory,ExecStart,Environment,TimeoutStartUSec,TimeoutStopUSec,Result,Conflicts,ConflictedBy \
+    -p InactiveExitTimestampMonotonic,ExecMainStartTimestampMonotonic,ActiveEnterTimestampMonotonic \
     -p FragmentPath,SourcePath,DropInPaths,EnvironmentFiles,NeedDaemonReload \
     -p RequiredBy,RequisiteOf,BoundBy,ConsistsOf,PropagatesStopTo -- "$1") || {
     fact failed systemctl
@@ -110,22 +111,32 @@ report_deployment() {
   esac
 }
 
-# elsewhere LINE       an etcd that is not the member; see OtherEtcdInstances
-report_other_instances() {
-  local process place cgroup
-  if find_distribution; then fact elsewhere "managed $distribution"; fi
-  sed -n 's/^ *- --etcd-servers=/elsewhere servers /p' /etc/kubernetes/manifests/kube-apiserver.yaml
+# elsewhere server PID PLACE DIR   an etcd that is not the member, with its open data directory; see OtherEtcdInstances
+# $1 "all" to include proxies and the servers of workloads, if the member itself was not found
+report_other_servers() {
+  local process place cgroup open_data proxies=''
   scan_processes
-  for process in $server_pids $proxy_pids; do
-    may_run_etcd "$process" || continue
-    place="process $process"
+  [ "${1:-}" != all ] || proxies=$proxy_pids
+  for process in $server_pids $proxies; do
+    if [ "$process" = "$pid" ] || ! may_run_etcd "$process"; then continue; fi
+    find_supervisor "$process"
+    [ "$supervisor" != workload ] || [ "${1:-}" = all ] || continue
+    place=process
     while IFS= read -r cgroup; do
       case $cgroup in
-      */user@*.service/*) cgroup=${cgroup#*/user@} && place="user ${cgroup%%.service*}" && break ;;
-      *.service*) cgroup=${cgroup%%.service*} && place="unit ${cgroup##*/}" && break ;;
+      */user@*.service/*) cgroup=${cgroup#*/user@} && place="user:${cgroup%%.service*}" && break ;;
+      *.service*) cgroup=${cgroup%%.service*} && place="unit:${cgroup##*/}" && break ;;
       esac
     done < "/proc/$process/cgroup"
     if [ -e "/proc/$process/ns/pid" ] && [ ! "/proc/$process/ns/pid" -ef /proc/self/ns/pid ]; then place=container; fi
-    fact elsewhere "$place"
+    find_open_data "$process"
+    fact elsewhere "server $process $place $open_data"
   done
+} 2>/dev/null
+
+# elsewhere managed NAME, elsewhere servers URLS   further hints at where a member is that was not found
+report_other_instances() {
+  if find_distribution; then fact elsewhere "managed $distribution"; fi
+  sed -n 's/^ *- --etcd-servers=/elsewhere servers /p' /etc/kubernetes/manifests/kube-apiserver.yaml
+  report_other_servers all
 } 2>/dev/null

@@ -8,6 +8,41 @@ stat_format='%a|%U:%G|%Y %y|%Z %z|%n'
 # Prints the fact $1 with the field $2, the content of file $3 in base64, and the path $4.
 report_content() { printf '%s %s ' "$1" "$2" && base64 -w0 < "$3" && printf ' %s\n' "$4" || exit; }
 
+# Sets credentials to a line ID:SOURCE for each LoadCredential= of the unit, which systemctl does not show.
+# shellcheck disable=SC2086 # a list of files
+read_credentials() {
+  local instance="${unit_id#*@}" node
+  read -r node < /proc/sys/kernel/hostname
+  credentials=$(sed -n "s/[[:space:]]*\$//; s|%i|${instance%.service}|g; s|%H|$node|g; s|%E|/etc|g; s/^ *LoadCredential *= *//p" \
+    "$unit_file" $drop_ins 2>/dev/null)
+}
+
+# Sets file to the source of credential $1, if it has one. Each file of a directory is the credential ID_FILE.
+find_credential_source() {
+  local id source
+  read_credentials
+  while IFS=: read -r id source; do
+    case $1 in
+    "$id") [ ! -f "$source" ] || file=$source ;;
+    "$id"_*) [ ! -d "$source" ] || file=${source%/}/${1#"$id"_} ;;
+    esac
+  done <<X
+$credentials
+X
+}
+
+# systemd copies these at the start, so a later change needs a restart.
+report_credentials() {
+  local id source
+  [ -n "$pid" ] && [ -d "/proc/$pid/root/run/credentials/$unit_id" ] || return 0
+  read_credentials
+  while IFS=: read -r id source; do
+    case $source in /*) report_files trusted "$source" "$source"/* ;; esac
+  done <<X
+$credentials
+X
+}
+
 # Reports a file under its real path, so that an edit leaves symlinks in place. $1 its role, $2 the member's name for it
 # file ROLE BASE64 PATH   ROLE is a MemberFile.Role
 # link TARGET|NAME        a symlink, or a relative name
@@ -16,7 +51,7 @@ report_file() {
   local file="$2"
   ! has_line "$known_names" "$2" || return 0
   known_names=$known_names$2$nl
-  case $file in /*) ;; *) file=$cwd/$file ;; esac
+  case $file in "/run/credentials/$unit_id/"*) find_credential_source "${file##*/}" ;; /*) ;; *) file=$cwd/$file ;; esac
   [ -f "$file" ] && [ -r "$file" ] || return 0
   if [ -L "$file" ]; then
     stat -c "link_stat $stat_format" -- "$file" && file=$(readlink -f -- "$file") || exit
@@ -102,7 +137,7 @@ report_wrappers() {
   set -- $exec_start
   set +f
   for word; do
-    word=${word#path=} word=${word#argv\[\]=}
+    word=${word#path=} word=${word#argv\[\]=} word=${word%;}
     case $word in /*) is_script "$word" || continue ;; *) continue ;; esac
     report_file script "$word"
     report_script_inputs "$(cat "$word")"
@@ -117,6 +152,7 @@ report_option_files() {
     with_lines "$fetched_files" find_named_paths
   fi
   with_lines "$ca_paths" report_files trusted
+  [ "$kind/$container" != unit/ ] || report_credentials
 }
 
 # stat STAT               of each reported file, in $stat_format. uutils has fractions of a second only in %y and %z.

@@ -48,9 +48,11 @@ report_deployment
 if [ -n "$pid" ]; then
   report_process
   report_running_binary
-elif [ "$kind" = unit ] && { [ "$load_state" = not-found ] || [ "$active_state" = active ]; }; then
-  report_other_instances
 fi
+case $kind/$pid/$load_state/$active_state in
+unit//not-found/* | unit//*/active) report_other_instances ;;
+*) report_other_servers ;;
+esac
 report_clock
 
 if [ "$kind" = unit ]; then

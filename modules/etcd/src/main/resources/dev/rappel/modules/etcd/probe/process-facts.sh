@@ -95,7 +95,7 @@ report_access() {
 find_named_paths() {
   local matches
   config_paths='' data_paths='' ca_paths=''
-  matches=$(grep -hoE "(config-file|ETCD_CONFIG_FILE|data-dir|ETCD_DATA_DIR|trusted-ca-file|TRUSTED_CA_FILE)[=: ]+[\"']{0,2}[^ \"']+" - "$@" <<X
+  matches=$(grep -hoE "(config-file|ETCD_CONFIG_FILE|data-dir|ETCD_DATA_DIR|trusted-ca-file|TRUSTED_CA_FILE)[=: ]+[\"']{0,2}[^[:space:]\"']+" - "$@" <<X
 $command_line
 $variables
 $unit_properties
@@ -109,6 +109,8 @@ keep_named_paths() {
   for match; do
     path=${match#*[=: ]}
     while :; do case $path in [=:\ \"\']*) path=${path#?} ;; *) break ;; esac; done
+    # In a shell's command, an operator may follow.
+    [ -e "$path" ] || path=${path%%[\;\&\|\)]*}
     case $match in
     config* | ETCD_CONFIG*) config_paths=$config_paths$path$nl ;;
     data* | ETCD_DATA*) data_paths=$data_paths$path$nl ;;

@@ -55,6 +55,7 @@ report_running() {
     if with_lines "$config_paths" any_changed; then report_sockets; fi
     ;;
   esac
+  report_other_servers
   report_access "$pid"
 }
 
@@ -67,8 +68,11 @@ report_missing() {
     report_other_instances
     # Without permission, the search finds nothing.
     report_access "$main_pid"
-  elif [ "$active_state" != active ] && [ "$active_state" != inactive ]; then
-    journalctl -q -o cat --no-pager -n 200 -u "$unit_id" 2>/dev/null | sed 's/^/journal /'
+  else
+    report_other_servers
+    if [ "$active_state" != active ] && [ "$active_state" != inactive ]; then
+      journalctl -q -o cat --no-pager -n 200 -u "$unit_id" 2>/dev/null | sed 's/^/journal /'
+    fi
   fi
 }
 

@@ -83,6 +83,15 @@ find_binary_users() {
   done
 }
 
+# Sets open_data to the directory of the database that process $1 has mapped, whatever its configuration says by now.
+find_open_data() {
+  local file
+  open_data=''
+  while read -r _ _ _ _ _ file; do
+    case $file in */member/snap/db) open_data=${file%/member/snap/db} && break ;; esac
+  done 2>/dev/null < "/proc/$1/maps"
+}
+
 # Prints the data directory of the etcd that runs inside process $1, if there is one.
 embedded_data() {
   find "/proc/$1/fd" -lname '*/member/snap/db' -printf '%l\n' 2>/dev/null | sed -n '1s|/member/snap/db$||p'

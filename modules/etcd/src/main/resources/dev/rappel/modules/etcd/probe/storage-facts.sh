@@ -20,14 +20,6 @@ ${table#*"$nl"}
 X
 }
 
-# Sets open_data to the directory of the database that the process has mapped, whatever its configuration says by now.
-find_open_data() {
-  local file
-  while read -r _ _ _ _ _ file; do
-    case $file in */member/snap/db) open_data=${file%/member/snap/db} && break ;; esac
-  done 2>/dev/null < "/proc/$pid/maps"
-}
-
 # data SNAPSHOT MTIME DB_BYTES open|- DIR   directory $1, with its newest raft snapshot
 report_data_directory() {
   local file files time size snapshot='' snapshot_time=0 db_size=0 open=-
@@ -50,7 +42,7 @@ X
 # open_data DIR   as the process sees it
 report_data() {
   local directory open_data='' open_on_host=''
-  [ -z "$pid" ] || find_open_data
+  [ -z "$pid" ] || find_open_data "$pid"
   if [ -n "$open_data" ]; then
     fact open_data "$open_data"
     find_on_host "$open_data"

@@ -19,7 +19,7 @@ final class ProcessProbeCheckTest {
         "0, property MainPID=7;property ActiveState=activating, PROCESS_NOT_FOUND",
         "0, property LoadState=not-found;property ActiveState=inactive, UNIT_NOT_FOUND",
         "0, manifest /etcd.yaml;elsewhere servers https://a, NOT_RUNNING",
-        "0, manifest /etcd.yaml;elsewhere process 7, PROCESS_NOT_FOUND",
+        "0, manifest /etcd.yaml;elsewhere server 7 process /data, PROCESS_NOT_FOUND",
         "0, standalone yes;container engine docker, NOT_RUNNING",
         "0, user 1000;pid 7;unreadable 7, NO_PERMISSION",
         "0, user 1000;property MainPID=7;unreadable 7;exited 7, NO_PERMISSION",

@@ -8,7 +8,7 @@ import dev.rappel.modules.etcd.cluster.MemberReason;
 import dev.rappel.modules.etcd.cluster.MemberReport;
 import dev.rappel.modules.etcd.consistency.DataComparison;
 import dev.rappel.modules.etcd.host.member.HostProblem;
-import dev.rappel.modules.etcd.host.member.MissingMount;
+import dev.rappel.modules.etcd.host.mount.MissingMount;
 import dev.rappel.modules.etcd.host.start.StartCheck;
 import dev.rappel.modules.etcd.host.start.StartFindings;
 import dev.rappel.modules.etcd.rpc.ListedMember;
@@ -163,7 +163,8 @@ final class TestEvidence {
                 exit(host),
                 host == Host.EXPIRED ? List.of(new HostEvidence.ExpiredFile("peer.pem", false, true)) : List.of(),
                 List.of(),
-                new HostEvidence.Controls("start", "stop", "log", "etcd", Set.of(), true, true));
+                new HostEvidence.Controls("start", "stop", "log", "etcd", Set.of(), true, true),
+                Neighbours.NONE);
     }
 
     private static Optional<Failure> exit(Host host) {

@@ -3,6 +3,7 @@ package dev.rappel.modules.etcd.guard;
 import dev.rappel.engine.module.GuardSettings;
 import dev.rappel.modules.etcd.auth.KeptAuthentication;
 import dev.rappel.modules.etcd.cluster.MemberAccess;
+import dev.rappel.modules.etcd.host.mount.MountSettings;
 import dev.rappel.modules.etcd.host.start.Waivers;
 import dev.rappel.modules.etcd.impact.ImpactSettings;
 import java.time.Duration;
@@ -21,7 +22,7 @@ public record DefaultGuardSettings(Waivers waivers) implements GuardSettings {
                         new EtcdGuardSettings(Duration.ofSeconds(1), Duration.ofSeconds(1), ImpactSettings.DEFAULTS),
                         ImpactSettings.DEFAULTS,
                         new EtcdGuardSettings.ConfiguredUnit("etcd"),
-                        new EtcdGuardSettings.Mounts(false),
+                        new MountSettings(false, Duration.ofSeconds(10)),
                         waivers,
                         KeptAuthentication.NO,
                         MemberAccess.DEFAULTS)

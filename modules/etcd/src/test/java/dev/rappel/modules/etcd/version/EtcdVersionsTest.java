@@ -24,6 +24,8 @@ class EtcdVersionsTest {
             NO_AUTH_STATUS              3.4.0-3.4.99
             AUTH_STATUS_CRASH           3.4.0-3.4.30
             LEARNER_UPDATE_PROMOTES     3.4.0-3.5.30 3.6.0-3.6.11
+            LISTENS_ON_SOCKET_PATH      3.5.0-
+            ADVERTISES_SOCKET_PATH      3.7.0-
             PLAINTEXT_PASSWORD_LOG      3.4.0-3.4.99
             ACCESS_CONTROL_TRANSITION   -3.5.99
             MATCHING_PERMISSION_CHECKS  3.4.44-3.4.45 3.5.32-3.5.37

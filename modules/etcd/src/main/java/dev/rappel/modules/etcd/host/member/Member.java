@@ -1,16 +1,21 @@
 package dev.rappel.modules.etcd.host.member;
 
+import dev.rappel.engine.value.DurationText;
 import dev.rappel.engine.value.VersionNumber;
 import dev.rappel.modules.etcd.config.ConfigSources;
 import dev.rappel.modules.etcd.config.ConfigTranslator;
 import dev.rappel.modules.etcd.config.MemberConfig;
 import dev.rappel.modules.etcd.config.ParsedPodManifest;
 import dev.rappel.modules.etcd.config.UnappliedConfigCheck;
+import dev.rappel.modules.etcd.config.UnitCredentials;
 import dev.rappel.modules.etcd.host.member.MemberFile.Role;
 import dev.rappel.modules.etcd.probe.Activity;
 import dev.rappel.modules.etcd.probe.Deployment;
 import dev.rappel.modules.etcd.probe.ServiceSettings;
 import dev.rappel.modules.etcd.version.MinorVersion;
+import dev.rappel.modules.systemd.SystemdTimeSpan;
+import java.time.Duration;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -152,7 +157,36 @@ public record Member(
      * @param minor the version that it is written for
      */
     public MemberConfig config(MinorVersion minor) {
-        return MemberConfig.of(sources(), minor);
+        MemberConfig config = MemberConfig.of(sources(), minor);
+        return whyMisread().map(config::withParseError).orElse(config);
+    }
+
+    /** Returns why Rappel's reading of its unit cannot be trusted. */
+    public Optional<String> whyMisread() {
+        return deployment
+                .unit()
+                .flatMap(Deployment.Unit::misread)
+                .map(directive ->
+                        ("Rappel reads %s= of %s differently from systemd. Unless `systemctl daemon-reload` helps, that is"
+                                        + " Rappel's fault; write the directive on one line")
+                                .formatted(directive, unit()));
+    }
+
+    public UnitCredentials credentials() {
+        return new UnitCredentials(unit(), new MemberSources(this).unitSettings());
+    }
+
+    /** Returns a warning if its latest start has taken longer than its unit allows, which only Rappel's starts may. */
+    public Optional<HostProblem> slowStart() {
+        Duration took = deployment.unit().map(unit -> unit.run().longestPhase()).orElse(Duration.ZERO);
+        return SystemdTimeSpan.parse(serviceSettings().startTimeout())
+                .filter(limit -> limit.isPositive() && took.compareTo(limit) > 0)
+                .map(_ -> new HostProblem(
+                        "its latest start took %s, but TimeoutStartSec is %s, so systemd would end such a start without Rappel"
+                                .formatted(
+                                        DurationText.print(took.truncatedTo(ChronoUnit.MILLIS)),
+                                        serviceSettings().startTimeout()),
+                        "raise TimeoutStartSec: systemctl edit " + unit()));
     }
 
     /** Returns the files and the process that its configuration is read from. */
@@ -202,7 +236,8 @@ public record Member(
     /** Like {@link #hostPath}, for any path that the next process sees. */
     public Optional<String> nextHostPath(String path) {
         return switch (deployment) {
-            case Deployment.Unit _, Deployment.Absent _ -> Optional.of(path);
+            case Deployment.Unit _, Deployment.Absent _ ->
+                credentials().source(path).or(() -> Optional.of(path));
             case Deployment.Pod _ -> manifest().flatMap(pod -> pod.hostPath(path));
             case Deployment.Container _ -> container().flatMap(container -> container.nextHostPath(path));
         };

@@ -20,8 +20,8 @@ public record MemberFile(Role role, String path, String text, String mode, Strin
         /** The static pod manifest that the next start will use. */
         MANIFEST,
         /**
-         * A CA bundle. etcd reads it only at startup, whereas it reloads its own certificate for
-         * each handshake.
+         * A CA bundle, or the source of a systemd credential. These are read only at startup, whereas etcd reloads its
+         * own certificate for each handshake.
          */
         TRUSTED,
         /**

@@ -10,7 +10,16 @@ import dev.rappel.modules.etcd.probe.OtherEtcdInstances;
  * @param machine the machine ID
  * @param clock the host's time in seconds since the epoch
  * @param isRoot whether discovery ran as root; other users get incomplete results
- * @param otherInstances searched only if the unit is missing, or is active without an etcd process
+ * @param otherInstances every etcd server on it but the member
  */
 public record MemberHost(
-        String node, String arch, String machine, double clock, boolean isRoot, OtherEtcdInstances otherInstances) {}
+        String node, String arch, String machine, double clock, boolean isRoot, OtherEtcdInstances otherInstances) {
+    /** Tells machines apart. Cloned machines may share an ID, and unrelated ones a name. */
+public String identity() {
+  return node + " " + machine;
+}
+
+public boolean isSameMachine(MemberHost other) {
+  return identity().equals(other.identity());
+}
+}

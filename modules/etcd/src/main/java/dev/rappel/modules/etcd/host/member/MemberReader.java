@@ -1,6 +1,7 @@
 package dev.rappel.modules.etcd.host.member;
 
 import dev.rappel.engine.value.VersionNumber;
+import dev.rappel.modules.etcd.config.UnitComparison;
 import dev.rappel.modules.etcd.probe.Deployment;
 import dev.rappel.modules.etcd.probe.DeploymentReader;
 import dev.rappel.modules.etcd.probe.OtherEtcdInstances;
@@ -31,7 +32,8 @@ record MemberReader(ProbeOutput facts) {
                 files.translatedFiles(),
                 dataDirectories());
         return switch (deployment) {
-            case Deployment.Unit _, Deployment.Absent _ -> member;
+            case Deployment.Unit own -> member.withDeployment(own.withMisread(misread(member, own)));
+            case Deployment.Absent _ -> member;
             case Deployment.Pod _ -> member.withInstallation(installation.podImage(member.runningVersion()));
             // The member's files name the image, so it is known last.
             case Deployment.Container _ ->
@@ -40,6 +42,20 @@ record MemberReader(ProbeOutput facts) {
                         .map(member::withInstallation)
                         .orElse(member);
         };
+    }
+
+    private Optional<String> misread(Member member, Deployment.Unit unit) {
+        // Before a reload the two differ by design, and other users than root may not see all files.
+        if (unit.needsReload()
+                || unit.load() != Deployment.Unit.Load.LOADED
+                || !member.host().isRoot()) {
+            return Optional.empty();
+        }
+        Map<String, String> properties = facts.pairs("property");
+        return properties.containsKey("Environment")
+                ? UnitComparison.difference(
+                        new MemberSources(member).unitSettings(), name -> properties.getOrDefault(name, ""))
+                : Optional.empty();
     }
 
     private MemberHost host() {

@@ -28,8 +28,8 @@ public final class MemberScripts {
     /** The shell functions that create and check a member's directories. */
     public static final String DIRECTORY_FUNCTIONS = MemberDiscovery.text("directories.sh");
 
-    /** The shell functions that read {@code /etc/fstab} and the mount units. */
-    public static final String MOUNT_FUNCTIONS = MemberDiscovery.text("mount-functions.sh");
+    /** The shell function {@code require_closed DATA WAL}, for a step that moves a member's data. */
+    public static final String REQUIRE_CLOSED = MemberDiscovery.text("open-data.sh");
 
     /** The shell functions that look for a member's data beneath the file systems that are mounted over it. */
     public static final String HIDDEN_DATA_FUNCTIONS = MemberDiscovery.text("hidden-data.sh");

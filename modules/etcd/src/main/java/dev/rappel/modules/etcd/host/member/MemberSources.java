@@ -1,6 +1,8 @@
 package dev.rappel.modules.etcd.host.member;
 
 import dev.rappel.modules.etcd.config.ConfigSources;
+import dev.rappel.modules.etcd.config.UnitCredentials;
+import dev.rappel.modules.etcd.config.UnitSettings;
 import dev.rappel.modules.etcd.host.member.MemberFile.Role;
 import dev.rappel.modules.etcd.probe.ContainerCommand;
 import dev.rappel.modules.etcd.probe.Deployment;
@@ -84,6 +86,10 @@ record MemberSources(Member member) {
                 .collect(Collectors.toMap(MemberFile::path, MemberFile::text, (_, last) -> last));
     }
 
+    UnitSettings unitSettings() {
+        return new UnitSettings(files(Role.UNIT), specifiers());
+    }
+
     private Map<String, String> specifiers() {
         String unit = member.unit();
         String node = member.host().node();
@@ -106,6 +112,8 @@ record MemberSources(Member member) {
                 at < 0 ? "" : name.substring(at + 1),
                 "h",
                 "/root",
+                "d",
+                UnitCredentials.directory(unit),
                 "%",
                 "%");
     }

@@ -70,7 +70,12 @@ public sealed class SystemdUnit implements Supervisor permits ContainerUnit {
     }
 
     @Override
-    public Step startRestored(Member member, MemberTimeouts timeouts) {
+public Step launch(Member member, MemberTimeouts timeouts) {
+  return control(member, timeouts, "launch");
+}
+
+@Override
+public Step startRestored(Member member, MemberTimeouts timeouts) {
         return control(member, timeouts, "back");
     }
 

@@ -71,7 +71,7 @@ public final class VersionChangeCheck {
                 && translation.refusals().isEmpty()
                 && !member.isKeptFor(to, from)) {
             found.addAll(afterTranslation(
-                    ConfigFileInstaller.promised(member, translation).stopped(), to));
+                    ConfigFileInstaller.promised(member, translation).stopped(), config, from, to));
         }
         checkDataSpace(member, config, freeSpaceFactor, found);
         checkBinarySpace(member, release, found);
@@ -103,7 +103,7 @@ public final class VersionChangeCheck {
             }
             // The options of the current process no longer apply after the first restart.
             predicted = ConfigFileInstaller.promised(predicted, translation).stopped();
-            List<HostProblem> rejected = afterTranslation(predicted, to);
+            List<HostProblem> rejected = afterTranslation(predicted, member.config(first), from, to);
             if (!rejected.isEmpty()) {
                 return from.equals(first) ? List.of() : rejected;
             }
@@ -112,8 +112,14 @@ public final class VersionChangeCheck {
     }
 
     /** Returns what the restart would refuse once the target version is installed. */
-    private static List<HostProblem> afterTranslation(Member translated, MinorVersion to) {
-        return OptionConflicts.rejectedBy(to, translated.config(to))
+    private static List<HostProblem> afterTranslation(
+            Member translated, MemberConfig present, MinorVersion from, MinorVersion to) {
+        MemberConfig next = translated.config(to).forEditing(to).locatedAs(present);
+        // A wrapper has started the present version. What that would reject too was therefore misread in the script.
+        List<HostProblem> misread =
+                next.wrapper() ? OptionConflicts.rejectedBy(from, next).toList() : List.of();
+        return OptionConflicts.rejectedBy(to, next)
+                .filter(problem -> !misread.contains(problem))
                 .map(problem -> new HostProblem("with etcd " + to + ", " + problem.what(), problem.help()))
                 .toList();
     }
@@ -131,7 +137,7 @@ public final class VersionChangeCheck {
     /** Reports that the unit starts no etcd binary that could be replaced. */
     public static HostProblem missingBinary(Member member) {
         OtherEtcdInstances other = member.host().otherInstances();
-        return !other.anyOnHost() && other.servers().isEmpty()
+        return !other.anyOnHost() && other.apiServerUrls().isEmpty()
                 ? new HostProblem(
                         member.unit() + " does not start an etcd binary installed on this host",
                         "point ExecStart at the etcd binary, or at a `docker run` or `podman run` of it")

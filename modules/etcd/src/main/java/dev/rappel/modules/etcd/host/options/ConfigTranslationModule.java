@@ -2,6 +2,7 @@ package dev.rappel.modules.etcd.host.options;
 
 import dev.rappel.engine.module.Act;
 import dev.rappel.engine.module.Change;
+import dev.rappel.engine.module.Effect;
 import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.module.Module;
 import dev.rappel.engine.module.ModuleCall;
@@ -61,6 +62,15 @@ public final class ConfigTranslationModule implements Module<ConfigTranslationAr
 
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
     private static final String NOTES = MemberScripts.STAGING_DIRECTORY + "/config/";
+    /** Marks the acts of a translation to a minor version. */
+    private record Translation(Optional<MinorVersion> from, MinorVersion to) implements Effect {
+        static Translation of(ModuleCall<ConfigTranslationArguments> call) {
+            return new Translation(
+                    call.args().from().map(MinorVersion::of),
+                    MinorVersion.of(call.args().to()));
+        }
+    }
+
     private final MemberDiscovery discovery;
 
     public ConfigTranslationModule(BinaryVersionCache digests) {
@@ -84,12 +94,28 @@ public final class ConfigTranslationModule implements Module<ConfigTranslationAr
      */
     @Override
     public Member predict(Member observed, ModuleCall<ConfigTranslationArguments> call, List<Act> earlier) {
-        Member edited = PlannedConfigFiles.afterAll(observed, earlier);
+        // Members that share a binary translate each other's options. Whichever has its turn first does so, and a plan
+        // cannot know which that is, so it approves the translation for each.
+        Translation same = Translation.of(call);
+        Member edited = PlannedConfigFiles.afterAll(
+                observed,
+                earlier.stream().filter(act -> !act.effects().contains(same)).toList());
         return PlannedUnitState.runsAfter(earlier, observed.unit()).orElse(true) ? edited : edited.stopped();
     }
 
     @Override
     public Change<Member> diff(Member member, ModuleCall<ConfigTranslationArguments> call) {
+        Change<Member> change = translate(member, call);
+        if (!(change instanceof Change.Some<Member> some)) {
+            return change;
+        }
+        List<Act> marked = some.acts().stream()
+                .map(act -> act.withAddedEffects(List.of(Translation.of(call))))
+                .toList();
+        return new Change.Some<>(marked, some.promised(), some.unknown());
+    }
+
+    private static Change<Member> translate(Member member, ModuleCall<ConfigTranslationArguments> call) {
         Optional<HostProblem> refusal = member.supervisor().versionRefusal(member);
         if (refusal.isPresent()) {
             return refusal.get().blocked();

@@ -42,6 +42,7 @@ import dev.rappel.modules.etcd.host.member.MemberDiscovery;
 import dev.rappel.modules.etcd.host.member.MemberScripts;
 import dev.rappel.modules.etcd.host.member.MemberTimeouts;
 import dev.rappel.modules.etcd.host.member.PlannedMemberStart;
+import dev.rappel.modules.etcd.host.mount.MountSettings;
 import dev.rappel.modules.etcd.host.options.KeepsStartConditions;
 import dev.rappel.modules.etcd.host.options.OptionsModule;
 import dev.rappel.modules.etcd.host.peer.PeerConnections;
@@ -146,6 +147,9 @@ public final class MemberRestartModule implements DisruptingModule<MemberRestart
                 host,
                 MemberStart.of(Occasion.START, member)
                         .with(MemberStart.Trait.STRICT)
+                        .with(
+                                MemberStart.Trait.ASSUME_MOUNTED,
+                                MountSettings.of(call).assumeMounted())
                         .withPeerUrls(call.args().wantedPeerUrls()),
                 connections(call));
     }

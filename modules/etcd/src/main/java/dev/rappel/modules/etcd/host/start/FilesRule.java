@@ -88,10 +88,15 @@ final class FilesRule implements StartRule {
         if (start.member().deployment() instanceof Deployment.Container) {
             return List.of();
         }
-        List<String> files = new ArrayList<>(all ? TlsFiles.paths(start) : List.of());
+        List<String> files = new ArrayList<>(all ? TlsFiles.openedByMember(start) : List.of());
         if (!start.member().isContained()) {
             ReferencedFiles referenced = new ReferencedFiles(start.config(), process.workingDirectory());
-            start.config().configFile().flatMap(referenced::absolute).ifPresent(files::add);
+            List<String> sources = start.unit().list("Service", "LoadCredential");
+            start.config()
+                    .configFile()
+                    .flatMap(referenced::absolute)
+                    .filter(path -> sources.stream().noneMatch(credential -> credential.endsWith(":" + path)))
+                    .ifPresent(files::add);
             files.addAll(referenced.tokenKeys());
             List<String> written = new ArrayList<>();
             start.member().data().stream()
@@ -120,7 +125,7 @@ final class FilesRule implements StartRule {
                         query(
                                 MemberScripts.DIRECTORY_FUNCTIONS + MemberDiscovery.text("unreadable.sh"),
                                 unit,
-                                TlsFiles.paths(start)),
+                                TlsFiles.openedByMember(start)),
                         denied(
                                 start,
                                 "written",

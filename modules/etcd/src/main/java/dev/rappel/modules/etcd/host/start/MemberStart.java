@@ -57,6 +57,8 @@ public record MemberStart(
         /** The binary is the one that ran before a version change. */
         KEPT_BINARY,
         SNAPSHOT_TAKEN,
+        /** A task before the start edits {@code /etc/fstab} or a mount unit. */
+        MOUNTS_EDITED,
         /** A plan has only read the text of an earlier command. It leaves a fault that costs no data to the run. */
         AFTER_COMMAND
     }
@@ -146,7 +148,10 @@ public record MemberStart(
     }
 
     StartInput.Certainty certaintyOf(Stream<StartInput> inputs) {
-        return inputs.flatMap(input -> Stream.ofNullable(uncertain.get(input)))
+        return inputs.flatMap(input ->
+                        input == StartInput.OPTIONS && member.whyMisread().isPresent()
+                                ? Stream.of(StartInput.Certainty.UNKNOWN)
+                                : Stream.ofNullable(uncertain.get(input)))
                 .max(Comparator.naturalOrder())
                 .orElse(StartInput.Certainty.KNOWN);
     }
@@ -155,6 +160,8 @@ public record MemberStart(
     public Optional<String> whyIncomplete() {
         if (!member.host().isRoot()) {
             return Optional.of("only root can read its files; add `become: true`");
+        } else if (member.whyMisread().isPresent()) {
+            return member.whyMisread();
         } else if (certaintyOf(Stream.of(StartInput.OPTIONS, StartInput.BINARY)) == StartInput.Certainty.UNKNOWN) {
             return Optional.empty();
         } else if (config.parseError().isPresent()) {
@@ -214,7 +221,7 @@ public record MemberStart(
         Optional<String> data = config.value("data-dir")
                 .filter(path -> !path.isEmpty())
                 .or(() -> Optional.of(EtcdOptions.defaultDataDir(config.value("name")))
-                        .filter(_ -> config.parseError().isEmpty()));
+                        .filter(_ -> config.parseError().isEmpty() && !awaitsGeneratedFile()));
         return data.flatMap(path -> onHost(path)
                 .map(directory -> new Directories(
                         directory,
@@ -222,6 +229,15 @@ public record MemberStart(
                                         .filter(wal -> !wal.isEmpty())
                                         .orElse(path + "/member/wal"))
                                 .orElse(""))));
+    }
+
+    /** Whether an environment file is missing that the start itself, or a unit before it, may write. */
+    private boolean awaitsGeneratedFile() {
+        boolean prepares = unit().value("ExecStartPre").isPresent();
+        return environmentFiles().stream()
+                .filter(path -> prepares || path.startsWith("/run/"))
+                .anyMatch(path ->
+                        member.files().stream().noneMatch(file -> file.path().equals(path)));
     }
 
     /** Returns the data directory that the member uses, or has used earlier in the run. */

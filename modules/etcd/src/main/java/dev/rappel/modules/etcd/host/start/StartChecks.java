@@ -8,15 +8,20 @@ import dev.rappel.modules.Failures;
 import dev.rappel.modules.SafetyQuery;
 import dev.rappel.modules.ScriptFactory;
 import dev.rappel.modules.etcd.cluster.MemberAccessByHost;
+import dev.rappel.modules.etcd.config.MemberConfig;
 import dev.rappel.modules.etcd.host.member.HostProblem;
 import dev.rappel.modules.etcd.host.member.Member;
 import dev.rappel.modules.etcd.host.member.MemberDiscovery;
 import dev.rappel.modules.etcd.host.member.MemberFile;
+import dev.rappel.modules.etcd.host.mount.MountSettings;
+import dev.rappel.modules.etcd.version.EtcdVersions;
+import dev.rappel.modules.etcd.version.MinorVersion;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -45,10 +50,10 @@ public final class StartChecks {
      *
      * @param wal empty if the WAL is in the data directory
      */
-    public static StartFindings ofNewData(HostAccess host, String data, String wal)
+    public static StartFindings ofNewData(HostAccess host, String data, String wal, MountSettings settings)
             throws Failure, InterruptedException {
         return new StartFindings(
-                DataMountRule.ofNewData(host, data, wal.isEmpty() ? data + "/member/wal" : wal).stream()
+                DataMountRule.ofNewData(host, data, wal.isEmpty() ? data + "/member/wal" : wal, settings).stream()
                         .map(fault -> new StartFindings.Finding(
                                 StartCheck.DATA_MOUNT, fault.problem(), true, fault.severity() == Fault.Severity.HARM))
                         .toList());
@@ -78,6 +83,10 @@ public final class StartChecks {
                             .toList());
             List<StartFindings.Finding> findings = evaluate(batched, start, probe);
             findings.addAll(others.get());
+            if (start.has(MemberStart.Trait.MOUNTS_EDITED) && start.occasion() == Occasion.START) {
+                findings.add(new StartFindings.Finding(
+                        StartCheck.DATA_MOUNT, DataMountRule.uncheckedMounts(), false, false));
+            }
             findings.sort(Comparator.comparing(StartFindings.Finding::check));
             return new StartFindings(findings);
         }
@@ -100,7 +109,8 @@ public final class StartChecks {
                         HostProblem problem = new HostProblem(
                                 "unless a task changes this before the start, "
                                         + fault.problem().what(),
-                                fault.problem().help());
+                                // The remedy would take back a move of the data that a command completes.
+check.protectsData() ? "the check is repeated before the start" : fault.problem().help());
                         findings.add(new StartFindings.Finding(check, problem, true, false));
                     }
                 }
@@ -146,8 +156,24 @@ public final class StartChecks {
                                     text.changed())
                             : text);
         }
+        MemberConfig scripted =
+                start.config().withScriptedFlags(member.withFiles(texts).sources());
+        Optional<String> file = scripted.configFileFlag();
+        if (file.equals(start.config().configFileFlag())) {
+            return start.withMember(member, scripted);
+        }
+        // The script switches to another source of all options, about which the process says nothing.
+        Optional<byte[]> content = file.isPresent() ? host.read(file.get(), MAX_SCRIPT_BYTES) : Optional.empty();
+        content.ifPresent(bytes -> texts.add(new MemberFile(
+                MemberFile.Role.CONFIG,
+                file.orElseThrow(),
+                new String(bytes, StandardCharsets.UTF_8),
+                "",
+                "",
+                member.host().clock())));
+        MinorVersion minor = start.minor().orElse(EtcdVersions.FALLBACK);
         return start.withMember(
-                member, start.config().withScriptedFlags(member.withFiles(texts).sources()));
+                member, member.withFiles(texts).stopped().config(minor).asWritten(minor));
     }
 
     private static boolean hasExited(HostAccess host, Member member) throws Failure, InterruptedException {

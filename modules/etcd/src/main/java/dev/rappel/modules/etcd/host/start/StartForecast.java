@@ -336,6 +336,7 @@ public final class StartForecast {
         }
         if (impact.onMounts()) {
             mark(UNKNOWN, MOUNTS);
+            traits.add(MemberStart.Trait.MOUNTS_EDITED);
         }
         if (act.kind() == Act.Kind.REMOVE) {
             mark(DOUBTFUL, SPACE);

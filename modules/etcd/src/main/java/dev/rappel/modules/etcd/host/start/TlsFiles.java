@@ -5,6 +5,7 @@ import dev.rappel.engine.platform.PemReader;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.modules.SafetyQuery;
 import dev.rappel.modules.ScriptFactory;
+import dev.rappel.modules.etcd.config.UnitCredentials;
 import dev.rappel.modules.etcd.host.member.EtcdProcess;
 import dev.rappel.modules.etcd.host.member.HostProblem;
 import dev.rappel.modules.etcd.host.member.Member;
@@ -64,6 +65,16 @@ public final class TlsFiles {
 
     static List<String> paths(MemberStart start) {
         return Stream.concat(paths(start, "").stream(), paths(start, PEER).stream())
+                .distinct()
+                .toList();
+    }
+
+    /** Returns the {@link #paths} without the sources of credentials, which systemd reads as root. */
+    static List<String> openedByMember(MemberStart start) {
+        UnitCredentials credentials = start.member().credentials();
+        return Stream.concat(options(""), options(PEER))
+                .filter(name -> start.option(name).filter(credentials::isCopy).isEmpty())
+                .flatMap(name -> start.file(name).stream())
                 .distinct()
                 .toList();
     }

@@ -6,10 +6,13 @@ import dev.rappel.modules.ScriptFactory;
 import dev.rappel.modules.etcd.config.UnitSandbox;
 import dev.rappel.modules.etcd.config.UnitSettings;
 import dev.rappel.modules.etcd.host.member.HostProblem;
+import dev.rappel.modules.etcd.probe.OtherEtcdInstances;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** Checks what systemd needs to start the member's unit, and that the unit lets etcd write its data. */
@@ -33,6 +36,11 @@ final class UnitRule implements StartRule {
                 .map(words -> String.join(" ", words))
                 .filter(path -> path.matches("/(?!run/)[\\w./@-]+"))
                 .forEach(path -> Collections.addAll(needs, "file", path));
+        unit.list("Service", "LoadCredential").stream()
+                .map(credential -> credential.substring(credential.indexOf(':') + 1))
+                .filter(path -> path.matches("/(?!run/)[\\w./@-]+")
+                        && unit.list("Service", "SetCredential").isEmpty())
+                .forEach(path -> Collections.addAll(needs, "credential", path));
         List<String> readOnly = start.directories().stream()
                 .flatMap(next -> Stream.of(next.data(), next.wal()))
                 .filter(path -> !path.isEmpty() && sandbox.isReadOnly(path))
@@ -60,16 +68,49 @@ final class UnitRule implements StartRule {
                     "the unit has more than one ExecStart, so systemd would not start it",
                     "put an empty ExecStart= before the one in the drop-in")));
         }
-        return probe.lines(queries(start)).stream()
-                .map(line -> line.split(" ", 2))
-                .map(need -> Fault.harm(problem(need[0], need[1])))
+        return Stream.of(
+                        probe.lines(queries(start)).stream()
+                                .map(line -> line.split(" ", 2))
+                                .map(need -> Fault.harm(problem(need[0], need[1]))),
+                        start.member().host().otherInstances().servers().stream()
+                                .flatMap(other -> collision(start, other).stream()),
+                        start.member().slowStart().map(Fault::advice).stream())
+                .flatMap(Function.identity())
                 .toList();
+    }
+
+    /** Finds that the start would stop another etcd on the host, or would open the data that it uses. */
+    private static Optional<Fault> collision(MemberStart start, OtherEtcdInstances.Server other) {
+        if (start.hasProcess()
+                || start.member().isContained()
+                || other.unit().equals(Optional.of(start.member().unit()))) {
+            return Optional.empty();
+        }
+        String help = "if that is the member, set etcd_unit to its unit; otherwise stop it first";
+        // An earlier task that stops another unit makes the network uncertain, and so these faults.
+        if (other.unit()
+                .filter(start.member().serviceSettings().conflicts()::contains)
+                .isPresent()) {
+            // The guard judges that interruption for a task of one's own.
+            String what = "starting " + start.member().unit() + " would stop the etcd that runs " + other.where();
+            return Optional.of(Fault.risk(new HostProblem(what, help)).restingOn(StartInput.NETWORK));
+        }
+        return start.directories()
+                .map(MemberStart.Directories::data)
+                .filter(data -> other.place() != OtherEtcdInstances.Place.CONTAINER
+                        && other.dataDirectory().map(Path::of).equals(Optional.of(Path.of(data))))
+                .map(data -> new HostProblem(data + " is in use by the etcd that runs " + other.where(), help))
+                .map(problem -> Fault.harm(problem).restingOn(StartInput.NETWORK));
     }
 
     private static HostProblem problem(String kind, String subject) {
         return switch (kind) {
             case "user" ->
                 new HostProblem("the unit's user " + subject + " does not exist", "create the user, or correct User=");
+            case "credential" ->
+                new HostProblem(
+                        "the source " + subject + " of the unit's credential does not exist",
+                        "create it, or correct LoadCredential=");
             case "file" ->
                 new HostProblem(
                         "the unit's environment file " + subject + " does not exist",

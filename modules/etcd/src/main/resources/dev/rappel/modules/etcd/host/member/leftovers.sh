@@ -102,4 +102,4 @@ uploads "/etc/systemd/system/$u.d"
 size "$own/placed" "/var/lib/rappel/requires/$u" "/var/lib/rappel/with/$u"
 uploads "$own"
 backups "/etc/systemd/system/$u.d/" all
-size "/run/systemd/system/$u.d/99-rappel-start.conf"
+size "/run/systemd/system/$u.d/99-rappel-start.conf" "/run/systemd/system/$u.d/~rappel-start.conf"

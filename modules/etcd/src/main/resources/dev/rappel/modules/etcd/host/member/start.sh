@@ -3,9 +3,11 @@
 # but only if it serves: so those that ran are remembered, and run again before the next member is touched.
 # $1 unit, $2 seconds to serve, $3 restart, or start where it does not run, or stop, or back: start what ran before, and
 # leave it running whatever it does: there is nothing better to put in its place. $4 is the version that will start, for
-# those who must know before anything stops, and $5 seconds to stop
+# those who must know before anything stops, and $5 seconds to stop. With launch as $3, it only waits for the process
 u=$1 how=$3 keep= stops=${5:-$2}
 [ "$how" != back ] || how=start keep=yes
+launch=
+[ "$how" != launch ] || how=start launch=yes
 # Sets t to the uptime: not the time of day, which may jump.
 now() {
   read -r up _ < /proc/uptime
@@ -14,26 +16,56 @@ now() {
 drop=/run/systemd/system/$u.d
 ran=requires/$u
 patient=
-[ ! -e "$drop/99-rappel-start.conf" ] || patient=yes
+# Of all drop-ins, the one whose name sorts last decides. Earlier releases may have left theirs.
+own=$drop/~rappel-start.conf former=$drop/99-rappel-start.conf
+[ ! -e "$own" ] && [ ! -e "$former" ] || patient=left
 # systemd would end a member that takes long to read its data before it has said that it serves. What it is told
 # here counts for a start that is under way; most starts are over before that is worth a daemon-reload.
 # $1 how long it may take, $2 what else is to be said of it
 patience() {
   patient=yes
-  if mkdir -p "$drop" && printf '[Service]\nTimeoutStartSec=%s\n%s\n' "$1" "$2" > "$drop/99-rappel-start.conf"; then
+  if mkdir -p "$drop" && printf '[Service]\nTimeoutStartSec=%s\n%s\n' "$1" "$2" > "$own"; then
     systemctl daemon-reload
   fi
 }
+# Without it systemd would end the start. Nobody waits for it here any more, so it goes by itself once the member
+# serves; systemd before 231 keeps it until the host is started anew.
+endless_patience() {
+  patience infinity "ExecStartPost=-+/bin/sh -c 'rm -f $own $former; rmdir $drop; systemctl --no-block daemon-reload'"
+}
+# Extends the timeout beyond the $1 seconds that the member has, and reads it back.
+extend() {
+  limit=$(($1 + 10))
+  patience "${limit}s"
+  look
+  span "$start_timeout"
+  [ "$seconds" = 0 ] || [ "$seconds" -ge "$limit" ] ||
+    echo "note warning: Rappel could not extend TimeoutStartSec, which is $start_timeout"
+}
+# Sets seconds to the time span $1 of systemctl show, or to 0 if it has no limit.
+span() {
+  seconds=0
+  for part in $1; do
+    number=${part%%[!0-9]*}
+    case $part in
+    *ms | *us) seconds=$((seconds + 1)) ;;
+    *min) seconds=$((seconds + number * 60)) ;;
+    *[0-9]s) seconds=$((seconds + number)) ;;
+    *[0-9]h) seconds=$((seconds + number * 3600)) ;;
+    *) seconds=0 && return ;;
+    esac
+  done
+}
 calm() {
   [ -n "$patient" ] || return 0
-  rm -f "$drop/99-rappel-start.conf"
+  rm -f "$own" "$former"
   rmdir "$drop" 2>/dev/null
   systemctl daemon-reload
 }
 trap calm EXIT
 # Sets active, sub, restarts, job (0 for none), and main: when the newest process was started.
 look() {
-  active='' sub='' restarts=0 job=0 main=0 reload=no fragment='' dropins='' start_timeout=''
+  active='' sub='' restarts=0 job=0 main=0 reload=no fragment='' dropins='' start_timeout='' result=''
   while IFS='=' read -r k v; do
     case $k in
     ActiveState) active=$v ;;
@@ -44,11 +76,12 @@ look() {
     NeedDaemonReload) reload=$v ;;
     FragmentPath) fragment=$v ;;
     TimeoutStartUSec) start_timeout=$v ;;
+    Result) result=$v ;;
     DropInPaths) dropins=$v ;;
     esac
   done <<X
 $(systemctl show "$u" -p ActiveState,SubState,NRestarts,Job,ExecMainStartTimestampMonotonic,NeedDaemonReload \
-  -p FragmentPath,DropInPaths,TimeoutStartUSec)
+  -p FragmentPath,DropInPaths,TimeoutStartUSec,Result)
 X
 }
 # Those that systemd has started again, or is about to, are only waited for.
@@ -86,6 +119,10 @@ do=$how
 case $keep/$active in yes/active | yes/activating) do=restart ;; esac
 # One that failed too often is refused.
 [ "$do" = stop ] || systemctl reset-failed "$u" 2>/dev/null
+# A short timeout would be over before the loop below extends it.
+span "$start_timeout"
+if [ -n "$launch" ]; then endless_patience
+elif [ "$do" != stop ] && [ "$seconds" -gt 0 ] && [ "$seconds" -lt 15 ]; then extend "$2"; fi
 now
 old=$main began=$t why= requested= grace=0
 end=$((began + stops))
@@ -126,7 +163,23 @@ while :; do
   if [ "$main" != "$old" ] || [ "$job" = 0 ]; then
     case $active/$sub/$restarts in
     active/running/* | active/exited/*) break ;;
-    failed/* | */auto-restart/* | */*/[1-9]*) why="it exited right after starting"; break ;;
+    failed/* | */auto-restart/* | */*/[1-9]*)
+      case $result in
+      timeout) why="systemd ended the start after TimeoutStartSec, which is $start_timeout" ;;
+      oom-kill) why="the kernel killed it for lack of memory" ;;
+      watchdog | protocol | resources) why="systemd ended the start with the result $result" ;;
+      *) why="it exited right after starting" ;;
+      esac
+      break
+      ;;
+    activating/start/*)
+      if [ -n "$launch" ]; then
+        trap - EXIT
+        # shellcheck disable=SC2046 # several units
+        ! has_dependents "$ran" || { systemctl --no-block start $(list_dependents "$ran") && forget_dependents "$ran"; }
+        exit
+      fi
+      ;;
     inactive/*) [ "$job" != 0 ] || { why="it exited without an error"; break; } ;;
     esac
   fi
@@ -134,7 +187,7 @@ while :; do
     why="it did not become ready within $2s; a member needs a quorum to become ready"
     break
   fi
-  [ -n "$patient" ] || [ "$t" -lt $((began + 2)) ] || patience "$(($2 + 10))s"
+  [ "$patient" = yes ] || [ "$t" -lt $((began + 2)) ] || extend "$2"
   if [ -n "$patient" ]; then sleep 0.1; else sleep 0.03; fi
 done
 if [ -z "$why" ]; then
@@ -148,9 +201,7 @@ now
 log=$(journalctl -q -o cat --no-pager --since "@$(($(date +%s) - t + began - 1))" -u "$u" 2>/dev/null | tail -n 400)
 if [ -z "$keep" ]; then systemctl --no-block stop "$u"
 elif [ "$active" = activating ]; then
-  # Without it systemd would end this start now. Nobody waits for it here any more, so it goes by itself once the
-  # member serves; systemd before 231 keeps it until the host is started anew.
-  patience infinity "ExecStartPost=-+/bin/sh -c 'rm -f $drop/99-rappel-start.conf; rmdir $drop; systemctl --no-block daemon-reload'"
+  endless_patience
   trap - EXIT
   why="$why; the unit is still starting"
 fi

@@ -40,7 +40,7 @@ final class MemberRestartModuleTest {
 
     @Test
     void one_in_a_container_is_named_with_what_runs_it() throws Exception {
-        assertThat(change("active", "elsewhere container"))
+        assertThat(change("active", "elsewhere server 7 container /data"))
                 .isInstanceOfSatisfying(
                         Change.Blocked.class, b -> assertThat(b.why()).contains("etcd runs in a container there"));
     }

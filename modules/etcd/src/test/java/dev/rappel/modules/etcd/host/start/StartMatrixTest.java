@@ -173,8 +173,14 @@ final class StartMatrixTest {
                 yield "WAL is in /d/data/member/wal";
             }
             case DATA_MOUNT -> {
-                host.answers.put("host/start/mounts.sh", "manual\n/d\n/d/data");
-                host.answers.put("host/start/required-mounts.sh", "required\n/d\n/d/data");
+                host.answers.put("host/mount/mounts.sh", """
+                        directory /d/data
+                        resolved /d/data
+                        exists yes
+                        fstab /d defaults /dev/sdb
+                        unit Id=etcd.service
+                        unit RequiresMountsFor=/d/data
+                        """);
                 yield "its data in /d/data";
             }
             case BINARY -> {

@@ -1,11 +1,7 @@
-package dev.rappel.modules.etcd.host.member;
+package dev.rappel.modules.etcd.host.mount;
 
-import dev.rappel.engine.module.HostAccess;
-import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.text.syntax.ShellWords;
-import dev.rappel.modules.SafetyQuery;
-import java.util.List;
-import java.util.stream.Stream;
+import dev.rappel.modules.etcd.host.member.HostProblem;
 
 /**
  * A file system that is configured for a member's directory, and is not mounted. It may hold the member's data, and
@@ -15,24 +11,12 @@ import java.util.stream.Stream;
  * @param name a mount point in fstab, or a mount unit
  */
 public record MissingMount(String name, Kind kind) {
-    private static final String SCRIPT = MemberScripts.MOUNT_FUNCTIONS + MemberDiscovery.text("missing-mounts.sh");
 
     /** Where the file system is configured. */
     public enum Kind {
         FSTAB,
         FSTAB_WITHOUT_MOUNT_POINT,
         UNIT
-    }
-
-    /** @param directories need not exist; empty ones are ignored */
-    public static List<MissingMount> above(HostAccess host, String... directories)
-            throws Failure, InterruptedException {
-        String[] named = Stream.of(directories).filter(path -> !path.isEmpty()).toArray(String[]::new);
-        return SafetyQuery.of("the mounts of the member's directories", SCRIPT, named).lines(host).stream()
-                .distinct()
-                .map(line -> line.split(" ", 2))
-                .map(fields -> new MissingMount(fields[1], Kind.valueOf(fields[0])))
-                .toList();
     }
 
     /** Returns the command that mounts it. */
