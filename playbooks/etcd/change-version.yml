@@ -74,7 +74,7 @@
     etcd_before_member: ""
     etcd_after_member: ""
   if_stopped: |-
-    the cluster can run with mixed versions in the meantime, and a downgrade stays enabled
+    the cluster can run with mixed versions in the meantime, and any downgrade stays enabled
     a member whose binary has been replaced runs the previous version until it is restarted
     {{etcd_way_back}} rolls the change back
   tasks:

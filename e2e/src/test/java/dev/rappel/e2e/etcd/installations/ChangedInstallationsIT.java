@@ -109,7 +109,8 @@ final class ChangedInstallationsIT {
     }
 
     private static String playbook(List<Map<String, Object>> tasks) throws Exception {
-        return new ObjectMapper().enable(JsonWriteFeature.ESCAPE_NON_ASCII.mappedFeature())
+        return new ObjectMapper()
+                .enable(JsonWriteFeature.ESCAPE_NON_ASCII.mappedFeature())
                 .writeValueAsString(
                         List.of(Map.of("hosts", "etcd", "become", true, "gather_facts", false, "tasks", tasks)));
     }

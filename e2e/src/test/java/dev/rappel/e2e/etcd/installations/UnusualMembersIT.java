@@ -173,6 +173,27 @@ final class UnusualMembersIT {
 
     @Test
     @Tag("slow")
+    void a_cluster_is_not_called_unhealthy_for_members_under_another_unit_name() throws Exception {
+        Installation.remove(site);
+        TestRoll roll = site.cluster(ClusterSpec.of(3, TestSite.NEW));
+        for (String host : List.of("etcd1", "etcd3")) {
+            Operator.exec(
+                    roll,
+                    host,
+                    "cd /etc/systemd/system; cp etcd.service kv.service; systemctl stop etcd; systemctl start kv");
+        }
+
+        String output = Operator.run(
+                roll, ExitCodes.REFUSED, Path.of("../playbooks/etcd-health.yml").toAbsolutePath());
+
+        assertThat(output).contains("could not be checked", "kv").doesNotContain("UNHEALTHY", "no quorum", "STOPPED");
+        for (String host : List.of("etcd1", "etcd3")) {
+            Operator.exec(roll, host, "systemctl stop kv; rm /etc/systemd/system/kv.service; systemctl daemon-reload");
+        }
+    }
+
+    @Test
+    @Tag("slow")
     void starting_a_conflicting_unit_on_all_hosts_is_refused() throws Exception {
         Installation.remove(site);
         TestRoll roll = site.cluster(ClusterSpec.of(3, TestSite.NEW));

@@ -168,7 +168,7 @@ public final class BackupIT {
         }
         LocalCommand.Result refused = roll.rappel("run", BACKUP, "-y");
         assertThat(refused.status()).isEqualTo(REFUSED);
-        assertThat(refused.out() + refused.err()).contains("no member serves", "member/snap/db");
+        assertThat(refused.out() + refused.err()).contains("no member was found serving", "member/snap/db");
 
         String copy = succeeds(roll.host("etcd1").exec("systemctl stop etcd && base64 /var/lib/etcd/member/snap/db"));
         Path db = Files.write(

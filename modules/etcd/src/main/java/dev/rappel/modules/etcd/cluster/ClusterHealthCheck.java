@@ -73,7 +73,10 @@ public final class ClusterHealthCheck {
         String help = "";
         if (!state.hasQuorum()) {
             boolean lost = state.answered().stream().anyMatch(a -> a.status().leader() == 0);
-            summary = lost ? "the quorum is lost, and the cluster serves no requests" : "no quorum was found";
+            // A healthy voter has served a linearizable read, which takes a quorum.
+            String otherwise =
+                    healthy > 0 ? "still serving, but most voters could not be checked" : "no quorum was found";
+            summary = lost ? "the quorum is lost, and the cluster serves no requests" : otherwise;
             help = lost ? ClusterProblem.SEE_DIAGNOSIS : "";
         } else {
             summary = state.alarms().isEmpty() ? "still serving" : "serving reads only";

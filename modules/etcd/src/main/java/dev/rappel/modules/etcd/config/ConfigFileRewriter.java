@@ -40,6 +40,7 @@ final class ConfigFileRewriter {
     private final List<String> lines = new ArrayList<>();
     private Optional<Refusal> refusal = Optional.empty();
     private String heading = HEADING;
+    private Optional<ConfigTranslation.Rewrite> bypass = Optional.empty();
 
     ConfigFileRewriter(
             MemberConfig config,
@@ -163,6 +164,11 @@ final class ConfigFileRewriter {
         edit(all);
     }
 
+    /** Describes that the unit no longer starts its wrapper, if so. */
+    Optional<ConfigTranslation.Rewrite> bypass() {
+        return bypass;
+    }
+
     private void edit(List<TextEdit> all) {
         all.forEach(e -> edits.computeIfAbsent(e.path(), _ -> new ArrayList<>()).add(e));
     }
@@ -194,7 +200,12 @@ final class ConfigFileRewriter {
                     "put its flags into ExecStart, or into a variable without" + " escaped quotes, and try again"));
             return;
         }
-        heading = "# Starts etcd itself, without " + currentWrapper() + ", since etcd changed its version (rappel).\n";
+        heading = "# Starts etcd itself, without " + currentWrapper() + ", whose options had to change (rappel).\n";
+        bypass = Optional.of(new ConfigTranslation.Rewrite(
+                config.source().unit(),
+                "the start through " + currentWrapper(),
+                "",
+                "systemd starts etcd directly from now on, so nothing else in that script runs"));
         lines.add("ExecStart=");
         List<String> words = new ArrayList<>();
         words.add(UnitWordSplitter.literal(process.get().command().getFirst()));

@@ -83,6 +83,7 @@ public final class ConfigTranslator {
             return new ConfigTranslation(rewrites, refusals, List.of(), List.of());
         }
         rewriter.refusal().ifPresent(refusals::add);
+        rewriter.bypass().ifPresent(rewrites::add);
         return new ConfigTranslation(
                 rewrites, refusals, refusals.isEmpty() ? rewriter.files() : List.of(), rewriter.flags());
     }

@@ -93,6 +93,7 @@ public final class OptionSetter {
         });
         ConfigFileRewriter rewriter = new ConfigFileRewriter(config, outcomes, added, table);
         rewriter.refusal().ifPresent(refusals::add);
+        rewriter.bypass().ifPresent(rewrites::add);
         return new ConfigTranslation(
                 rewrites, refusals, refusals.isEmpty() ? rewriter.files() : List.of(), rewriter.flags());
     }

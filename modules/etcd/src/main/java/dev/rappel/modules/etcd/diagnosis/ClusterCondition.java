@@ -18,7 +18,7 @@ public enum ClusterCondition {
     DEGRADED,
     /** A majority is stopped or waits for a leader, or the voters that answer have no leader. */
     NO_QUORUM,
-    /** The check saw neither a quorum nor its loss. */
+    /** The check saw neither a quorum nor its loss, or could not tell which servers are the members. */
     UNKNOWN;
 
     /** Returns the verdict on a cluster that has a problem. */
@@ -35,7 +35,7 @@ public enum ClusterCondition {
         // A host that runs a cluster of its own proves nothing about the others.
         boolean representative = cluster.isOneCluster() || voters.size() > members / 2;
         if (representative && voters.stream().anyMatch(ClusterCondition::provesQuorum)) {
-            return DEGRADED;
+            return onlyLacksUnits(evidence) ? UNKNOWN : DEGRADED;
         }
         long stopped = cluster.unresponsive().stream()
                 .filter(report -> evidence.unexplained(report.host()).isEmpty())
@@ -48,6 +48,17 @@ public enum ClusterCondition {
                 .count();
         boolean leaderless = !voters.isEmpty() && voters.stream().allMatch(ClusterCondition::lacksLeader);
         return (representative && leaderless) || members - stopped - lost <= members / 2 ? NO_QUORUM : UNKNOWN;
+    }
+
+    /** Whether all that answer are well, and every other host runs a server that may be its member. */
+    private static boolean onlyLacksUnits(ClusterEvidence evidence) {
+        ClusterState cluster = evidence.cluster();
+        return cluster.isOneCluster()
+                && cluster.alarms().isEmpty()
+                && !cluster.unresponsive().isEmpty()
+                && cluster.answered().stream().allMatch(MemberReport.Answered::isHealthy)
+                && cluster.unresponsive().stream()
+                        .noneMatch(report -> evidence.unexplained(report.host()).isEmpty());
     }
 
     /** Returns the verdict on hosts that a restore has split: whether any of their clusters has a quorum. */

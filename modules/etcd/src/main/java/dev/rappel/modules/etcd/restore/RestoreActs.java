@@ -90,7 +90,9 @@ record RestoreActs(MemberToRestore member, RestoreArguments args, SnapshotSummar
                         Act.Kind.CHANGE,
                         member.unit(),
                         "start in the new cluster",
-                        args.noBlock() ? supervisor().launch(stopped(), timeouts()) : supervisor().start(stopped(), timeouts()))
+                        args.noBlock()
+                                ? supervisor().launch(stopped(), timeouts())
+                                : supervisor().start(stopped(), timeouts()))
                 .withAddedEffects(List.of(new MayStart(supervisor().target(stopped()), false)));
     }
 

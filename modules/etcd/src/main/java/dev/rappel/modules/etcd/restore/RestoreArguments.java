@@ -40,12 +40,13 @@ public record RestoreArguments(
         @Doc("Restore even if the cluster is serving.") @DefaultValue("false") @ExampleValue("true")
         boolean whileServing,
 
-        @Doc("Do not wait until the member is ready. Members on one machine are changed in turn, so they cannot wait for each other.")
-@DefaultValue("false")
-@ExampleValue("true")
-boolean noBlock,
+        @Doc(
+                "Do not wait until the member is ready. Members on one machine are changed in turn, so they cannot wait for each other.")
+        @DefaultValue("false")
+        @ExampleValue("true")
+        boolean noBlock,
 
-@Doc("The timeout for a member to stop, to restore its data, and to become ready.")
+        @Doc("The timeout for a member to stop, to restore its data, and to become ready.")
         @DefaultFromVariable("etcd_start_deadline")
         @DefaultValue("10m")
         @ExampleValue("30m")

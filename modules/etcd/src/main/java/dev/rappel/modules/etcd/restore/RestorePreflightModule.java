@@ -88,7 +88,7 @@ public record RestorePreflightModule(MemberDiscovery discovery, SnapshotReader s
                             "other_minor", "The minor version that a host has installed instead; empty if none has."),
                     Outputs.bool("static_pods", "Whether any member is a static pod."),
                     Outputs.bool("shared_machine", "Whether two members run on one machine."),
-Outputs.bool("auth", "Whether authentication is enabled in the snapshot."));
+                    Outputs.bool("auth", "Whether authentication is enabled in the snapshot."));
 
     @Override
     public ModuleSpec<RestorePreflightArguments> spec() {
@@ -230,8 +230,14 @@ Outputs.bool("auth", "Whether authentication is enabled in the snapshot."));
                         "static_pods",
                         state.cluster.members().stream()
                                 .anyMatch(member -> member.member().deployment() instanceof Deployment.Pod))
-                .put("shared_machine", state.cluster.members().stream().map(member -> member.member().host().identity()).distinct().count() < state.cluster.members().size())
-.put("auth", state.cluster.snapshot().backend().auth())
+                .put(
+                        "shared_machine",
+                        state.cluster.members().stream()
+                                        .map(member -> member.member().host().identity())
+                                        .distinct()
+                                        .count()
+                                < state.cluster.members().size())
+                .put("auth", state.cluster.snapshot().backend().auth())
                 .fields();
     }
 

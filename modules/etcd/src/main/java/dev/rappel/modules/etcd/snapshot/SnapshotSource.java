@@ -62,7 +62,7 @@ final class SnapshotSource {
                 cluster.reports().stream().map(SnapshotSource::problem).toList();
         String finding = cluster.reports().stream().allMatch(SnapshotSource::isInaccessible)
                 ? "no member could be queried"
-                : "no member serves";
+                : "no member was found serving";
         return Failure.of(Failure.Kind.REFUSED, finding + ", so no snapshot can be taken")
                 .why(ClusterProblem.seen(problems))
                 .help(ClusterProblem.help(problems));

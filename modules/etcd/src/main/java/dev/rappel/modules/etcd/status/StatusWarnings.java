@@ -95,6 +95,10 @@ final class StatusWarnings {
                             "first fix the members that must not be restarted")
                     : warning);
         }
+        if (!status.cluster().isOneCluster()) {
+            // The unit may be a leftover that has to stay disabled.
+            warnings.removeIf(warning -> warning.kind() == Kind.NOT_ENABLED);
+        }
         return StatusWarning.merged(warnings);
     }
 

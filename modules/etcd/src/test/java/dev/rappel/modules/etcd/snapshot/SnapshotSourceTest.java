@@ -47,7 +47,7 @@ final class SnapshotSourceTest {
                 new MemberReport.Unresponsive("h3", MemberReason.NOT_RUNNING, "etcd is not running", ""));
         assertThat(refusal.getMessage())
                 .contains(
-                        "no member serves",
+                        "no member was found serving",
                         "h1: it has no leader",
                         "h2: it serves no reads",
                         "h3: etcd is not running");

@@ -15,11 +15,11 @@ import dev.rappel.modules.etcd.probe.OtherEtcdInstances;
 public record MemberHost(
         String node, String arch, String machine, double clock, boolean isRoot, OtherEtcdInstances otherInstances) {
     /** Tells machines apart. Cloned machines may share an ID, and unrelated ones a name. */
-public String identity() {
-  return node + " " + machine;
-}
+    public String identity() {
+        return node + " " + machine;
+    }
 
-public boolean isSameMachine(MemberHost other) {
-  return identity().equals(other.identity());
-}
+    public boolean isSameMachine(MemberHost other) {
+        return identity().equals(other.identity());
+    }
 }

@@ -44,6 +44,11 @@ public record StandaloneContainer(String engine, String container) implements Su
     }
 
     @Override
+    public Step launch(Member member, MemberTimeouts timeouts) {
+        return start(member, timeouts); // which waits only for the process
+    }
+
+    @Override
     public Step startRestored(Member member, MemberTimeouts timeouts) {
         return control(member, timeouts, "restart");
     }

@@ -78,6 +78,11 @@ public final class StaticPod implements Supervisor {
     }
 
     @Override
+    public Step launch(Member member, MemberTimeouts timeouts) {
+        return start(member, timeouts); // a node has only one such pod, so it delays no other member
+    }
+
+    @Override
     public Step startRestored(Member member, MemberTimeouts timeouts) {
         return start(member, timeouts);
     }

@@ -34,11 +34,9 @@ public sealed interface Supervisor permits SystemdUnit, StaticPod, StandaloneCon
     Step start(Member member, MemberTimeouts timeouts);
 
     /** Like {@link #start} for a stopped member, but does not wait for the quorum that it needs to become ready. */
-default Step launch(Member member, MemberTimeouts timeouts) {
-  return start(member, timeouts);
-}
+    Step launch(Member member, MemberTimeouts timeouts);
 
-/** Like {@link #start}, at the end of a rollback. It replaces any process, because a boot may have started one meanwhile. */
+    /** Like {@link #start}, at the end of a rollback. It replaces any process, because a boot may have started one meanwhile. */
     Step startRestored(Member member, MemberTimeouts timeouts);
 
     /** Returns a step that stops the member until it is started or its host reboots, and waits for it to exit. */

@@ -70,12 +70,12 @@ public sealed class SystemdUnit implements Supervisor permits ContainerUnit {
     }
 
     @Override
-public Step launch(Member member, MemberTimeouts timeouts) {
-  return control(member, timeouts, "launch");
-}
+    public Step launch(Member member, MemberTimeouts timeouts) {
+        return control(member, timeouts, "launch");
+    }
 
-@Override
-public Step startRestored(Member member, MemberTimeouts timeouts) {
+    @Override
+    public Step startRestored(Member member, MemberTimeouts timeouts) {
         return control(member, timeouts, "back");
     }
 

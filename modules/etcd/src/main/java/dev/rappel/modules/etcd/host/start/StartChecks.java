@@ -110,7 +110,9 @@ public final class StartChecks {
                                 "unless a task changes this before the start, "
                                         + fault.problem().what(),
                                 // The remedy would take back a move of the data that a command completes.
-check.protectsData() ? "the check is repeated before the start" : fault.problem().help());
+                                check.protectsData()
+                                        ? "the check is repeated before the start"
+                                        : fault.problem().help());
                         findings.add(new StartFindings.Finding(check, problem, true, false));
                     }
                 }
