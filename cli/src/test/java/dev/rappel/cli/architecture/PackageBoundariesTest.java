@@ -54,7 +54,7 @@ final class PackageBoundariesTest {
                     + " KeepsStartConditions LiveManifest LoadedUnit LocalReleaseCache MemberContainer MemberDiscovery MemberModules"
                     + " MemberRebootArguments MemberRestartArguments MemberRestartModule MemberScripts MemberStart MemberTimeouts"
                     + " MissingMount Mounts MountSettings Occasion OptionConflicts OutageRestart PackagedBinary PeerConnections PeerHandshake PeerMemberList"
-                    + " PeerReachability PeerUrlCheck PeerUrlUpdate ReleaseArchive ReleaseArchives"
+                    + " PeerReachability PeerUrlCheck PeerUrlUpdate PlannedMemberStart ReleaseArchive ReleaseArchives"
                     + " RestartGuard RestartNeed RollbackVersion StagingOptions StartCheck StartChecks"
                     + " StartFindings StartForecast Supervisor SystemdUnit TlsFiles UnreadableWalEntries V2KeysCheck"
                     + " VersionChangeCheck Waivers WalComparison");

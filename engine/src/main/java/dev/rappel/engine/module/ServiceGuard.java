@@ -21,7 +21,7 @@ public interface ServiceGuard {
 
     /**
      * Finds values for this service's variables that the hosts leave no doubt about. Called before the plan of playbooks
-     * that use a module named after the service, such as {@code etcd.status}. The plan records the values, and a resumed
+     * that use a module named after the service, such as {@code SERVICE.status}. The plan records the values, and a resumed
      * run keeps to them. Read-only, and must not fail: the tasks report what is wrong.
      *
      * @param hosts those of the plays with such a module

@@ -825,7 +825,8 @@ final class ConfigTranslatorTest {
         ConfigTranslation done = ConfigTranslator.translate(config, V37, V36);
         MemberConfig now = config(V36, done.files(), config);
 
-        assertThat(after(done, DROP_IN)).startsWith("# Starts etcd itself, without /bin/bash, since etcd changed");
+        assertThat(after(done, DROP_IN)).startsWith("# Starts etcd itself, without /bin/bash, whose options had");
+        assertThat(done.rewrites().getLast().from()).isEqualTo("the start through /bin/bash");
         assertThat(now.wrapper()).isFalse();
         assertThat(now.value("name")).contains("m1");
         assertThat(ConfigTranslator.translate(now, V37, V36).files()).isEmpty();
