@@ -4,6 +4,7 @@ import static dev.rappel.e2e.etcd.Operator.exec;
 import static dev.rappel.e2e.etcd.Operator.plan;
 import static dev.rappel.e2e.etcd.Operator.remedy;
 import static dev.rappel.e2e.etcd.Operator.run;
+import static dev.rappel.testkit.ExitCodes.FAILED;
 import static dev.rappel.testkit.ExitCodes.REFUSED;
 import static dev.rappel.testkit.ExitCodes.ROLLED_BACK;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -149,7 +150,7 @@ final class ClientImpactIT {
             etcdctl get balance --command-timeout 30s | grep -q value-EVIL""");
         assertThat(run(roll, REFUSED, compare, "-e", NO_STALL)).contains("etcd3: its data differs");
         assertThat(hashCount(roll)).isPositive();
-        assertThat(run(roll, ROLLED_BACK, verify)).contains("etcd3: its data differs");
+        assertThat(run(roll, FAILED, verify)).contains("etcd3: its data differs");
     }
 
     @Test
