@@ -37,13 +37,9 @@ public record Neighbours(String machine, long pid, List<Neighbour> others, boole
         for (OtherEtcdInstances.Server server : member.host().otherInstances().servers()) {
             // A member in a crash loop may have started again since its unit was queried.
             if (member.process().isEmpty() && !server.unit().equals(Optional.of(member.unit()))) {
-                boolean conflicts = server.unit()
-                        .filter(member.serviceSettings().conflicts()::contains)
-                        .isPresent();
-                boolean sharesData = server.place() != OtherEtcdInstances.Place.CONTAINER
-                        && dataDirectory.isPresent()
-                        && dataDirectory.equals(server.dataDirectory());
-                others.add(new Neighbour(server, members(host, server), conflicts || sharesData));
+                boolean collides = server.isStoppedByStartOf(member.serviceSettings())
+                        || dataDirectory.filter(server::usesData).isPresent();
+                others.add(new Neighbour(server, members(host, server), collides));
             }
         }
         return new Neighbours(

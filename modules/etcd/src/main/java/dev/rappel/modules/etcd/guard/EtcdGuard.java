@@ -244,6 +244,11 @@ public final class EtcdGuard implements ServiceGuard {
         }
         MemberAccessByHost connections =
                 EtcdGuardSettings.connections(settings, host, EtcdGuardSettings.unit(settings, host.name()), true);
+        // A play without an etcd module has inferred no unit, and the default one would look like a member that is
+        // down.
+        if (symptoms.modules().stream().noneMatch(module -> module.startsWith("etcd."))) {
+            connections = new UnitInference(host.partitionHosts(), settings).applyTo(connections);
+        }
         // Hashing stalls the members, so it needs a reason.
         Optional<HashSettings> hashing = symptoms.reason() == DataComparison.Reason.DIVERGED
                 ? Optional.of(new HashSettings(

@@ -11,6 +11,7 @@ import dev.rappel.modules.SafetyQuery;
 import dev.rappel.modules.ScriptFactory;
 import dev.rappel.modules.etcd.cluster.ClusterQuery;
 import dev.rappel.modules.etcd.cluster.MemberAccess;
+import dev.rappel.modules.etcd.cluster.MemberAccessByHost;
 import dev.rappel.modules.etcd.cluster.MemberConnector;
 import dev.rappel.modules.etcd.host.member.BinaryVersionCache;
 import dev.rappel.modules.etcd.host.member.Member;
@@ -58,19 +59,9 @@ record UnitInference(List<HostAccess> hosts, GuardSettings settings) {
 
     /** @param runs whether the configured unit has a process */
     private record Look(HostAccess host, MemberAccess access, boolean isSet, boolean runs, OtherEtcdInstances others) {
-        MemberAccess to(String unit) {
-            return new MemberAccess(
-                    unit,
-                    Optional.empty(),
-                    access.cacert(),
-                    access.cert(),
-                    access.key(),
-                    access.user(),
-                    access.password());
-        }
 
         long cluster(String unit) throws Failure, InterruptedException {
-            return ClusterQuery.status(host, to(unit)).cluster();
+            return ClusterQuery.status(host, withUnit(access, unit)).cluster();
         }
     }
 
@@ -88,6 +79,20 @@ record UnitInference(List<HostAccess> hosts, GuardSettings settings) {
         }
         boolean mayInfer = looks.size() == hosts.size() && Collections.disjoint(modules, NEVER_INFERRED);
         return new InferredVariables(mayInfer ? units(looks) : Map.of(), warnings);
+    }
+
+    /** Returns the connections with the inferred units. */
+    MemberAccessByHost applyTo(MemberAccessByHost configured) throws InterruptedException {
+        Map<String, Map<String, String>> inferred = infer(Set.of()).byHost();
+        return host -> Optional.ofNullable(inferred.get(host.name()))
+                .map(variables -> variables.get(MemberAccess.UNIT_VARIABLE))
+                .map(unit -> withUnit(configured.of(host), unit))
+                .orElseGet(() -> configured.of(host));
+    }
+
+    private static MemberAccess withUnit(MemberAccess access, String unit) {
+        return new MemberAccess(
+                unit, Optional.empty(), access.cacert(), access.cert(), access.key(), access.user(), access.password());
     }
 
     /** Makes the query with which the first task begins anyway. Returns empty if it fails, or if the member is reached by its URL. */

@@ -1,6 +1,7 @@
 package dev.rappel.modules.etcd.probe;
 
 import dev.rappel.engine.module.Disruption;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -43,6 +44,16 @@ public record OtherEtcdInstances(List<Server> servers, Optional<String> managed,
         /** Returns where the host has its data directory. */
         public Optional<String> dataOnHost() {
             return dataDirectory.map(directory -> "/proc/" + pid + "/root" + directory);
+        }
+
+        /** Whether systemd stops it when it starts a unit with these settings. */
+        public boolean isStoppedByStartOf(ServiceSettings settings) {
+            return unit().filter(settings.conflicts()::contains).isPresent();
+        }
+
+        /** Whether it has this directory of the host open. A container's paths are not the host's. */
+        public boolean usesData(String directory) {
+            return place != Place.CONTAINER && dataDirectory.map(Path::of).equals(Optional.of(Path.of(directory)));
         }
 
         /** Completes "etcd runs …". */

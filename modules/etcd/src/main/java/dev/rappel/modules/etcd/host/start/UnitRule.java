@@ -7,7 +7,6 @@ import dev.rappel.modules.etcd.config.UnitSandbox;
 import dev.rappel.modules.etcd.config.UnitSettings;
 import dev.rappel.modules.etcd.host.member.HostProblem;
 import dev.rappel.modules.etcd.probe.OtherEtcdInstances;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -88,17 +87,16 @@ final class UnitRule implements StartRule {
         }
         String help = "if that is the member, set etcd_unit to its unit; otherwise stop it first";
         // An earlier task that stops another unit makes the network uncertain, and so these faults.
-        if (other.unit()
-                .filter(start.member().serviceSettings().conflicts()::contains)
-                .isPresent()) {
-            // The guard judges that interruption for a task of one's own.
+        if (other.isStoppedByStartOf(start.member().serviceSettings())) {
+            if (!start.has(MemberStart.Trait.STRICT)) {
+                return Optional.empty(); // The guard judges that interruption, and the plan names it.
+            }
             String what = "starting " + start.member().unit() + " would stop the etcd that runs " + other.where();
             return Optional.of(Fault.risk(new HostProblem(what, help)).restingOn(StartInput.NETWORK));
         }
         return start.directories()
                 .map(MemberStart.Directories::data)
-                .filter(data -> other.place() != OtherEtcdInstances.Place.CONTAINER
-                        && other.dataDirectory().map(Path::of).equals(Optional.of(Path.of(data))))
+                .filter(other::usesData)
                 .map(data -> new HostProblem(data + " is in use by the etcd that runs " + other.where(), help))
                 .map(problem -> Fault.harm(problem).restingOn(StartInput.NETWORK));
     }
