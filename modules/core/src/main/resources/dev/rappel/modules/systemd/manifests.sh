@@ -1,19 +1,5 @@
 # shellcheck shell=sh
-# Finds the manifests of static pods. processes.sh is loaded before it.
-
-# Prints the directories that a kubelet on this host may read manifests from: those that it is configured with, and
-# the defaults of kubeadm, RKE2 and k3s.
-manifest_directories() {
-  kubelet_flags=$(processes kubelet | while read -r kubelet _; do flags_of "$kubelet"; done)
-  {
-    printf '%s\n' "$kubelet_flags" | sed -n 's/^pod-manifest-path=//p'
-    { printf '%s\n' "$kubelet_flags" | sed -n 's/^config=//p'; echo /var/lib/kubelet/config.yaml; } |
-      while IFS= read -r config; do
-        sed -n "s/^[ \"]*staticPodPath\"*: *[\"']*\([^\"' ]*\).*/\1/p" "$config" 2>/dev/null
-      done
-  } | grep . || echo /etc/kubernetes/manifests
-  printf '%s\n' /var/lib/rancher/rke2/agent/pod-manifests /var/lib/rancher/k3s/agent/pod-manifests
-}
+# Finds the manifests of static pods. processes.sh and the kubelet's directories.sh are loaded before it.
 
 # Prints the static pod manifest that runs binary $1, or is named after it: the file may be unreadable or broken.
 manifest_of() (

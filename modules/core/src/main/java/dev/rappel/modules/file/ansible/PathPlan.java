@@ -231,7 +231,7 @@ final class PathPlan {
             List<FileEffect> effects = new ArrayList<>();
             steps.replaceAll(step -> PathChangeSteps.isValidation(step) ? validation(options, dest) : step);
             if (options.backup() && !(state.at() instanceof PathEntry.Absent)) {
-                String backup = query.path().text() + "." + snapshot.uniqueSuffix();
+                String backup = snapshot.backupPath(query.path(), place(query)).text();
                 steps.addFirst(PathChangeSteps.run(BACKUP, dest.text(), backup));
                 effects.add(new FileEffect.BackedUp(new HostPath(backup)));
                 undos.add(PathUndo.of(

@@ -14,6 +14,7 @@ import dev.rappel.modules.file.path.HostPath;
 import dev.rappel.modules.file.path.PathPrediction;
 import dev.rappel.modules.file.path.PathQuery;
 import dev.rappel.modules.file.path.PathState;
+import dev.rappel.modules.kubelet.ManifestDirectory;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -40,10 +41,13 @@ record PathSnapshot(
     private static final String SCRIPT = ScriptFactory.text(PathSnapshot.class, "snapshot.sh");
     private static final String DEFAULT_ACL = ScriptFactory.text(PathSnapshot.class, "default-acl.sh");
 
+    private static final String MANIFEST_DIRECTORIES = "(\n" + ManifestDirectory.SEARCH
+            + ScriptFactory.text(PathSnapshot.class, "manifest-directories.sh") + ")\n";
+
     /**
      * What to read.
      *
-     * @param needsSuffix whether {@link #uniqueSuffix} will be used
+     * @param needsSuffix whether {@link #backupPath} will be used
      * @param script an additional script that prints {@code name=value} lines
      */
     record Request(List<PathQuery> queries, boolean needsSuffix, String script, List<String> parameters) {
@@ -60,7 +64,8 @@ record PathSnapshot(
             queries.forEach(query -> all.addAll(query.script().parameters()));
             all.addAll(List.of(ScriptFactory.values(Stream.of("--", needsSuffix ? "1" : "0"))));
             all.addAll(List.of(ScriptFactory.values(parameters.stream())));
-            String text = "query() (\n" + queries.getFirst().script().text() + DEFAULT_ACL + ")\n" + SCRIPT + script;
+            String text = "query() (\n" + queries.getFirst().script().text() + DEFAULT_ACL + ")\n" + SCRIPT
+                    + (needsSuffix ? MANIFEST_DIRECTORIES : "") + script;
             return new ObservationMethod.Scripted<>(
                     new Script(text, all, new LinkedHashMap<>(), deadline, Script.Impact.NONE),
                     reply -> state.apply(read(reply)));
@@ -130,7 +135,19 @@ record PathSnapshot(
     }
 
     /** A process ID and the host's time, as in the names of Ansible's backups. */
-    String uniqueSuffix() {
+    private String uniqueSuffix() {
         return value("suffix").orElseThrow();
+    }
+
+    /**
+     * Returns where a task's {@code backup} of a file goes: beside it, as in Ansible. The kubelet would run such a copy of a
+     * static pod's manifest instead of the original, so there its name begins with a dot.
+     */
+    HostPath backupPath(HostPath file, HostPath place) {
+        List<String> watched = List.of(value("manifest_directories").orElse("").split("\t", -1));
+        boolean hidden = !ManifestDirectory.ignores(file.name())
+                && (watched.contains(file.parent().text())
+                        || watched.contains(place.parent().text()));
+        return file.parent().in((hidden ? "." : "") + file.name() + "." + uniqueSuffix());
     }
 }
