@@ -11,6 +11,7 @@ import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -18,7 +19,17 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Plans file tasks beside a process named kubelet, whose static pod directory is {@code cp}. */
 @Tag("full")
 final class ManifestEditTest {
-    private static final String POD = "kind: Pod\nspec:\n  containers:\n  - command:\n    - %s\n";
+    private static final String POD = """
+        apiVersion: v1
+        kind: Pod
+        metadata: {name: %s}
+        spec:
+          containers:
+          - name: main
+            image: main
+            command:
+            - %s
+        """;
 
     @TempDir
     static Path root;
@@ -29,16 +40,17 @@ final class ManifestEditTest {
     static void startKubelet() throws Exception {
         Files.createDirectories(root.resolve("cp/disabled"));
         Files.createDirectories(root.resolve("other/manifests"));
-        Files.writeString(root.resolve("cp/etcd.yaml"), POD.formatted("etcd"));
-        Files.writeString(root.resolve("other/api.yaml"), POD.formatted("/usr/local/bin/kube-apiserver"));
+        Files.writeString(root.resolve("cp/etcd.yaml"), POD.formatted("etcd", "etcd"));
+        Files.writeString(root.resolve("other/api.yaml"), POD.formatted("api", "/usr/local/bin/kube-apiserver"));
         Files.createSymbolicLink(root.resolve("cp/linked.yaml"), root.resolve("other/api.yaml"));
         Files.createSymbolicLink(root.resolve("alias"), root.resolve("cp"));
-        Files.writeString(root.resolve("etcd.yaml"), POD.formatted("etcd") + "    - --max-wals=7\n");
+        Files.writeString(root.resolve("etcd.yaml"), POD.formatted("etcd", "etcd") + "    - --max-wals=7\n");
         assertThat(new ProcessBuilder("tar", "cf", "pods.tar", "etcd.yaml")
                         .directory(root.toFile())
                         .start()
                         .waitFor())
                 .isZero();
+        Files.writeString(root.resolve("new.yaml"), POD.formatted("new", "etcd"));
         Files.writeString(root.resolve("config.yaml"), "staticPodPath: " + root + "/cp/\n");
         Path binary = Files.copy(Path.of("/bin/sh"), root.resolve("kubelet"));
         kubelet = new ProcessBuilder(binary.toString(), "-c", "read -r line", "-", "--config", root + "/config.yaml")
@@ -50,7 +62,8 @@ final class ManifestEditTest {
         kubelet.destroy();
     }
 
-    private static List<String> plans(String task, boolean... languages) throws IOException, InterruptedException {
+    private static List<String> plans(String task, int status, boolean... languages)
+            throws IOException, InterruptedException {
         Path playbook = Files.writeString(
                 root.resolve("site.yml"),
                 "- hosts: localhost\n  tasks:\n    - " + task.replace("@", root.toString()) + "\n");
@@ -61,7 +74,7 @@ final class ManifestEditTest {
                 arguments.add("--ansible");
             }
             plans.add(LocalRuns.rappel(root, arguments.toArray(String[]::new))
-                    .expect(0)
+                    .expect(status)
                     .out()
                     .replaceAll("\\s+", " "));
         }
@@ -72,26 +85,37 @@ final class ManifestEditTest {
     @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
         copy: {src: @/etcd.yaml, dest: @/cp/etcd.yaml}                        | restarts the static pod etcd
         copy: {src: @/etcd.yaml, dest: @/cp/etcd.yaml, validate: 'true %s'}   | restarts the static pod etcd
-        copy: {src: @/etcd.yaml, dest: @/cp/new.yaml}                         | starts the static pod etcd
+        copy: {src: @/new.yaml, dest: @/cp/new.yaml}                          | starts the static pod etcd
         template: {src: @/etcd.yaml, dest: @/alias/etcd.yaml}                 | restarts the static pod etcd
         lineinfile: {path: @/cp/etcd.yaml, line: '    - --a'}                 | restarts the static pod etcd
         blockinfile: {path: @/cp/etcd.yaml, block: '    - --a'}               | restarts the static pod etcd
         replace: {path: @/other/api.yaml, regexp: local/, replace: ''}        | restarts the static pod kube-apiserver
         file: {path: @/cp/etcd.yaml, state: absent}                           | stops the static pod etcd
-        file: {src: @/etcd.yaml, path: @/cp/etcd.yml, state: link}            | it also reads
+        file: {src: @/etcd.yaml, path: @/cp/etcd.yml, state: link}            | is checked only after the kubelet has read it
         unarchive: {src: @/pods.tar, dest: @/cp}                              | starts the static pod etcd
         """)
     void every_file_module_interrupts_the_pod(String task, String expected) throws Exception {
-        assertThat(plans(task, false, true)).allSatisfy(plan -> assertThat(plan).contains(expected, "1 restart,"));
+        assertThat(plans(task, 0, false, true))
+                .allSatisfy(plan -> assertThat(plan).contains(expected, "1 restart,"));
     }
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
-        copy: {src: @/cp/etcd.yaml, dest: @/cp/etcd.yaml.bak, remote_src: true}   | starts the static pod etcd
-        lineinfile: {path: @/cp/etcd.yaml, line: '    - --a', backup: true}       | which may override this manifest
+        copy: {src: @/cp/etcd.yaml, dest: @/cp/etcd.yaml.bak, remote_src: true}   | etcd.yaml.bak instead of its manifest
+        copy: {src: @/etcd.yaml, dest: @/alias/a.yaml}                            | a.yaml has no effect
+        lineinfile: {path: @/cp/etcd.yaml, line: '- --a'}                         | it is not valid YAML
+        replace: {path: @/other/api.yaml, regexp: 'image:', replace: 'imag:'}     | a container has no image
         """)
-    void a_copy_on_the_host_is_a_manifest_too(String task, String expected) throws Exception {
-        assertThat(plans(task, true).getFirst()).contains(expected);
+    void an_edit_that_the_kubelet_would_not_run_is_blocked(String task, String expected) throws Exception {
+        assertThat(plans(task, 4, true).getFirst()).contains(expected);
+    }
+
+    @Test
+    void a_backup_overrides_no_manifest() throws Exception {
+        assertThat(plans("lineinfile: {path: @/alias/etcd.yaml, line: '    - --a', backup: true}", 0, true)
+                        .getFirst())
+                .contains("restarts the static pod etcd")
+                .doesNotContain("warning");
     }
 
     @ParameterizedTest
@@ -102,7 +126,7 @@ final class ManifestEditTest {
         copy: {src: @/etcd.yaml, dest: @/other/manifests/etcd.yaml}
         """)
     void what_the_kubelet_ignores_interrupts_nothing(String task) throws Exception {
-        assertThat(plans(task, false).getFirst())
+        assertThat(plans(task, 0, false).getFirst())
                 .contains("1 host to change, 0 restarts")
                 .doesNotContain("static pod");
     }

@@ -143,6 +143,18 @@ public interface ServiceGuard {
     }
 
     /**
+     * Checks that what a task's acts have started runs as they have configured it. Called once the interrupted members are
+     * back, also in a play that allows an outage. Like {@link #reviewStart}, it gets the starts of all services.
+     *
+     * @return a warning for each comparison that could not be made
+     * @throws Failure of kind FAILED if the change is not in effect; the task then fails
+     */
+    default List<String> verifyStart(HostAccess host, List<Act> acts, GuardSettings settings)
+            throws Failure, InterruptedException {
+        return List.of();
+    }
+
+    /**
      * Describes the data of a running member. Called during planning if an Ansible play interrupts several members
      * together, which the guard turns into a roll.
      *

@@ -285,6 +285,16 @@ public final class MemberFinder {
         return review;
     }
 
+    /** See {@link ServiceGuard#verifyStart}. */
+    public List<String> verifyStart(List<Act> acts, HostAccess host, GuardSettings settings)
+            throws Failure, InterruptedException {
+        List<String> warnings = new ArrayList<>();
+        for (ServiceGuard guard : guardsOn(host.name())) {
+            warnings.addAll(guard.verifyStart(host, acts, settings));
+        }
+        return warnings;
+    }
+
     /** All members of the selected services on a host, for ordering hosts before their tasks are evaluated. */
     public List<AffectedMember> allOn(HostAccess host, RunAs privileges, Predicate<String> services)
             throws Failure, InterruptedException {

@@ -414,6 +414,16 @@ public final class Guards {
                 () -> finder(change.place().play()).reviewStart(start, hosts.open(change), settings(change)));
     }
 
+    /** See {@link ServiceGuard#verifyStart}. */
+    public void verifyStart(Attempt<?, ?> attempt, List<Act> acts) throws Failure, InterruptedException {
+        if (UpcomingStart.startsOf(acts).isEmpty()) {
+            return;
+        }
+        MemberFinder finder = finder(attempt.place().play());
+        finder.verifyStart(acts, hosts.open(attempt), finder.settings(attempt.task(), attempt.ready()))
+                .forEach(warning -> log.report(attempt.place(), "warning: " + warning));
+    }
+
     /** Waits for the members that a host has interrupted up to a place, if any act has started them again. */
     public void awaitMembers(Place place) throws Failure, InterruptedException {
         List<Interruption.Member> asked = new ArrayList<>();

@@ -151,6 +151,7 @@ public record Verification(
             throws Failure, AttemptFailure, InterruptedException {
         try {
             units.verify(attempt, change, state);
+            guards.verifyStart(attempt, change.acts());
         } catch (Failure failure) {
             if (failure.kind() != Failure.Kind.FAILED) {
                 throw failure;

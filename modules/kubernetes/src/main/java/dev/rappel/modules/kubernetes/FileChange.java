@@ -6,6 +6,7 @@ import dev.rappel.engine.module.Upload;
 import dev.rappel.engine.value.Value;
 import dev.rappel.modules.file.path.FileEffect;
 import dev.rappel.modules.file.path.HostPath;
+import dev.rappel.modules.file.path.PathEntry;
 import dev.rappel.modules.file.path.PlannedLink;
 import java.util.ArrayList;
 import java.util.List;
@@ -19,8 +20,15 @@ import java.util.function.Function;
  * @param place the path with links resolved
  * @param before its previous content; empty if unknown
  * @param after its new content, likewise
+ * @param sha256 the digest of its new content, which may be known although the content is not
  */
-record FileChange(Kind kind, HostPath path, HostPath place, String before, String after) {
+record FileChange(
+        Kind kind,
+        HostPath path,
+        HostPath place,
+        Optional<String> before,
+        Optional<String> after,
+        Optional<String> sha256) {
     enum Kind {
         /** The path is new, or may be. */
         CREATE,
@@ -53,22 +61,29 @@ record FileChange(Kind kind, HostPath path, HostPath place, String before, Strin
     }
 
     private static FileChange at(Act act, Kind kind, HostPath path) {
-        return path.text().equals(act.subject())
-                ? new FileChange(
-                        kind,
-                        path,
-                        new HostPath(act.place()),
-                        text(act.difference(), Act.Difference::before),
-                        text(act.difference(), Act.Difference::after))
-                : new FileChange(kind, path, path, "", "");
+        Optional<PathEntry.RegularFile> written = act.effects(FileEffect.Written.class)
+                .filter(effect -> effect.path().equals(path))
+                .map(FileEffect.Written::file)
+                .findFirst();
+        boolean isSubject = path.text().equals(act.subject());
+        // The difference of a link is that of its target's name.
+        Optional<Act.Difference> difference = act.difference()
+                .filter(_ ->
+                        isSubject && act.effects(PlannedLink.class).findAny().isEmpty());
+        return new FileChange(
+                kind,
+                path,
+                isSubject ? new HostPath(act.place()) : path,
+                text(difference, Act.Difference::before),
+                text(difference, Act.Difference::after).or(() -> written.flatMap(PathEntry.RegularFile::text)),
+                written.flatMap(PathEntry.RegularFile::sha256));
     }
 
-    private static String text(Optional<Act.Difference> difference, Function<Act.Difference, Value> side) {
+    private static Optional<String> text(Optional<Act.Difference> difference, Function<Act.Difference, Value> side) {
         return difference
                 .map(side)
                 .map(value -> value instanceof Value.Secret secret ? secret.reveal() : value)
-                .map(value -> value instanceof Value.Text(String text) ? text : "")
-                .orElse("");
+                .flatMap(value -> value instanceof Value.Text(String text) ? Optional.of(text) : Optional.empty());
     }
 
     /** Whether the change replaces or removes this path, or a directory or link that leads to it. */

@@ -10,6 +10,8 @@ import dev.rappel.engine.module.Script;
 import dev.rappel.engine.module.ScriptResult;
 import dev.rappel.engine.module.ServiceGuard;
 import dev.rappel.engine.module.ServiceMember;
+import dev.rappel.engine.module.StartReview;
+import dev.rappel.engine.module.UpcomingStart;
 import dev.rappel.engine.text.Failure;
 import java.util.List;
 import java.util.Optional;
@@ -31,6 +33,18 @@ public final class KubernetesGuard implements ServiceGuard {
         return ManifestEdits.isCandidate(act)
                 ? new ObservationMethod.Direct<>(host -> ManifestEdits.withDisruptions(act, StaticPods.query(host)))
                 : new ObservationMethod.Known<>(act);
+    }
+
+    @Override
+    public StartReview reviewStart(HostAccess host, UpcomingStart start, GuardSettings settings)
+            throws Failure, InterruptedException {
+        return ManifestReview.of(host, start);
+    }
+
+    @Override
+    public List<String> verifyStart(HostAccess host, List<Act> acts, GuardSettings settings)
+            throws Failure, InterruptedException {
+        return new StartedPodCheck(host, settings).verify(acts);
     }
 
     @Override

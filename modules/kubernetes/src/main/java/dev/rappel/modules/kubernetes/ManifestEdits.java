@@ -6,8 +6,8 @@ import dev.rappel.engine.module.Effect;
 import dev.rappel.engine.module.ServiceStart;
 import dev.rappel.engine.module.Step;
 import dev.rappel.modules.ScriptFactory;
-import dev.rappel.modules.file.path.FileEffect;
 import dev.rappel.modules.file.path.HostPath;
+import dev.rappel.modules.kubelet.ManifestDirectory;
 import dev.rappel.modules.systemd.ProcessFinder;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -48,7 +48,7 @@ final class ManifestEdits {
         return !act.disrupts() && FileChange.of(act).stream().anyMatch(ManifestEdits::isCandidate);
     }
 
-    private static boolean isCandidate(FileChange change) {
+    static boolean isCandidate(FileChange change) {
         boolean unknownContent = change.before().isEmpty() && change.after().isEmpty();
         return DEFAULT_DIRECTORIES.stream().anyMatch(change::covers)
                 || Stream.of(change.path(), change.place())
@@ -67,49 +67,26 @@ final class ManifestEdits {
         List<FileChange> changes = FileChange.of(act);
         SequencedMap<String, Edit> byContainer = new LinkedHashMap<>();
         for (FileChange change : changes) {
-            manifests(change, pods)
-                    .forEach(manifest -> byContainer.putIfAbsent(manifest.container(), new Edit(manifest, change)));
+            List<PodManifest> affected = new ArrayList<>(pods.changedBy(change));
+            if (affected.isEmpty() || change.after().isPresent()) {
+                affected.addAll(pods.writtenBy(change));
+            }
+            affected.forEach(manifest -> byContainer.putIfAbsent(manifest.container(), new Edit(manifest, change)));
         }
+        StaticPods after = pods.after(changes);
         Act result = act;
         for (Edit edit : byContainer.values()) {
-            List<HostPath> duplicates = Stream.concat(
-                            pods.manifests().stream()
-                                    .filter(other -> changes.stream().noneMatch(other::isChangedBy))
-                                    .map(StaticPods.Installed::manifest)
-                                    .filter(other -> other.container()
-                                                    .equals(edit.manifest().container())
-                                            && other.stem()
-                                                    .equals(edit.manifest().stem()))
-                                    .map(PodManifest::path),
-                            act.effects(FileEffect.BackedUp.class)
-                                    .map(FileEffect.BackedUp::copy)
-                                    .filter(pods::isWatched))
-                    .toList();
-            result = withDisruption(result, edit, duplicates, pods.kubeletRuns());
+            result = withDisruption(result, edit, after);
         }
         return result;
     }
 
-    /** Returns the manifests that a change affects: as they are on the host, and as it leaves them. */
-    private static List<PodManifest> manifests(FileChange change, StaticPods pods) {
-        List<PodManifest> manifests = new ArrayList<>(pods.manifests().stream()
-                .filter(installed -> installed.isChangedBy(change))
-                .map(StaticPods.Installed::manifest)
-                .toList());
-        if ((pods.isWatched(change.path()) || pods.isWatched(change.place()))
-                && (manifests.isEmpty() || !change.after().isEmpty())) {
-            manifests.add(new PodManifest(change.path(), change.after()));
-        }
-        return manifests;
-    }
-
-    /** @param duplicates the other files that define the same pod afterwards */
-    private static Act withDisruption(Act act, Edit edit, List<HostPath> duplicates, boolean kubeletRuns) {
+    private static Act withDisruption(Act act, Edit edit, StaticPods after) {
         FileChange change = edit.change();
         String name = edit.manifest().container();
         Disruption.Target pod = new Disruption.Container(name);
         boolean removes = change.kind() == FileChange.Kind.REMOVE;
-        boolean stops = removes && duplicates.isEmpty();
+        boolean stops = removes && after.running(name).isEmpty();
         List<Effect> effects = new ArrayList<>();
         effects.add(new Disruption(pod, stops ? Disruption.Extent.LASTING : Disruption.Extent.TEMPORARY));
         if (!removes) {
@@ -117,23 +94,30 @@ final class ManifestEdits {
 
             effects.add(new ServiceStart(pod));
         }
-        // The kubelet alternates between the definitions of one pod until its next listing.
-        boolean alternates = !removes && !duplicates.isEmpty();
-        if (alternates
-                || !new PodManifest(change.path(), change.before())
-                        .isEquivalentTo(new PodManifest(change.path(), change.after()))) {
-            effects.add(new Disruption.Delayed(awaitStop(edit.manifest(), alternates ? STOP_TIMEOUT : Duration.ZERO)));
+        if (!new PodManifest(change.path(), change.before())
+                .isEquivalentTo(new PodManifest(change.path(), change.after()))) {
+            effects.add(new Disruption.Delayed(
+                    awaitStop(edit.manifest(), mayBeOverridden(edit, after) ? STOP_TIMEOUT : Duration.ZERO)));
         }
         String outcome = stops ? "stops" : change.kind() == FileChange.Kind.CREATE ? "starts" : "restarts";
-        Act noted = act.withAddedEffects(effects)
+        return act.withAddedEffects(effects)
                 .withNote(
-                        kubeletRuns
+                        after.kubeletRuns()
                                 ? "the kubelet " + outcome + " the static pod " + name
                                 : "no kubelet is running; once started, it " + outcome + " the static pod " + name
                                         + " without a guard");
-        return alternates
-                ? noted.withNote("it also reads " + duplicates.getFirst().text() + ", which may override this manifest")
-                : noted;
+    }
+
+    /** The kubelet first runs a file that was just written, and returns to the one that overrides it at its next listing. */
+    private static boolean mayBeOverridden(Edit edit, StaticPods after) {
+        HostPath file = edit.manifest().path();
+        return switch (after.outcome(file)) {
+            case ManifestDirectory.Overridden _ -> true;
+            case ManifestDirectory.Unknown _ ->
+                after.running(edit.manifest().container()).stream()
+                        .anyMatch(other -> !other.path().equals(file));
+            case ManifestDirectory.Runs _, ManifestDirectory.Skipped _ -> false;
+        };
     }
 
     private static Step awaitStop(PodManifest manifest, Duration minimum) {

@@ -14,6 +14,18 @@ import java.util.stream.Stream;
 final class FakeNode extends LocalHost {
     static final String STATIC_POD = "/kubepods.slice/kubepods-burstable-pod" + "0a".repeat(16) + ".slice/cri-1.scope";
 
+    static final String ETCD = """
+        apiVersion: v1
+        kind: Pod
+        metadata: {name: etcd}
+        spec:
+          containers:
+          - name: etcd
+            image: etcd:3.7.1-0
+            command:
+            - etcd
+        """;
+
     private final Path root;
     private final String address;
     private final List<HostAccess> peers;
