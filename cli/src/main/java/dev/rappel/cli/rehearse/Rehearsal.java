@@ -54,7 +54,14 @@ record Rehearsal(
         SequencedMap<Stage, RunOutcome> outcomes = new LinkedHashMap<>();
         LoadReport clients;
         try (LoadClient load = LoadClient.start(loadOptions.applyTo(twin.loadSpec()))) {
-            load.warmUp();
+            if (!load.warmUp()) {
+                throw Failure.of(
+                                Failure.Kind.REFUSED,
+                                "the rehearsal's own load client cannot read from every member of the twin")
+                        .why("the playbook has not run, and nothing is known about it")
+                        .help(
+                                "if the cluster has authentication, pass etcd_auth_user and etcd_auth_password with -e @FILE; otherwise check this machine's firewall and load");
+            }
             RunOutcome playbook = run(Stage.PLAYBOOK, new Request(inputs.playbooks(), inputs.options()), load);
             outcomes.put(Stage.PLAYBOOK, playbook);
             Optional<Request> rollback =

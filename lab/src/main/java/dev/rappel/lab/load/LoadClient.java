@@ -196,15 +196,21 @@ public final class LoadClient implements AutoCloseable {
     /**
      * Waits for one interval in which every member answers, so that the client's first connections do not count as
      * downtime. Writes are not awaited, because a cluster with a NOSPACE alarm rejects them.
+     *
+     * @return whether the client works: in the last interval, every member has answered, and a read had succeeded before
      */
-    public void warmUp() throws InterruptedException {
+    public boolean warmUp() throws InterruptedException {
+        boolean works = false;
         for (int i = 0; i < MAX_WARM_UP_INTERVALS; i++) {
             LoadSnapshot before = snapshot();
             Thread.sleep(WARM_UP_INTERVAL);
-            if (takeDowntime().isEmpty() && before.reads() > 0 && snapshot().readsFailed() == before.readsFailed()) {
-                return;
+            LoadSnapshot after = snapshot();
+            works = takeDowntime().isEmpty() && before.reads() > 0;
+            if (works && after.readsFailed() == before.readsFailed()) {
+                break;
             }
         }
+        return works;
     }
 
     /** Returns how long endpoints have not answered since the previous call, to within the poll interval. */

@@ -66,10 +66,10 @@ done
 # Clients on this machine connect to the host's own address, where etcd may not listen.
 case $forward_to in
     127.* | \[*)
-        # NAT reaches neither a loopback nor an IPv6 listener.
+        # NAT reaches neither a loopback nor an IPv6 listener. The proxy takes an IPv6 address without brackets.
         units=/etc/systemd/system
         printf '[Socket]\nListenStream=0.0.0.0:%s\n' "$forward_port" >$units/rappel-twin-clients.socket
-        printf '[Service]\nExecStart=/lib/systemd/systemd-socket-proxyd -c 10000 %s\n' "$forward_to" \
+        printf '[Service]\nExecStart=/lib/systemd/systemd-socket-proxyd -c 10000 %s\n' "$(echo "$forward_to" | tr -d '[]')" \
             >$units/rappel-twin-clients.service
         mkdir -p $units/sockets.target.wants
         ln -sf ../rappel-twin-clients.socket $units/sockets.target.wants/

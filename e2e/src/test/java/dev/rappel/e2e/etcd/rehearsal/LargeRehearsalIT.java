@@ -70,7 +70,7 @@ final class LargeRehearsalIT {
         Measured large = rehearse(roll);
 
         try (LoadClient load = LoadClient.start(roll.load("real/").perSecond(100))) {
-            load.warmUp();
+            assertThat(load.warmUp()).isTrue();
             assertThat(roll.rappel("run", Command.PLAYBOOKS.resolve(TestRoll.DOWN), "-y")
                             .status())
                     .isZero();

@@ -27,12 +27,15 @@ serves() {
     member_etcdctl endpoint status -w fields | grep '^"IsLearner" : true'
 } > /dev/null
 
+# Prints the address of URL $1 for systemd-socket-proxyd, which takes an IPv6 address without brackets.
+proxy_target() { printf %s "${1#*://}" | tr -d '[]'; }
+
 # Succeeds if a read through the proxy reaches the member at the URL $1. SELinux can forbid the proxy to connect.
 can_forward() {
   for port in 23790 23791 23792 23793; do grep -qs ":$(printf %04X "$port") " /proc/net/tcp /proc/net/tcp6 || break; done
   # shellcheck disable=SC2016 # started by a shell like the bridge, so that it runs in the same SELinux domain
   systemd-run -q --collect --unit=$bridge_unit -p RuntimeMaxSec=20 -p KillSignal=SIGKILL \
-    /bin/sh -c 'exec "$0" "$@"' systemd-socket-activate -l "${loopback%:*}:$port" "$proxy" "${1#*://}" || return
+    /bin/sh -c 'exec "$0" "$@"' systemd-socket-activate -l "${loopback%:*}:$port" "$proxy" "$(proxy_target "$1")" || return
   sleep 0.1
   through=${1%%://*}://${loopback%:*}:$port
   etcdctl_at "$through" get health || etcdctl_at "$through" get health
@@ -69,7 +72,7 @@ start_bridge() {
       return 0
     fi
     systemd-run -q --collect --unit=$bridge_unit -p RuntimeMaxSec="$2" -p KillSignal=SIGKILL \
-      /bin/sh /run/$bridge_unit.sh "$loopback" "${other#*://}" "$pods" "$proxy"
+      /bin/sh /run/$bridge_unit.sh "$loopback" "$(proxy_target "$other")" "$pods" "$proxy"
     return 0
   done
 }
