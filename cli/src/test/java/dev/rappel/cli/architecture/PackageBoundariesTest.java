@@ -51,12 +51,12 @@ final class PackageBoundariesTest {
             "ArchiveArchitectureReader ArchiveOptions ArchiveRequest ArchiveVersionReader BinaryTrial"
                     + " Artifact Binary BinaryVersionCache ConfigFileInstaller DataDirectory EtcdProcess Installation MemberFile MemberHost TranslatedFile"
                     + " ContainerDataCheck CrashLoopWatch DirectoryProblem Member FileRevert HostProblem ImageName"
-                    + " KeepsStartConditions LiveManifest LoadedUnit LocalReleaseCache MemberContainer MemberDiscovery MemberModules"
+                    + " KeepsStartConditions LimitedJob LiveManifest LoadedUnit LocalReleaseCache MemberContainer MemberDiscovery MemberModules"
                     + " MemberRebootArguments MemberRestartArguments MemberRestartModule MemberScripts MemberStart MemberTimeouts"
                     + " MissingMount Mounts MountSettings Occasion OptionConflicts OutageRestart PackagedBinary PeerConnections PeerHandshake PeerMemberList"
                     + " PeerReachability PeerUrlCheck PeerUrlUpdate PlannedMemberStart ReleaseArchive ReleaseArchives"
                     + " RestartGuard RestartNeed RollbackVersion StagingOptions StartCheck StartChecks"
-                    + " StartFindings StartForecast Supervisor SystemdUnit TlsFiles UnreadableWalEntries V2KeysCheck"
+                    + " StartFindings StartForecast StaticPod Supervisor TlsFiles UnreadableWalEntries V2KeysCheck"
                     + " VersionChangeCheck Waivers WalComparison");
 
     @ArchTest

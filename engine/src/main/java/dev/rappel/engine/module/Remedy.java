@@ -13,8 +13,13 @@ import java.util.stream.Stream;
  *
  * @param finding what was observed; for a {@link Kind#FALLBACK}, the condition under which it applies
  * @param hosts the hosts that it is about; empty for the whole cluster
+ * @param interruption what its steps by hand do to members that serve. A playbook needs none, since it is guarded
  */
-public record Remedy(Kind kind, String finding, List<String> hosts, List<Action> actions) {
+public record Remedy(Kind kind, String finding, List<String> hosts, List<Action> actions, Interruption interruption) {
+
+    /** Ends any advice that restarts a serving member outside a guard. */
+    public static final String ONE_HOST_AT_A_TIME = "do one host at a time, and let the cluster recover in between";
+
     /** Separates a host from its command in {@link #lines}. */
     public static final String AS_ROOT = " as root: ";
 
@@ -23,6 +28,29 @@ public record Remedy(Kind kind, String finding, List<String> hosts, List<Action>
     public Remedy {
         hosts = List.copyOf(hosts);
         actions = List.copyOf(actions);
+    }
+
+    /** Creates a remedy that interrupts no serving member outside a guard. */
+    public Remedy(Kind kind, String finding, List<String> hosts, List<Action> actions) {
+        this(kind, finding, hosts, actions, Interruption.NONE);
+    }
+
+    /** What steps outside a guard do to members that serve. */
+    public enum Interruption {
+        NONE(""),
+        RESTART(" (this restarts the member: " + ONE_HOST_AT_A_TIME + ")"),
+        /** They are stopped on purpose, as before a restore, which no guard would allow. */
+        STOP(" (this stops members that serve)");
+
+        private final String notice;
+
+        Interruption(String notice) {
+            this.notice = notice;
+        }
+    }
+
+    public Remedy with(Interruption other) {
+        return new Remedy(kind, finding, hosts, actions, other);
     }
 
     /** The kinds of remedies, in the order in which they are offered. */
@@ -70,9 +98,9 @@ public record Remedy(Kind kind, String finding, List<String> hosts, List<Action>
     /** Renders a heading, and below it one action on each line. */
     public List<String> lines(Function<RunsPlaybook, List<String>> playbooks) {
         String heading = switch (kind) {
-            case REPAIR -> finding + ":";
-            case FALLBACK -> "only if " + finding + ":";
-            case LOSES_DATA -> finding + ". This LOSES DATA:";
+            case REPAIR -> finding + interruption.notice + ":";
+            case FALLBACK -> "only if " + finding + interruption.notice + ":";
+            case LOSES_DATA -> finding + interruption.notice + ". This LOSES DATA:";
         };
         Stream<String> steps = actions.stream().flatMap(action -> switch (action) {
             case OnHost(String host, String command) -> Stream.of("on " + host + AS_ROOT + command);

@@ -9,13 +9,13 @@ import dev.rappel.modules.etcd.cluster.MemberAccessByHost;
 import dev.rappel.modules.etcd.config.MemberConfig;
 import dev.rappel.modules.etcd.config.ReferencedFiles;
 import dev.rappel.modules.etcd.host.member.EtcdProcess;
+import dev.rappel.modules.etcd.host.member.LimitedJob;
 import dev.rappel.modules.etcd.host.member.Member;
 import dev.rappel.modules.etcd.host.member.MemberFile;
 import dev.rappel.modules.etcd.host.member.MemberScripts;
 import dev.rappel.modules.etcd.host.start.MemberStart;
 import dev.rappel.modules.etcd.host.start.Occasion;
 import dev.rappel.modules.etcd.host.start.StartChecks;
-import dev.rappel.modules.etcd.probe.Deployment;
 import dev.rappel.modules.etcd.rpc.ListedMember;
 import dev.rappel.modules.etcd.version.MinorVersion;
 import java.util.ArrayList;
@@ -37,12 +37,7 @@ record MemberInspection(HostAccess host, MemberAccessByHost connections, Member 
 
     /** @param cluster all members, whose addresses this one must be able to resolve */
     InspectedMember inspect(ListedMember listed, List<ListedMember> cluster) throws Failure, InterruptedException {
-        switch (member.deployment()) {
-            case Deployment.Container _ ->
-                throw refusal("it runs in a container, and only systemd units can be copied");
-            case Deployment.Pod _ -> throw refusal("it is a static pod, and only systemd units can be copied");
-            case Deployment.Unit _, Deployment.Absent _ -> {}
-        }
+        LimitedJob.REHEARSE.requireSupported(member);
         EtcdProcess process = member.process().orElseThrow(() -> refusal(member.unit() + " has no etcd process"));
         MinorVersion minor = MinorVersion.of(member.installed()
                 .orElseThrow(() -> refusal("the etcd binary of " + member.unit() + " was not found")));

@@ -7,9 +7,9 @@ import dev.rappel.engine.text.Failure;
 import dev.rappel.modules.CommaSeparated;
 import dev.rappel.modules.etcd.cluster.AddressSettings;
 import dev.rappel.modules.etcd.config.ConfigSetting;
+import dev.rappel.modules.etcd.host.member.LimitedJob;
 import dev.rappel.modules.etcd.host.member.Member;
 import dev.rappel.modules.etcd.host.member.MemberDiscovery;
-import dev.rappel.modules.etcd.host.member.SystemdUnit;
 import dev.rappel.modules.etcd.rpc.Endpoint;
 import dev.rappel.modules.tls.CertificateChainCheck;
 import dev.rappel.modules.tls.CertificateNames;
@@ -69,7 +69,7 @@ final class CertificateSubjects {
     private static Subject subject(HostAccess host, IssueArguments args, MemberDiscovery discovery)
             throws Failure, InterruptedException {
         Member member = discovery.on(host, args.unit());
-        SystemdUnit.requireUnlessAbsent(member, "issuing certificates");
+        LimitedJob.ISSUE_CERTIFICATES.requireSupported(member);
         List<String> peer = new ArrayList<>(routableHosts(member, "initial-advertise-peer-urls"));
         peer.addAll(routableHosts(member, "listen-peer-urls"));
         List<String> required = new ArrayList<>(routableHosts(member, "initial-advertise-peer-urls"));

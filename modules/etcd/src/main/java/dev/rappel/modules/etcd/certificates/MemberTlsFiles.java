@@ -6,8 +6,8 @@ import dev.rappel.engine.text.Failure;
 import dev.rappel.modules.SafetyQuery;
 import dev.rappel.modules.ScriptFactory;
 import dev.rappel.modules.etcd.host.member.EtcdProcess;
+import dev.rappel.modules.etcd.host.member.LimitedJob;
 import dev.rappel.modules.etcd.host.member.Member;
-import dev.rappel.modules.etcd.host.member.MemberContainer;
 import dev.rappel.modules.etcd.host.member.MemberDiscovery;
 import dev.rappel.modules.etcd.host.member.MemberFile;
 import java.security.cert.X509Certificate;
@@ -53,7 +53,7 @@ record MemberTlsFiles(
     static MemberTlsFiles on(HostAccess host, MemberDiscovery discovery, String unit)
             throws Failure, InterruptedException {
         Member member = discovery.on(host, unit);
-        MemberContainer.requireNone(member, "renewing certificates");
+        LimitedJob.RENEW_CERTIFICATES.requireSupported(member);
         Map<String, String> paths = new LinkedHashMap<>();
         KEY_PAIR_PREFIXES.forEach(
                 prefix -> path(member, prefix + "cert-file").ifPresent(p -> paths.put(prefix + "cert-file", p)));

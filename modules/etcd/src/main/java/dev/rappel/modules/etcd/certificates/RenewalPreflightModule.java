@@ -94,14 +94,15 @@ public record RenewalPreflightModule(MemberDiscovery discovery)
             throws Failure, InterruptedException {
         MemberAccessByHost connections = MemberAccessByHost.of(call, RenewalPreflightArguments::access);
         Path directory = call.args().folder();
+        // The refusal of a container comes first, so that nobody prepares certificates in vain.
+        List<MemberTlsFiles> files = Parallel.all(
+                host.partitionHosts(),
+                h -> MemberTlsFiles.on(h, discovery, connections.of(h).unit()));
         if (!Files.isDirectory(directory)) {
             throw Failure.of(Failure.Kind.INVALID, "no such directory: " + directory.toAbsolutePath())
                     .help("specify the directory with the new certificates: -e etcd_certificates=…");
         }
-        List<RenewedMember> members = Parallel.all(
-                host.partitionHosts(),
-                h -> RenewedMember.of(
-                        MemberTlsFiles.on(h, discovery, connections.of(h).unit()), directory));
+        List<RenewedMember> members = Parallel.all(files, each -> RenewedMember.of(each, directory));
         RenewalPlan renewal = RenewalPlan.of(
                 members,
                 call.args().dropOldAuthority(),

@@ -1,6 +1,7 @@
 package dev.rappel.modules.etcd.cluster;
 
 import dev.rappel.engine.module.HostAccess;
+import dev.rappel.engine.module.Remedy;
 import dev.rappel.engine.platform.PemReader;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.text.syntax.ShellWords;
@@ -113,9 +114,13 @@ public final class CertificateExpiryCheck {
     }
 
     /** Says how to renew a generated certificate. etcd reads it for each handshake, so the restart cannot wait. */
-    public static String autoTlsHelp(String directory, String unit) {
-        return "to have auto-tls generate a new one, run on one member at a time: rm -r %s && systemctl restart %s"
-                .formatted(ShellWords.quote(directory), ShellWords.quote(unit));
+    public static String autoTlsHelp(String directory, Optional<String> unit) {
+        String removal = "rm -r " + ShellWords.quote(directory);
+        return unit.map(name ->
+                        "have auto-tls generate a new one, which restarts the member:\nrappel exec HOSTS -i INVENTORY -b -m shell -a "
+                                + ShellWords.quote(removal + " && systemctl restart " + ShellWords.quote(name)))
+                .orElseGet(() -> "to have auto-tls generate a new one, run `" + removal + "`, and restart the member; "
+                        + Remedy.ONE_HOST_AT_A_TIME);
     }
 
     private static List<String> paths(RunningMemberOptions running) {

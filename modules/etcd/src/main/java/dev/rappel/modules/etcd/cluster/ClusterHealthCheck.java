@@ -1,5 +1,6 @@
 package dev.rappel.modules.etcd.cluster;
 
+import dev.rappel.modules.etcd.probe.MemberControls;
 import dev.rappel.modules.etcd.rpc.AuthStatus;
 import dev.rappel.modules.etcd.rpc.ListedMember;
 import dev.rappel.modules.etcd.rpc.MemberAlarm;
@@ -117,7 +118,7 @@ public final class ClusterHealthCheck {
                     .ifPresent(failed -> found.add(new ClusterProblem(
                             a.host(),
                             (status.learner() ? "read" : "linearizable read") + " failed: " + failed.why(),
-                            requiresLogin(failed) ? AuthStatus.CREDENTIALS_HELP : state.seeJournal(a))));
+                            requiresLogin(failed) ? AuthStatus.CREDENTIALS_HELP : state.seeLog(a))));
             // etcd 3.3 does not report what it has applied.
             if (status.raftApplied() > 0 && status.raftIndex() - status.raftApplied() > MAX_APPLY_LAG) {
                 found.add(new ClusterProblem(
@@ -233,12 +234,15 @@ public final class ClusterHealthCheck {
         return DefaultMembers.in(state).stream()
                 .findFirst()
                 .map(lone ->
-                        ("%1$s runs a non-empty single-member etcd on localhost; to add the host to the other cluster, stop etcd (systemctl stop %2$s), move its data aside with"
+                        ("%1$s runs a non-empty single-member etcd on localhost; to add the host to the other cluster, stop that one%2$s, move its data aside with"
                                         + " etcd-replace-member.yml -e etcd_remove=%1$s, then run that playbook without"
                                         + " etcd_remove")
                                 .formatted(
                                         lone.host(),
-                                        state.units().getOrDefault(lone.host(), MemberAccess.DEFAULTS.unit())))
+                                        state.controlsOn(lone.host())
+                                                .flatMap(MemberControls::unit)
+                                                .map(unit -> " (systemctl stop " + unit + ")")
+                                                .orElse("")))
                 .orElse("select one cluster at a time with -l, or set `partition` in the play's strategy");
     }
 

@@ -1,11 +1,10 @@
 package dev.rappel.modules.etcd.cluster;
 
-import static java.util.stream.Collectors.toMap;
-
 import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.module.Parallel;
 import dev.rappel.engine.module.Silences;
 import dev.rappel.engine.text.Failure;
+import dev.rappel.modules.etcd.probe.MemberControls;
 import dev.rappel.modules.etcd.rpc.AuthStatus;
 import dev.rappel.modules.etcd.rpc.EtcdClient;
 import dev.rappel.modules.etcd.rpc.ListedMember;
@@ -17,6 +16,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * Queries all members of a cluster in parallel, in one round trip. Recent answers are shared. Each member gets its full
@@ -123,6 +123,12 @@ public final class ClusterQuery {
         return of(hosts, connections, Wait.BRIEF);
     }
 
+    /** Like {@link #ofBriefly}, but also without a quorum among the hosts. For a report, which has waited for them once. */
+    public static ClusterState ofResponsive(List<HostAccess> hosts, MemberAccessByHost connections)
+            throws Failure, InterruptedException {
+        return shared(hosts, connections, Wait.BRIEF, LIFETIME);
+    }
+
     private static ClusterState of(List<HostAccess> hosts, MemberAccessByHost connections, Wait wait)
             throws Failure, InterruptedException {
         ClusterState state = shared(hosts, connections, wait, LIFETIME);
@@ -136,19 +142,27 @@ public final class ClusterQuery {
     private static ClusterState shared(
             List<HostAccess> hosts, MemberAccessByHost connections, Wait wait, Duration lifetime)
             throws Failure, InterruptedException {
-        Map<String, String> units = hosts.stream()
-                .collect(toMap(HostAccess::name, h -> connections.of(h).unit()));
+
         if (hosts.size() <= 1) {
-            return new ClusterState(Parallel.all(hosts, h -> report(h, connections, wait, lifetime)), units);
+            return query(hosts, connections, wait, lifetime);
         }
         List<Question> questions =
                 hosts.stream().map(h -> Question.of(REPORT, h, connections)).toList();
-        return hosts.getFirst()
-                .share(
-                        questions,
-                        lifetime,
-                        () -> new ClusterState(
-                                Parallel.all(hosts, h -> report(h, connections, wait, Duration.ZERO)), units));
+        return hosts.getFirst().share(questions, lifetime, () -> query(hosts, connections, wait, Duration.ZERO));
+    }
+
+    private static ClusterState query(
+            List<HostAccess> hosts, MemberAccessByHost connections, Wait wait, Duration lifetime)
+            throws Failure, InterruptedException {
+        Map<String, MemberControls> controls = new ConcurrentHashMap<>();
+        List<MemberReport> reports = Parallel.all(hosts, host -> {
+            MemberReport report = report(host, connections, wait, lifetime);
+            if (report instanceof MemberReport.Answered) {
+                controls.put(host.name(), MemberConnector.controls(host, connections));
+            }
+            return report;
+        });
+        return new ClusterState(reports, controls);
     }
 
     /** Returns the status of the host's member, which needs no quorum. */

@@ -1,6 +1,7 @@
 package dev.rappel.modules.etcd.cluster;
 
 import dev.rappel.engine.module.HostAccess;
+import dev.rappel.modules.etcd.probe.MemberControls;
 import dev.rappel.modules.etcd.rpc.Endpoint;
 import dev.rappel.modules.etcd.rpc.ListedMember;
 import dev.rappel.modules.etcd.rpc.MemberAlarm;
@@ -13,17 +14,22 @@ import java.util.Optional;
 /**
  * The observed state of all members of a cluster, in inventory order.
  *
- * @param units the systemd unit of each host's member
+ * @param controls those of the members that have answered, by host
  */
-public record ClusterState(List<MemberReport> reports, Map<String, String> units) {
+public record ClusterState(List<MemberReport> reports, Map<String, MemberControls> controls) {
     public ClusterState {
         reports = List.copyOf(reports);
-        units = Map.copyOf(units);
+        controls = Map.copyOf(controls);
     }
 
-    /** Returns a hint that tells the operator how to read the member's systemd journal. */
-    public String seeJournal(MemberReport member) {
-        return "see its journal: journalctl -u " + units.getOrDefault(member.host(), MemberAccess.DEFAULTS.unit());
+    public Optional<MemberControls> controlsOn(String host) {
+        return Optional.ofNullable(controls.get(host));
+    }
+
+    /** Returns a hint that tells the operator how to read the member's log. */
+    public String seeLog(MemberReport member) {
+        return "see its log"
+                + controlsOn(member.host()).map(known -> ": " + known.log()).orElse("");
     }
 
     public List<MemberReport.Answered> answered() {
@@ -61,7 +67,7 @@ public record ClusterState(List<MemberReport> reports, Map<String, String> units
                         .filter(member -> member.status().cluster() == cluster)
                         .map(MemberReport.class::cast)
                         .toList(),
-                units);
+                controls);
         // Only a linearizable read yields a list.
         return !own.listed().isEmpty()
                 && own.listed().stream()
@@ -89,7 +95,7 @@ public record ClusterState(List<MemberReport> reports, Map<String, String> units
                 .toList();
     }
 
-    private boolean isBeside(ListedMember member, MemberReport.Answered other) {
+    boolean isBeside(ListedMember member, MemberReport.Answered other) {
         return !Collections.disjoint(
                 addresses(member.peerUrls()), addresses(peerUrls(other.status().id())));
     }

@@ -46,7 +46,7 @@ public final class ClusterSurvey {
                         ? cluster.equals(Optional.of(answered.status().cluster()))
                         : report.host().equals(host.name()))
                 .toList();
-        return withRemoteMembers(host, connections, new ClusterState(own, all.units()));
+        return withRemoteMembers(host, connections, new ClusterState(own, all.controls()));
     }
 
     /** Like {@link ClusterQuery#at}, but also queries the members that have no host in the play. */
@@ -104,7 +104,7 @@ public final class ClusterSurvey {
                         missing(state),
                         member -> remote(via, connections.of(via), state, member, foreign, ClusterQuery.Wait.BRIEF))
                 .forEach(report -> report.ifPresent(reports::add));
-        return new ClusterState(reports, state.units());
+        return new ClusterState(reports, state.controls());
     }
 
     /** Connects to a member that has answered {@link #ofAllMembers}, by the same route. */
@@ -183,7 +183,7 @@ public final class ClusterSurvey {
                         member -> remote(
                                 host, connections.of(host), state, member, status -> status.id() == member.id(), wait))
                 .forEach(report -> report.ifPresent(reports::add));
-        return new ClusterState(reports, state.units());
+        return new ClusterState(reports, state.controls());
     }
 
     private static Optional<MemberReport> remote(

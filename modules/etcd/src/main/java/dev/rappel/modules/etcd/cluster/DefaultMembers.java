@@ -24,7 +24,7 @@ final class DefaultMembers {
                                 ? unresponsive(report.host())
                                 : report)
                         .toList(),
-                state.units());
+                state.controls());
     }
 
     /** Returns the default members that run alongside a real cluster. */

@@ -5,6 +5,7 @@ import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.module.Script;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.modules.CommaSeparated;
+import dev.rappel.modules.etcd.probe.MemberControls;
 import dev.rappel.modules.etcd.rpc.Endpoint;
 import dev.rappel.modules.etcd.rpc.EtcdClient;
 import dev.rappel.modules.etcd.rpc.EtcdClientTls;
@@ -125,6 +126,12 @@ public final class MemberConnector {
             }
         }
         throw refused;
+    }
+
+    /** Returns the controls of a member that has been connected to, without a query. For any other, they are its unit's. */
+    public static MemberControls controls(HostAccess host, MemberAccessByHost connections)
+            throws Failure, InterruptedException {
+        return RunningMemberOptions.controls(host, connections.of(host).unit());
     }
 
     /** Returns the member's data directory. */

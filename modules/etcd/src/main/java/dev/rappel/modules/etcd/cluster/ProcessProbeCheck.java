@@ -5,6 +5,7 @@ import dev.rappel.engine.text.Failure;
 import dev.rappel.modules.etcd.probe.Deployment;
 import dev.rappel.modules.etcd.probe.DeploymentReader;
 import dev.rappel.modules.etcd.probe.EtcdContainer;
+import dev.rappel.modules.etcd.probe.MemberControls;
 import dev.rappel.modules.etcd.probe.OtherEtcdInstances;
 import dev.rappel.modules.etcd.probe.ProbeOutput;
 import dev.rappel.modules.systemd.StartLimitHelp;
@@ -49,7 +50,7 @@ record ProcessProbeCheck(String host, String unit, ProbeOutput facts) {
             case Deployment.Pod pod ->
                 notRunning(
                         "the static pod " + pod.manifest() + (pod.parked() ? " is stopped" : " has no process"),
-                        "check: tail /var/log/pods/kube-system_etcd-*/etcd/*.log");
+                        "check: " + MemberControls.POD.log());
             case Deployment.Container container ->
                 container.unit().map(this::ofUnit).orElseGet(() -> ofContainer(container.current()));
         };
@@ -96,8 +97,9 @@ record ProcessProbeCheck(String host, String unit, ProbeOutput facts) {
     private Failure ofContainer(EtcdContainer stopped) {
         return notRunning(
                 "the container " + stopped.name() + " has no etcd process",
-                "check: " + stopped.engine() + " logs " + stopped.name()
-                        + "; if another container has replaced it, set etcd_unit to its name");
+                "check: "
+                        + MemberControls.ofContainer(stopped.engine(), stopped.name())
+                                .log() + "; if another container has replaced it, set etcd_unit to its name");
     }
 
     /** There is no fallback to the default address, at which another cluster may be listening. */

@@ -47,14 +47,23 @@ public final class QuorumRules {
         int left = peers.healthy().size() + Math.min(started, peers.unhealthy().size());
         if (left < needed) {
             boolean mayRecover = peers.healthy().size() + peers.unhealthy().size() >= needed;
+            boolean oneMachine = state.on(host)
+                    .filter(own -> voters.stream()
+                            .filter(voter -> stopped.contains(voter.id()))
+                            .allMatch(voter -> state.isBeside(voter, own)))
+                    .isPresent();
             return new GuardVerdict.Denied(
                     mayRecover ? GuardVerdict.Reason.PEERS_UNHEALTHY : GuardVerdict.Reason.TOO_FEW_MEMBERS,
                     "etcd would lose its quorum: without %s, %d of %d voters are left and %d are needed"
                                     .formatted(host, left, voters.size(), needed)
                             + list("; unhealthy: ", peers.unhealthy())
                             + list("; alarm CORRUPT: ", peers.corrupt())
-                            + list("; left stopped by this playbook: ", peers.leftDown()),
-                    mayRecover ? recoveryHelp(peers.unhealthy()) : shortageHelp(state, peers),
+                            + list(
+                                    oneMachine
+                                            ? "; on the same machine, and down at the same time: "
+                                            : "; left stopped by this playbook: ",
+                                    peers.leftDown()),
+                    mayRecover ? recoveryHelp(peers.unhealthy()) : shortageHelp(state, peers, oneMachine),
                     seen);
         }
         if (state.on(host).filter(answered -> answered.status().isLeader()).isPresent()) {
@@ -72,12 +81,15 @@ public final class QuorumRules {
         return "bring " + String.join(", ", unhealthy) + " back first; " + ClusterProblem.SEE_DIAGNOSIS;
     }
 
-    private static String shortageHelp(ClusterState state, Peers peers) {
+    private static String shortageHelp(ClusterState state, Peers peers, boolean oneMachine) {
         if (!peers.corrupt().isEmpty()) {
             return ClusterProblem.help(ClusterHealthCheck.alarms(state, MemberAlarm::isCorrupt));
         }
-        return peers.leftDown().isEmpty()
-                ? "add a third member first"
+        if (peers.leftDown().isEmpty()) {
+            return "add a third member first";
+        }
+        return oneMachine
+                ? "interrupt one member at a time, as etcd-rolling-restart.yml does; their machine cannot go down without an outage"
                 : "start each member again in the play that stops it";
     }
 

@@ -7,6 +7,7 @@ import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.value.Value;
 import dev.rappel.modules.etcd.config.EtcdOptions;
 import dev.rappel.modules.etcd.probe.EtcdContainer;
+import dev.rappel.modules.etcd.probe.MemberControls;
 import dev.rappel.modules.etcd.probe.ProbeOutput;
 import dev.rappel.modules.etcd.probe.ProbeRetry;
 import dev.rappel.modules.etcd.probe.ProbeScripts;
@@ -78,7 +79,11 @@ record RunningMemberOptions(
         if (!expected.isEmpty()) {
             host.prefetch(List.of(query(unit)), expected);
         }
-        RunningMemberOptions running = parse(host, unit, probe(host, unit));
+        ScriptResult reply = probe(host, unit);
+        ProbeOutput facts = ProbeOutput.parse(reply.out());
+        new ProcessProbeCheck(host.name(), unit, facts).requireProcess(reply);
+        latest.controls = Optional.of(MemberControls.of(facts, unit));
+        RunningMemberOptions running = parse(facts);
         Optional<String> file = running.path("config-file");
         latest.configFile = file;
         if (file.isPresent()) {
@@ -87,6 +92,14 @@ record RunningMemberOptions(
         latest.options = Optional.of(running);
         host.prefetch(List.of(), files.apply(running));
         return running;
+    }
+
+    /** See {@link MemberConnector#controls}. */
+    static MemberControls controls(HostAccess host, String unit) throws Failure, InterruptedException {
+        return host.connectionCache()
+                .find(List.of(Latest.class, unit), Latest.class)
+                .flatMap(latest -> latest.controls)
+                .orElseGet(() -> MemberControls.ofUnit(unit));
     }
 
     static Script query(String unit) {
@@ -102,18 +115,17 @@ record RunningMemberOptions(
         return ProbeRetry.run(host, query(unit), query(unit, Duration.ZERO));
     }
 
-    /** What was found for a unit most recently. It only tells which files to prefetch. */
+    /** What was found for a unit most recently. It only tells which files to prefetch, and what to call the member. */
     private static final class Latest implements AutoCloseable {
         private volatile Optional<String> configFile = Optional.empty();
+        private volatile Optional<MemberControls> controls = Optional.empty();
         private volatile Optional<RunningMemberOptions> options = Optional.empty();
 
         @Override
         public void close() {}
     }
 
-    private static RunningMemberOptions parse(HostAccess host, String unit, ScriptResult reply) throws Failure {
-        ProbeOutput facts = ProbeOutput.parse(reply.out());
-        new ProcessProbeCheck(host.name(), unit, facts).requireProcess(reply);
+    private static RunningMemberOptions parse(ProbeOutput facts) {
         return new RunningMemberOptions(
                 facts.text("pid") + " " + facts.text("start_ticks"),
                 facts.find("embedded_config")

@@ -26,7 +26,7 @@ final class StrayMembers {
                     state.reports().stream()
                             .filter(report -> !report.equals(single))
                             .toList(),
-                    state.units());
+                    state.controls());
             if (others.isOneCluster() && others.voters().size() > 1 && others.hasQuorum()) {
                 entryAt(others, single.members().getFirst().peerUrls())
                         .ifPresent(entry -> strays.put(single.host(), entry));
@@ -57,6 +57,6 @@ final class StrayMembers {
                                         ClusterProblem.SEE_DIAGNOSIS)
                                 : report)
                         .toList(),
-                state.units());
+                state.controls());
     }
 }

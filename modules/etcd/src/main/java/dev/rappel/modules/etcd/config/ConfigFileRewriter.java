@@ -114,11 +114,12 @@ final class ConfigFileRewriter {
     }
 
     private void refuseInContainer(String setting) {
-        refusal = Optional.of(new Refusal(
-                setting,
-                config.source().unit(),
-                "the container gets this option from no place that can be edited",
-                "change the option where the container is defined, restart the member, and try again"));
+        refusal = Optional.of(
+                new Refusal(
+                        setting,
+                        config.source().unit(),
+                        "the container gets this option from no place that can be edited",
+                        "change the option where the container is defined, and try again; that restarts the member, so do one host at a time"));
     }
 
     private void addToContainer() {

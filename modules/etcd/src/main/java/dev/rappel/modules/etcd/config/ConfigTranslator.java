@@ -365,11 +365,12 @@ public final class ConfigTranslator {
     }
 
     private Outcome refuse(ConfigSetting setting, String why) {
-        refusals.add(new Refusal(
-                setting.written(),
-                Objects.requireNonNull(setting.location()).at(),
-                why,
-                "change or remove the option manually on all members, restart them, and try again"));
+        refusals.add(
+                new Refusal(
+                        setting.written(),
+                        Objects.requireNonNull(setting.location()).at(),
+                        why,
+                        "change or remove the option by hand, and try again; each member must restart for that, so do one host at a time"));
         return keep(setting);
     }
 }

@@ -11,6 +11,7 @@ import dev.rappel.modules.etcd.config.BootstrapFile;
 import dev.rappel.modules.etcd.database.BackendSummary;
 import dev.rappel.modules.etcd.database.HostDatabase;
 import dev.rappel.modules.etcd.host.member.DataDirectory;
+import dev.rappel.modules.etcd.host.member.LimitedJob;
 import dev.rappel.modules.etcd.host.member.Member;
 import dev.rappel.modules.etcd.host.member.MemberDiscovery;
 import dev.rappel.modules.etcd.probe.OtherEtcdInstances;
@@ -42,6 +43,7 @@ record HostTraces(
     static HostTraces on(HostAccess host, MemberDiscovery discovery, String unit, NewMemberSettings settings)
             throws Failure, InterruptedException {
         Member member = discovery.on(host, unit);
+        LimitedJob.CREATE.requireSupported(member);
         if (!member.host().isRoot()) {
             throw Failure.of(Failure.Kind.REFUSED, "only root may create a member")
                     .help("add `become: true` to the task");
@@ -137,8 +139,7 @@ record HostTraces(
                 others.servers().stream().anyMatch(server -> server.place() != OtherEtcdInstances.Place.PROCESS);
         if ((supervised && !isRappels) || others.managed().isPresent()) {
             foreign = Optional.of("another etcd runs there");
-        } else if (member.isContained()) {
-            foreign = Optional.of("it has a member in a container");
+
         } else if (!isRappels && member.isDeployed()) {
             foreign = Optional.of("it has the unit " + member.unit()
                     + BootstrapModule.bootstrapFile(member)

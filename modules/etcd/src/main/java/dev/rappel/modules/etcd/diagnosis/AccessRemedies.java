@@ -69,9 +69,10 @@ record AccessRemedies(ClusterEvidence evidence) {
                                         .map(run(Actions.HEALTH)::limitedTo)
                                         .toList()),
                         fallback(
-                                "they should be one cluster",
-                                List.of(new Remedy.ByHand(
-                                        "stop etcd on the hosts whose data is not needed, and check again"))));
+                                        "they should be one cluster",
+                                        List.of(new Remedy.ByHand(
+                                                "stop etcd on the hosts whose data is not needed, and check again")))
+                                .with(Remedy.Interruption.STOP));
     }
 
     List<Remedy> excludedHosts() {
@@ -138,12 +139,12 @@ record AccessRemedies(ClusterEvidence evidence) {
                         + ", which may be the member",
                 List.of(action))));
         if (!remedies.isEmpty()) {
-            remedies.add(
-                    fallback(
+            remedies.add(fallback(
                             "that is not this cluster's member",
                             List.of(
                                     new Remedy.ByHand(
-                                            "give the two their own ports and data directories, and no Conflicts=; or stop that one; then check again"))));
+                                            "give the two their own ports and data directories, and no Conflicts=; or stop that one; then check again")))
+                    .with(Remedy.Interruption.RESTART));
         }
         return remedies;
     }

@@ -1,5 +1,6 @@
 package dev.rappel.modules.etcd.diagnosis;
 
+import dev.rappel.engine.module.Remedy;
 import dev.rappel.modules.etcd.cluster.ClusterProblem;
 import dev.rappel.modules.etcd.cluster.ClusterSplit;
 import dev.rappel.modules.etcd.cluster.ClusterState;
@@ -155,5 +156,12 @@ public record ClusterEvidence(
 
     static List<String> names(List<HostEvidence> hosts) {
         return hosts.stream().map(HostEvidence::host).toList();
+    }
+
+    /** Returns what it does to these members if a person changes their options. */
+    Remedy.Interruption interruptionByEdit(List<HostEvidence> edited) {
+        return edited.stream().anyMatch(host -> serves(host) && host.controls().restartsOnEdit())
+                ? Remedy.Interruption.RESTART
+                : Remedy.Interruption.NONE;
     }
 }

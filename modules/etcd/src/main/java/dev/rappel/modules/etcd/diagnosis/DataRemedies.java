@@ -250,8 +250,13 @@ record DataRemedies(ClusterEvidence evidence, ClusterCondition condition) {
         return hosts.stream().allMatch(host -> host.controls().canJoin())
                 ? run(Actions.REPLACE)
                 : new Remedy.ByHand(
-                        "for " + list(names(hosts))
-                                + ", one at a time: stop the container, move its data aside, run `etcdctl member add`, and start it with the options which that prints");
+                        hosts.stream()
+                                        .map(host -> "on %s, stop the member (`%s`)"
+                                                .formatted(
+                                                        host.host(),
+                                                        host.controls().stop()))
+                                        .collect(Collectors.joining("; "))
+                                + "; then, one at a time: move its data aside, run `etcdctl member add`, and start it with the options which that prints");
     }
 
     /** Returns the hosts, or else the members, of which nothing could be seen. */
@@ -383,10 +388,11 @@ record DataRemedies(ClusterEvidence evidence, ClusterCondition condition) {
                                 "the database has reached its quota; compact the history, defragment and disarm the alarm",
                                 List.of(run("etcd-defrag.yml"))),
                         fallback(
-                                "the current keys need the space",
-                                List.of(
-                                        new Remedy.ByHand("raise quota-backend-bytes on all members"),
-                                        run("etcd-rolling-restart.yml"),
-                                        run("etcd-defrag.yml"))));
+                                        "the current keys need the space",
+                                        List.of(
+                                                new Remedy.ByHand("raise quota-backend-bytes on all members"),
+                                                run("etcd-rolling-restart.yml"),
+                                                run("etcd-defrag.yml")))
+                                .with(evidence.interruptionByEdit(evidence.hosts())));
     }
 }

@@ -9,12 +9,13 @@ import java.util.stream.Stream;
 /**
  * The condition of a cluster, and what to do next. Performs no I/O.
  *
- * <p>The first rule that applies decides, because a later one may see only its consequences. Four invariants hold:
+ * <p>The first rule that applies decides, because a later one may see only its consequences. Five invariants hold:
  *
  * <ul>
  *   <li>A remedy does not need what it repairs: members are started by commands on their hosts, and a playbook that needs a
  *       quorum is named only if there is one.
  *   <li>Nothing is started or moved beside an etcd that may be the real member.
+ *   <li>A member that serves is restarted by a playbook. Where only a person can interrupt it, the remedy says so.
  *   <li>A member is replaced only while a quorum has the data.
  *   <li>A restore is named only if the files, or the operator, show that no quorum has the data. What is unknown counts as
  *       intact.
@@ -52,10 +53,16 @@ public record Diagnosis(ClusterCondition condition, List<Remedy> remedies) {
                 access::unreachableHosts);
         return new Diagnosis(
                 condition,
-                rules.map(Supplier::get)
-                        .filter(found -> !found.isEmpty())
-                        .findFirst()
-                        .orElse(List.of()));
+                rules.map(Supplier::get).filter(found -> !found.isEmpty()).findFirst().orElse(List.of()).stream()
+                        .map(remedy -> withInterruption(remedy, evidence))
+                        .toList());
+    }
+
+    private static Remedy withInterruption(Remedy remedy, ClusterEvidence evidence) {
+        boolean stops = evidence.where(evidence::serves).stream()
+                .map(HostEvidence::stop)
+                .anyMatch(remedy.actions()::contains);
+        return stops ? remedy.with(Remedy.Interruption.STOP) : remedy;
     }
 
     /** Renders the remedies without the operator's inventory and options. */

@@ -51,6 +51,7 @@ public record HostEvidence(
      * @param kept the minor versions that a version change has kept
      * @param canJoin whether the playbooks can create such a member
      * @param canIssue whether they can issue its certificates
+     * @param restartsOnEdit whether a change of its options restarts it at once, as with a static pod
      */
     record Controls(
             String start,
@@ -59,8 +60,9 @@ public record HostEvidence(
             String artifact,
             Set<MinorVersion> kept,
             boolean canJoin,
-            boolean canIssue) {
-        static final Controls NONE = new Controls("", "", "", "", Set.of(), true, true);
+            boolean canIssue,
+            boolean restartsOnEdit) {
+        static final Controls NONE = new Controls("", "", "", "", Set.of(), true, true, false);
     }
 
     static HostEvidence without(String host, Presence presence) {

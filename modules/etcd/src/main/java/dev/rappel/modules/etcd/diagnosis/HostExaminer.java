@@ -95,7 +95,8 @@ record HostExaminer(
                                 .map(MinorVersion::of)
                                 .collect(Collectors.toSet()),
                         member.container().isEmpty(),
-                        !member.isContained()),
+                        !member.isContained(),
+                        member.pod().isPresent()),
                 Neighbours.read(host, member, start.directories().map(MemberStart.Directories::data)));
     }
 

@@ -67,7 +67,7 @@ record MemberRemedies(ClusterEvidence evidence, DataRemedies data) {
             stored.unmounted()
                     .forEach(mount -> obstacles.add(new Obstacle(
                             mount.name() + " is not mounted", new Remedy.OnHost(host.host(), mount.command()))));
-            if (stored.unmounted().isEmpty()) {
+            if (stored.unmounted().isEmpty() && !stored.isLost()) {
                 obstacles.add(misplacedData(host));
             }
         } else if (host.isDown()) {
@@ -185,14 +185,16 @@ record MemberRemedies(ClusterEvidence evidence, DataRemedies data) {
         String urls = String.join(",", peerUrls(host));
         if (listensElsewhere(host)) {
             return repair(
-                    name,
-                    "it listens at " + list(host.listenUrls()) + ", but its peers connect to " + urls,
-                    thenRestart(host, host.byHand("make listen-peer-urls include the address of " + urls)));
+                            name,
+                            "it listens at " + list(host.listenUrls()) + ", but its peers connect to " + urls,
+                            thenRestart(host, host.byHand("make listen-peer-urls include the address of " + urls)))
+                    .with(evidence.interruptionByEdit(List.of(host)));
         } else if (!host.faults().isEmpty()) {
             return repair(
-                    name,
-                    host.faults().getFirst().problem().what(),
-                    thenRestart(host, fix(host, host.faults().getFirst())));
+                            name,
+                            host.faults().getFirst().problem().what(),
+                            thenRestart(host, fix(host, host.faults().getFirst())))
+                    .with(evidence.interruptionByEdit(List.of(host)));
         }
         return repair(
                 name,
@@ -224,8 +226,9 @@ record MemberRemedies(ClusterEvidence evidence, DataRemedies data) {
         return evidence.where(evidence::serves).stream()
                 .flatMap(host -> host.faults().stream()
                         .filter(fault -> fault.check() == StartCheck.FORCE_NEW_CLUSTER)
-                        .map(fault ->
-                                repair(List.of(host.host()), fault.problem().what(), List.of(fix(host, fault)))))
+                        .map(fault -> repair(
+                                        List.of(host.host()), fault.problem().what(), List.of(fix(host, fault)))
+                                .with(evidence.interruptionByEdit(List.of(host)))))
                 .toList();
     }
 

@@ -24,7 +24,7 @@ final class DowngradeProgress {
             }
             if (reportsStorageVersion(status.version()) && !is(status.storage().orElse(""), target)) {
                 found.add(new ClusterProblem(
-                        a.host(), "its storage version is " + status.storage().orElse("unknown"), state.seeJournal(a)));
+                        a.host(), "its storage version is " + status.storage().orElse("unknown"), state.seeLog(a)));
             }
             if (!is(a.clusterVersion(), target)) {
                 found.add(new ClusterProblem(

@@ -40,6 +40,6 @@ final class DowngradeStateQuery {
                                 ? a.with(a.status().with(on))
                                 : s)
                         .toList(),
-                seen.units());
+                seen.controls());
     }
 }

@@ -215,7 +215,7 @@ record DowngradeSwitch(HostAccess host, MemberAccessByHost connections, Duration
             } else if (countdown.isOver()) {
                 throw Failure.of(Failure.Kind.FAILED, "the downgrade was not cancelled on all members")
                         .why(ClusterProblem.seen(missing))
-                        .help(state.leader().map(state::seeJournal).orElse("check whether the cluster has a leader"));
+                        .help(state.leader().map(state::seeLog).orElse("check whether the cluster has a leader"));
             }
             host.reportProgress(
                     "waiting for the cancellation on " + ClusterProblem.affected(missing) + " " + countdown);

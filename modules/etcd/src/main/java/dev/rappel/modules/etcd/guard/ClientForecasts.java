@@ -1,7 +1,9 @@
 package dev.rappel.modules.etcd.guard;
 
+import dev.rappel.engine.module.Act;
 import dev.rappel.engine.module.ClientForecast;
 import dev.rappel.engine.module.ClientForecast.PlannedAct;
+import dev.rappel.engine.module.Disruption;
 import dev.rappel.engine.module.GuardSettings;
 import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.text.Failure;
@@ -16,6 +18,7 @@ import dev.rappel.modules.etcd.impact.NoticeableStep;
 import dev.rappel.modules.etcd.impact.PlannedWork;
 import dev.rappel.modules.etcd.leadership.ClientHold;
 import dev.rappel.modules.etcd.rpc.MemberStatus;
+import java.util.Collections;
 import java.util.EnumSet;
 import java.util.HashSet;
 import java.util.List;
@@ -40,7 +43,7 @@ final class ClientForecasts {
 
         Set<NoticeableStep> steps = EnumSet.noneOf(NoticeableStep.class);
         Set<String> restarted = new HashSet<>();
-        boolean reboots = false;
+        Set<PlannedWork.Interruption> interruptions = EnumSet.of(PlannedWork.Interruption.RESTART);
         for (PlannedAct planned : acts) {
             planned.act().effects(NoticeableStep.class).forEach(steps::add);
             if (planned.interrupted().isEmpty() || !planned.act().disrupts()) {
@@ -54,7 +57,7 @@ final class ClientForecasts {
             }
             if (!planned.act().effects().contains(NoticeableStep.DEFRAGMENT)) {
                 restarted.add(planned.host());
-                reboots |= planned.act().reboots();
+                interruptions.add(interruption(planned.act()));
             }
         }
         boolean onlyHashes = restarted.isEmpty() && steps.stream().allMatch(NoticeableStep.HASH::equals);
@@ -67,11 +70,22 @@ final class ClientForecasts {
                 : Optional.empty();
         ClusterFacts facts = ClusterFacts.read(host, connections, cluster);
         ClientForecast forecast = new ForecastText(
-                        facts, new PlannedWork(steps, restarted, reboots, holdObstacle), settings)
+                        facts,
+                        new PlannedWork(steps, restarted, Collections.max(interruptions), holdObstacle),
+                        settings)
                 .forecast("etcd cluster "
                         + MemberStatus.hex(
                                 cluster.answered().getFirst().status().cluster()));
         return Optional.of(forecast)
                 .filter(found -> found.warning().isPresent() || !found.lines().isEmpty());
+    }
+
+    private static PlannedWork.Interruption interruption(Act act) {
+        if (act.reboots()) {
+            return PlannedWork.Interruption.REBOOT;
+        }
+        return act.effects(Disruption.class).anyMatch(disruption -> disruption.extent() == Disruption.Extent.LASTING)
+                ? PlannedWork.Interruption.STOP
+                : PlannedWork.Interruption.RESTART;
     }
 }

@@ -475,7 +475,7 @@ record GuardedMember(
             }
             Optional<String> problem = state == HostMembers.State.ACTIVE
                     ? whyNotBack(host, first)
-                    : Optional.of(unit + " is starting or stopping");
+                    : Optional.of(crashes.map(CrashLoopWatch::describe).orElse("it") + " is starting or stopping");
             if (problem.isEmpty()) {
                 if (mustServe || !found.orElseThrow().pids().equals(pids)) {
                     requireSameCluster(host);
@@ -491,7 +491,8 @@ record GuardedMember(
                                         + " has not recovered after "
                                         + DurationText.print(settings.startDeadline()))
                         .why(problem.get())
-                        .help("see journalctl -u " + unit + "; if it is just slow to start, raise etcd_start_deadline");
+                        .help("see " + crashes.map(CrashLoopWatch::log).orElse("its log")
+                                + "; if it is just slow to start, raise etcd_start_deadline");
             }
             if (time.elapsed().toSeconds() > reported) {
                 reported = time.elapsed().toSeconds();

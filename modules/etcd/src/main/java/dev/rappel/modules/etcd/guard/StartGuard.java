@@ -172,7 +172,8 @@ record StartGuard(HostAccess host, UpcomingStart upcoming, GuardSettings setting
         }
         StartReview review =
                 findings.toReview(waivers, forecast.versionChange().stream().toList());
-        return start.whyIncomplete()
+        return LiveManifest.withLivePath(start)
+                .whyIncomplete()
                 .map(why -> review.and(unreadable(member.displayName(), why)))
                 .orElse(review);
     }

@@ -33,6 +33,9 @@ public record ClientEstimate(
     /** For an idle member to stop, start and join its peers, and for its clients to find another one. */
     private static final Duration RESTART_TIME = Duration.ofSeconds(4);
 
+    /** The kubelet starts a pod 10 to 15 s after its predecessor has ended, or at its next listing, which is every 20 s. */
+    private static final Duration KUBELET_DELAY = Duration.ofSeconds(25);
+
     private static final Duration FAILOVER_STALL = Duration.ofMillis(300);
     private static final Duration LOAD_PER_GB = Duration.ofSeconds(8);
 
@@ -167,6 +170,9 @@ public record ClientEstimate(
     private static Duration absence(ClusterFacts facts, ClusterFacts.Member member) {
         Duration time = RESTART_TIME.plus(perGigabyte(LOAD_PER_GB, member.databaseBytes()));
         time = time.plus(member.wal().map(WalScan::stall).orElse(Duration.ZERO)); // a start replays the same entries
+        if (member.isStaticPod()) {
+            time = time.plus(KUBELET_DELAY);
+        }
         // Streams follow their clients from member to member, so each may have some by its turn.
         if (facts.streams() > 0) {
             time = time.plus(STREAM_TIMEOUT)

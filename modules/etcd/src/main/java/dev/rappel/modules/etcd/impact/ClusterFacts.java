@@ -10,6 +10,7 @@ import dev.rappel.modules.etcd.cluster.MemberAccessByHost;
 import dev.rappel.modules.etcd.cluster.MemberConnector;
 import dev.rappel.modules.etcd.cluster.MemberDisk;
 import dev.rappel.modules.etcd.cluster.MemberReport;
+import dev.rappel.modules.etcd.probe.MemberControls;
 import dev.rappel.modules.etcd.rpc.EtcdClient;
 import dev.rappel.modules.etcd.rpc.MetricSamples;
 import java.time.Duration;
@@ -37,7 +38,13 @@ public record ClusterFacts(List<Member> members, double entriesPerSecond, long s
      *
      * @param wal empty if its host is not in the play, or its files cannot be read
      */
-    public record Member(String host, long databaseBytes, HashCost hash, MemberTuning tuning, Optional<WalScan> wal) {}
+    public record Member(
+            String host,
+            long databaseBytes,
+            HashCost hash,
+            MemberTuning tuning,
+            Optional<WalScan> wal,
+            boolean isStaticPod) {}
 
     private record Reading(Member member, long streams, long watchers) {}
 
@@ -84,7 +91,15 @@ public record ClusterFacts(List<Member> members, double entriesPerSecond, long s
                         - metrics.sum("grpc_server_handled_total", STREAMING));
         HashCost hash = hashCost(host, connections, member, metrics);
         return new Reading(
-                new Member(member.host(), member.status().dbSize(), hash, tuning, wal),
+                new Member(
+                        member.host(),
+                        member.status().dbSize(),
+                        hash,
+                        tuning,
+                        wal,
+                        cluster.controlsOn(member.host())
+                                .filter(MemberControls::isStaticPod)
+                                .isPresent()),
                 streams,
                 metrics.whole("etcd_debugging_mvcc_watcher_total").orElse(0));
     }

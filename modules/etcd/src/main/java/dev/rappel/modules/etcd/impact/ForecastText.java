@@ -82,7 +82,12 @@ public record ForecastText(ClusterFacts facts, PlannedWork work, ImpactSettings 
                 .map(Absence::host)
                 .toList();
         String line = (absences.size() == 1 ? absences.getFirst().host() : "each member") + " is down for at most "
-                + (long) Math.ceil(longest.toMillis() / 1e3) + "s" + (work.reboots() ? " plus its host's reboot" : "");
+                + (long) Math.ceil(longest.toMillis() / 1e3) + "s"
+                + switch (work.interruption()) {
+                    case RESTART -> "";
+                    case REBOOT -> " plus its host's reboot";
+                    case STOP -> " plus the time that the playbook leaves it stopped";
+                };
         if (!behind.isEmpty()) {
             long bytes = facts.members().stream()
                     .mapToLong(ClusterFacts.Member::databaseBytes)

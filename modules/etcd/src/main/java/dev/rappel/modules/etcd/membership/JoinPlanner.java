@@ -19,8 +19,8 @@ import dev.rappel.modules.etcd.config.UnitSandbox;
 import dev.rappel.modules.etcd.config.UnitSettings;
 import dev.rappel.modules.etcd.host.member.EtcdProcess;
 import dev.rappel.modules.etcd.host.member.HostProblem;
+import dev.rappel.modules.etcd.host.member.LimitedJob;
 import dev.rappel.modules.etcd.host.member.Member;
-import dev.rappel.modules.etcd.host.member.MemberContainer;
 import dev.rappel.modules.etcd.host.member.MemberDiscovery;
 import dev.rappel.modules.etcd.host.member.MemberTimeouts;
 import dev.rappel.modules.etcd.host.mount.MountSettings;
@@ -93,8 +93,8 @@ record JoinPlanner(
                 .findFirst()
                 .orElseThrow();
         Member member = discover(source);
-        MemberContainer.requireNone(member, "adding a member");
-        MemberContainer.requireNone(newHost, "adding a member");
+        LimitedJob.ADD_MEMBER.requireSupported(member);
+        LimitedJob.ADD_MEMBER.requireSupported(newHost);
         checkAddresses(remainingMembers());
         if (newHost.deployment() instanceof Deployment.Pod) {
             return Remaining.of(rejoinPod(newHost, template, source, listed));

@@ -23,8 +23,8 @@ import dev.rappel.modules.etcd.cluster.MemberReport;
 import dev.rappel.modules.etcd.consistency.DataComparator;
 import dev.rappel.modules.etcd.consistency.HashSettings;
 import dev.rappel.modules.etcd.host.member.HostProblem;
+import dev.rappel.modules.etcd.host.member.LimitedJob;
 import dev.rappel.modules.etcd.host.member.Member;
-import dev.rappel.modules.etcd.host.member.MemberContainer;
 import dev.rappel.modules.etcd.host.member.MemberDiscovery;
 import dev.rappel.modules.etcd.host.member.MemberTimeouts;
 import dev.rappel.modules.etcd.host.restart.RestartGuard;
@@ -138,13 +138,14 @@ public record LeaveModule(MemberDiscovery discovery) implements ResultlessModule
         Member member = discovery.on(host, unit);
         Optional<ListedMember> serving = leaving.on(host.name()).filter(leaving.serving()::contains);
         try {
-            MemberContainer.requireNone(member, "removing a member");
+            LimitedJob.REMOVE_MEMBER.requireSupported(member);
         } catch (Failure unsupported) {
             return serving.isPresent()
                     ? State.refused(new Change.Blocked<>(unsupported.getMessage(), unsupported.help()))
                     : State.untouched(
                             Optional.empty(),
-                            Optional.of("its container and data are left in place: " + unsupported.help()));
+                            Optional.of("its container and data are left in place; to stop it: "
+                                    + member.supervisor().stopCommand(member)));
         }
         if (!member.isDeployed() || member.installed().isEmpty()) {
             return State.OTHER;

@@ -89,19 +89,27 @@ public sealed interface Deployment {
      */
     record Pod(String manifest, State state, boolean parked, Node node) implements Deployment {
         /**
-         * @param extraManifests other manifests that run etcd
+         * @param otherManifests the content of the other files in its directory that mention etcd, by name
          * @param distribution the Kubernetes distribution that owns the pod
          * @param apiServerRuns empty if the node has no API server. That of kubeadm fails while the member is down.
          */
         public record Node(
                 boolean kubeletRuns,
-                List<String> extraManifests,
+                Map<String, String> otherManifests,
                 Optional<String> distribution,
                 Optional<Boolean> apiServerRuns) {}
 
         @Override
         public String name() {
             return manifest.substring(manifest.lastIndexOf('/') + 1);
+        }
+
+        public Pod withOtherManifests(Map<String, String> others) {
+            return new Pod(
+                    manifest,
+                    state,
+                    parked,
+                    new Node(node.kubeletRuns, Map.copyOf(others), node.distribution, node.apiServerRuns));
         }
 
         @Override

@@ -3,9 +3,12 @@ package dev.rappel.modules.etcd.probe;
 import dev.rappel.engine.module.ServiceInstance;
 import dev.rappel.modules.etcd.probe.Deployment.Enablement;
 import dev.rappel.modules.etcd.probe.Deployment.Unit.Load;
+import java.nio.charset.StandardCharsets;
+import java.util.Base64;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 
 /** Interprets the facts of {@code deployment.sh}. */
 public final class DeploymentReader {
@@ -73,7 +76,10 @@ public final class DeploymentReader {
                 parked,
                 new Deployment.Pod.Node(
                         kubeletActivity.isActive(),
-                        facts.all("extra_manifest"),
+                        facts.rows("other_manifest", 3)
+                                .collect(Collectors.toUnmodifiableMap(
+                                        row -> row[2].replaceFirst(".*/", ""),
+                                        row -> new String(Base64.getDecoder().decode(row[1]), StandardCharsets.UTF_8))),
                         facts.find("distribution"),
                         facts.find("api_server").map("running"::equals)));
     }

@@ -4,6 +4,7 @@ import static dev.rappel.modules.etcd.restore.RestorePreflightArguments.BUMP_VAR
 
 import dev.rappel.engine.module.Act;
 import dev.rappel.modules.etcd.database.BackendSummary;
+import dev.rappel.modules.etcd.host.member.Supervisor;
 import dev.rappel.modules.etcd.probe.Deployment;
 import dev.rappel.modules.etcd.rpc.ListedMember;
 import dev.rappel.modules.etcd.rpc.MemberAlarm;
@@ -77,10 +78,14 @@ final class RestoreNotices {
     /** The removal of a member leaves its unit so. It is not enabled here, as something else may be meant to start it. */
     private void disabledUnit(MemberToRestore restored) {
         if (restored.member().deployment().state().enablement() == Deployment.Enablement.DISABLED) {
+            Supervisor supervisor = restored.member().supervisor();
             add(
                     "unit",
-                    "warning: %1$s is disabled on %2$s, so its member stays down after a reboot; run `systemctl enable %1$s` there"
-                            .formatted(restored.member().unit(), restored.host()));
+                    "warning: %1$s is disabled on %2$s, so its member stays down after a reboot; run `%3$s` there"
+                            .formatted(
+                                    supervisor.describe(restored.member().unit()),
+                                    restored.host(),
+                                    supervisor.enableCommand(restored.member())));
         }
     }
 

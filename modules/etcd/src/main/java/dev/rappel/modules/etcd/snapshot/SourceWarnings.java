@@ -15,6 +15,7 @@ import dev.rappel.modules.tls.ExpiringCertificate;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /** What the operator must know about the member that a snapshot is taken from. */
 record SourceWarnings(boolean hasV2Keys, List<String> messages) {
@@ -42,13 +43,14 @@ record SourceWarnings(boolean hasV2Keys, List<String> messages) {
                 .flatMap(tls -> tls.trusted().stream())
                 .anyMatch(certificate -> certificate.getNotAfter().toInstant().isBefore(now))) {
             MemberAccess access = connections.of(host);
+            Optional<String> unit = MemberConnector.controls(host, access).unit();
             CertificateExpiryCheck.Certificates certificates = CertificateExpiryCheck.read(host, access);
             certificates.earliest().stream()
                     .filter(ExpiringCertificate::hasExpired)
                     .forEach(expired -> certificates
                             .autoTlsDirectory(expired)
                             .ifPresent(directory -> messages.add(
-                                    expired + "; " + CertificateExpiryCheck.autoTlsHelp(directory, access.unit()))));
+                                    expired + "; " + CertificateExpiryCheck.autoTlsHelp(directory, unit))));
         }
         return new SourceWarnings(hasV2Keys, messages);
     }

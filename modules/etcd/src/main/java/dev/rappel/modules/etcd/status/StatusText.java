@@ -183,9 +183,11 @@ final class StatusText {
 
     /** Wraps text with a hanging indent. An option stays on the line of the word before it and of its value. */
     private static List<String> wrap(String label, String text) {
+        // A command on a line of its own is meant to be copied.
+        List<String> parts = List.of(text.strip().split("\n(?=rappel )", -1));
         List<String> lines = new ArrayList<>();
         String line = "";
-        for (String word : text.strip().split("(?<! -[a-z])\\s+(?!-[a-z] )", -1)) {
+        for (String word : parts.getFirst().split("(?<! -[a-z])\\s+(?!-[a-z] )", -1)) {
             if (!line.isEmpty() && label.length() + line.length() + 1 + word.length() > WIDTH) {
                 lines.add(line);
                 line = "";
@@ -195,6 +197,7 @@ final class StatusText {
         if (!line.isEmpty()) {
             lines.add(line);
         }
+        lines.addAll(parts.subList(1, parts.size()));
         return IntStream.range(0, lines.size())
                 .mapToObj(i -> (i == 0 ? label : " ".repeat(label.length())) + lines.get(i))
                 .toList();

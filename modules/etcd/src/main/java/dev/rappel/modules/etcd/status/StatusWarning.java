@@ -1,5 +1,6 @@
 package dev.rappel.modules.etcd.status;
 
+import dev.rappel.modules.etcd.host.member.StaticPod;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -32,6 +33,11 @@ record StatusWarning(Kind kind, List<String> members, String message, String rem
         NOT_ENABLED,
         SLOW_START;
 
+        /** Whether its remedy may have the operator change a member's options. */
+        boolean editsOptions() {
+            return this == DUPLICATE_NAME || this == CLIENT_URL || this == QUOTA;
+        }
+
         String id() {
             return name().toLowerCase(Locale.ROOT);
         }
@@ -53,6 +59,10 @@ record StatusWarning(Kind kind, List<String> members, String message, String rem
                 .map(entry -> entry.getKey().about(entry.getValue()))
                 .sorted(Comparator.comparing(StatusWarning::kind))
                 .toList();
+    }
+
+    StatusWarning withCaution() {
+        return new StatusWarning(kind, members, message, remedy + "; " + StaticPod.EDIT_CAUTION);
     }
 
     private StatusWarning about(List<String> names) {

@@ -2,7 +2,7 @@ package dev.rappel.modules.etcd.status;
 
 import dev.rappel.engine.value.VersionNumber;
 import dev.rappel.modules.etcd.cluster.CertificateExpiryCheck;
-import dev.rappel.modules.etcd.cluster.MemberAccess;
+import dev.rappel.modules.etcd.cluster.ClusterState;
 import dev.rappel.modules.etcd.cluster.PendingDowngradeProbe;
 import dev.rappel.modules.etcd.config.UnsupportedVersion;
 import dev.rappel.modules.etcd.host.member.HostProblem;
@@ -10,6 +10,7 @@ import dev.rappel.modules.etcd.host.member.Member;
 import dev.rappel.modules.etcd.host.peer.PeerUrlCheck;
 import dev.rappel.modules.etcd.host.start.StartFindings;
 import dev.rappel.modules.etcd.probe.Deployment;
+import dev.rappel.modules.etcd.probe.MemberControls;
 import dev.rappel.modules.etcd.rpc.ListedMember;
 import dev.rappel.modules.etcd.rpc.MemberStatus;
 import dev.rappel.modules.etcd.space.DatabaseUsage;
@@ -69,7 +70,7 @@ final class StatusWarnings {
                         "raise etcd's I/O priority with etcd-tune.yml -e tune=disk, or use a faster disk"));
             }
             row.files().ifPresent(files -> {
-                String unit = status.cluster().units().getOrDefault(row.name(), MemberAccess.DEFAULTS.unit());
+                Optional<String> unit = status.cluster().controlsOn(row.name()).flatMap(MemberControls::unit);
                 for (ExpiringCertificate certificate : files.certificates().earliest()) {
                     if (certificate.end().isBefore(status.observed().plus(certificateWarning))) {
                         String remedy = files.certificates()
@@ -95,11 +96,22 @@ final class StatusWarnings {
                             "first fix the members that must not be restarted")
                     : warning);
         }
-        if (!status.cluster().isOneCluster()) {
-            // The unit may be a leftover that has to stay disabled.
-            warnings.removeIf(warning -> warning.kind() == Kind.NOT_ENABLED);
+        // The unit of a member in a smaller cluster may be a leftover that has to stay disabled.
+        warnings.removeIf(warning -> warning.kind() == Kind.NOT_ENABLED
+                && !warning.members().stream().allMatch(host -> isInMainCluster(status.cluster(), host)));
+        if (status.cluster().controls().values().stream().anyMatch(MemberControls::isStaticPod)) {
+            warnings.replaceAll(warning -> warning.kind().editsOptions() ? warning.withCaution() : warning);
         }
         return StatusWarning.merged(warnings);
+    }
+
+    private static boolean isInMainCluster(ClusterState cluster, String host) {
+        long fellows = cluster.on(host).stream()
+                .flatMap(own -> cluster.answered().stream()
+                        .filter(other ->
+                                other.status().cluster() == own.status().cluster()))
+                .count();
+        return cluster.isOneCluster() || fellows > cluster.answered().size() / 2;
     }
 
     private static Optional<StatusWarning> downgrade(StatusReport status) {
@@ -191,13 +203,12 @@ final class StatusWarnings {
             return List.of(); // its distribution restarts it
         }
         List<String> hosts = List.of(host);
-        Stream<HostProblem> faults = findings.all().stream()
-                .filter(finding -> finding.checked() && finding.blocks())
-                .map(StartFindings.Finding::problem);
         List<StatusWarning> warnings = new ArrayList<>();
-        Stream.concat(member.supervisor().refusal(member).stream(), faults)
-                .forEach(problem -> warnings.add(new StatusWarning(
-                        Kind.RESTART_UNSAFE, hosts, "do not restart it: " + problem.what(), problem.help())));
+        member.supervisor().refusal(member).ifPresent(problem -> warnings.add(unsafeRestart(hosts, problem)));
+        findings.all().stream()
+                .filter(finding -> finding.checked() && finding.blocks())
+                .map(finding -> unsafeRestart(hosts, finding.problem()))
+                .forEach(warning -> warnings.add(member.pod().isPresent() ? warning.withCaution() : warning));
         if (warnings.isEmpty()) {
             pendingRestart(hosts, member).ifPresent(warnings::add);
         }
@@ -224,6 +235,10 @@ final class StatusWarnings {
                         finding.problem().what(),
                         finding.problem().help())));
         return warnings;
+    }
+
+    private static StatusWarning unsafeRestart(List<String> hosts, HostProblem problem) {
+        return new StatusWarning(Kind.RESTART_UNSAFE, hosts, "do not restart it: " + problem.what(), problem.help());
     }
 
     private static Optional<StatusWarning> pendingRestart(List<String> hosts, Member member) {

@@ -25,6 +25,7 @@ import dev.rappel.modules.etcd.cluster.MemberAccess;
 import dev.rappel.modules.etcd.cluster.MemberAccessByHost;
 import dev.rappel.modules.etcd.cluster.MemberReport;
 import dev.rappel.modules.etcd.health.SplitCheck;
+import dev.rappel.modules.etcd.host.member.LimitedJob;
 import dev.rappel.modules.etcd.host.member.MemberDiscovery;
 import dev.rappel.modules.etcd.restore.QuorumEvidence;
 import dev.rappel.modules.etcd.rpc.Endpoint;
@@ -113,7 +114,7 @@ public record AddressPlanModule(MemberDiscovery discovery)
             throws Failure, InterruptedException {
         MemberAccessByHost connections = MemberAccessByHost.of(call, Arguments::access);
         ClusterState cluster = ElectionWait.settled(host, () -> SplitCheck.requireUnsplit(host, connections));
-        List<MemberUrls> members = MemberUrls.ofPlay(host, cluster, connections, discovery, "changing addresses");
+        List<MemberUrls> members = MemberUrls.ofPlay(host, cluster, connections, discovery, LimitedJob.CHANGE_ADDRESS);
         if (cluster.listed().isEmpty()) {
             requireRestore(
                     cluster,

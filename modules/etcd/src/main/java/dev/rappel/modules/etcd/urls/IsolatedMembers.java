@@ -49,7 +49,7 @@ record IsolatedMembers(Set<String> hosts) {
 
     private static String remedy(List<Endpoint.Url> listeners, Endpoint.Url listed) {
         if (listeners.stream().noneMatch(url -> url.port() == listed.port())) {
-            return "give listen-peer-urls the listed port, and restart the member";
+            return "give listen-peer-urls the listed port, and restart the member, on one host at a time";
         }
         return listeners.stream().noneMatch(url -> url.tls() == listed.tls())
                 ? "first finish its change to TLS, with etcd-enable-tls.yml"

@@ -16,9 +16,9 @@ import dev.rappel.modules.etcd.cluster.InitialCluster;
 import dev.rappel.modules.etcd.cluster.MemberAccessByHost;
 import dev.rappel.modules.etcd.config.ConfigSetting;
 import dev.rappel.modules.etcd.host.member.HostProblem;
+import dev.rappel.modules.etcd.host.member.LimitedJob;
 import dev.rappel.modules.etcd.host.member.Member;
 import dev.rappel.modules.etcd.host.member.MemberDiscovery;
-import dev.rappel.modules.etcd.host.member.SystemdUnit;
 import dev.rappel.modules.etcd.host.peer.PeerUrlCheck;
 import dev.rappel.modules.etcd.host.peer.PeerUrlUpdate;
 import dev.rappel.modules.etcd.rpc.Endpoint;
@@ -58,7 +58,7 @@ record MemberUrls(HostAccess host, Member member, Optional<ListedMember> entry) 
     /**
      * Observes the members on all hosts of the play.
      *
-     * @param job names the job in refusals, such as {@code enabling TLS}
+     *
      * @throws Failure of kind REFUSED unless those are exactly the members of one cluster, or that has no quorum
      */
     static List<MemberUrls> ofPlay(
@@ -66,11 +66,11 @@ record MemberUrls(HostAccess host, Member member, Optional<ListedMember> entry) 
             ClusterState cluster,
             MemberAccessByHost connections,
             MemberDiscovery discovery,
-            String job)
+            LimitedJob job)
             throws Failure, InterruptedException {
         List<MemberUrls> members = Parallel.all(host.partitionHosts(), each -> {
             Member member = discovery.on(each, connections.of(each).unit());
-            SystemdUnit.requireUnlessAbsent(member, job);
+            job.requireSupported(member);
             Optional<HostProblem> problem = member.supervisor().refusal(member);
             if (problem.isPresent()) {
                 throw Failure.of(

@@ -24,6 +24,7 @@ import dev.rappel.modules.etcd.cluster.ElectionWait;
 import dev.rappel.modules.etcd.cluster.MemberAccess;
 import dev.rappel.modules.etcd.cluster.MemberAccessByHost;
 import dev.rappel.modules.etcd.health.SplitCheck;
+import dev.rappel.modules.etcd.host.member.LimitedJob;
 import dev.rappel.modules.etcd.host.member.MemberDiscovery;
 import dev.rappel.modules.etcd.rpc.Endpoint;
 import java.nio.file.Path;
@@ -139,7 +140,7 @@ public record TlsPlanModule(MemberDiscovery discovery)
             throws Failure, InterruptedException {
         MemberAccessByHost connections = MemberAccessByHost.of(call, Arguments::access);
         ClusterState cluster = ElectionWait.settled(host, () -> SplitCheck.requireUnsplit(host, connections));
-        List<MemberUrls> members = MemberUrls.ofPlay(host, cluster, connections, discovery, "enabling TLS");
+        List<MemberUrls> members = MemberUrls.ofPlay(host, cluster, connections, discovery, LimitedJob.ENABLE_TLS);
         boolean closes =
                 members.stream().allMatch(member -> call.on(member.name()).requireTls());
         List<ClusterProblem> problems =

@@ -81,14 +81,12 @@ report_unit() {
 report_boot() { fact system "$(systemctl is-system-running 2>/dev/null)"; }
 
 # manifest PATH        in the kubelet's directory, also while it is parked
-# extra_manifest PATH  another one that runs etcd
 # parked, stopping, returns_at_boot
 # kubelet KEY=VALUE    a property of its unit
 # distribution NAME    the Kubernetes distribution that owns the pod
 # api_server running|down
 report_pod() {
   fact manifest "$folder/${manifest##*/}"
-  facts extra_manifest "$extra_manifests"
   facts parked "$parked"
   [ ! -e "$stopping" ] || fact stopping yes
   [ ! -e "$boot_link" ] || fact returns_at_boot yes

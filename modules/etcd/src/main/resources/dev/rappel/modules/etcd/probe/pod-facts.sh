@@ -3,7 +3,12 @@
 
 # Sets next_manifest to the file with which the member starts next, and reports it under the path of the draft.
 # live_manifest - BASE64 PATH   the kubelet's, or the parked one
+# other_manifest - BASE64 PATH  another file there that mentions etcd
 report_manifest() {
+  local other
+  for other in "$folder"/*; do
+    if [ "$other" != "$manifest" ] && [ -f "$other" ] && grep -qsI etcd "$other"; then report_content other_manifest - "$other" "$other"; fi
+  done
   next_manifest=$manifest reported_files=$reported_files$manifest$nl
   if draft_of "$manifest"; then next_manifest=$draft reported_files=$reported_files$draft$nl; fi
   fetched_files=$fetched_files$next_manifest$nl

@@ -14,19 +14,23 @@ replaced=/run/rappel-etcd-replaced
 # Prints a setting of the kubelet. $1 its name
 kubelet_setting() { sed -n "s/^$1: *[\"']*\([^\"' ]*\).*/\1/p" /var/lib/kubelet/config.yaml 2>/dev/null; }
 
-# Sets manifest, extra_manifests to any others that run etcd, and folder to the kubelet's directory. The manifest of a
-# stopped pod is in the directory $parking, which the kubelet ignores; parked is then set.
+# Sets manifest, and folder to the kubelet's directory. The manifest of a stopped pod is in the directory $parking, which
+# the kubelet ignores; parked is then set. Of several files that run etcd, it takes the one that looks least like a
+# copy; kubeadm's own counts even if it is broken.
 locate_manifest() {
-  local file
-  folder=$(kubelet_setting staticPodPath) manifest='' extra_manifests='' parked=''
+  local file directory
+  folder=$(kubelet_setting staticPodPath) manifest='' parked=''
   folder=${folder:-/etc/kubernetes/manifests}
   parking=$folder/.rappel-stopped
-  for file in "$folder"/* "$parking"/*; do
-    if [ ! -f "$file" ] || ! grep -qsE "^ *(- +|command:.*)[\"']?(/[^ \"']*/)?etcd[\"']?(,.*|\])? *$" "$file"; then continue; fi
-    case $file in
-    "$parking"/*) [ -n "$manifest" ] || manifest=$file parked=yes ;;
-    *) if [ -z "$manifest" ]; then manifest=$file; else extra_manifests=$extra_manifests$file$nl; fi ;;
-    esac
+  for directory in "$folder" "$parking"; do
+    for file in "$directory"/etcd.yaml "$directory"/etcd*.y*ml "$directory"/*.y*ml "$directory"/*; do
+      [ -f "$file" ] || continue
+      [ "${file##*/}" = etcd.yaml ] ||
+        grep -qsE "^ *(- +|command:.*)[\"']?(/[^ \"']*/)?etcd[\"']?(,.*|\])?[[:space:]]*$" "$file" || continue
+      manifest=$file
+      [ "$directory" = "$folder" ] || parked=yes
+      return 0
+    done
   done
 }
 

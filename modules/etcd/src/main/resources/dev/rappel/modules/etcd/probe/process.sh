@@ -43,7 +43,9 @@ report_sockets() {
 }
 
 # isolated               the container has a network of its own
+# supervised KIND UNIT   see kind in deployment.sh
 report_running() {
+  fact supervised "$kind $unit_id"
   report_process
   facts container "$container"
   if [ -n "$container" ] && [ ! "/proc/$pid/ns/net" -ef /proc/self/ns/net ]; then fact isolated yes; fi

@@ -103,6 +103,14 @@ final class DiagnosisTest {
 
         assertThat(summary(diagnosis)).as("%s", hosts).doesNotContain(forbidden);
         assertThat(diagnosis.remedies()).extracting(Remedy::kind).isSorted();
+        for (Remedy remedy : diagnosis.remedies()) {
+            boolean touchesServingMember = remedy.actions().stream()
+                    .anyMatch(action -> action instanceof Remedy.OnHost command
+                            && evidence.build().serves(evidence.build().on(command.host())));
+            assertThat(remedy.interruption() != Remedy.Interruption.NONE)
+                    .as("%s", remedy)
+                    .isEqualTo(touchesServingMember);
+        }
         if (!hosts.contains(Host.UNREADABLE) && !hosts.contains(Host.LOGIN)) {
             assertThat(diagnosis.remedies().isEmpty())
                     .as("%s", hosts)

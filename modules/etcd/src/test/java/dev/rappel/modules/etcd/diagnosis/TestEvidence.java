@@ -163,7 +163,7 @@ final class TestEvidence {
                 exit(host),
                 host == Host.EXPIRED ? List.of(new HostEvidence.ExpiredFile("peer.pem", false, true)) : List.of(),
                 List.of(),
-                new HostEvidence.Controls("start", "stop", "log", "etcd", Set.of(), true, true),
+                new HostEvidence.Controls("start", "stop", "log", "etcd", Set.of(), true, true, false),
                 Neighbours.NONE);
     }
 

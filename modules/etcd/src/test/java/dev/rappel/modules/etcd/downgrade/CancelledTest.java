@@ -9,6 +9,7 @@ import dev.rappel.modules.etcd.cluster.ClusterState;
 import dev.rappel.modules.etcd.cluster.MemberAccess;
 import dev.rappel.modules.etcd.cluster.MemberReason;
 import dev.rappel.modules.etcd.cluster.MemberReport;
+import dev.rappel.modules.etcd.probe.MemberControls;
 import dev.rappel.modules.etcd.rpc.ListedMember;
 import dev.rappel.modules.etcd.rpc.MemberStatus;
 import dev.rappel.modules.etcd.version.MinorVersion;
@@ -55,7 +56,8 @@ final class CancelledTest {
 
     @Test
     void a_downgrade_that_3_5_does_not_report_counts_once_detected() {
-        ClusterState seen = new ClusterState(List.of(quiet(1), quiet(2), quiet(3)), Map.of("h1", "etcd"));
+        ClusterState seen =
+                new ClusterState(List.of(quiet(1), quiet(2), quiet(3)), Map.of("h1", MemberControls.ofUnit("etcd")));
         MinorVersion target = new MinorVersion(3, 5);
         assertThat(DowngradeProgress.untilFinished(seen, target)).isEmpty();
         assertThat(DowngradeProgress.untilFinished(DowngradeStateQuery.withDowngradeEnabled(seen), target))

@@ -87,7 +87,7 @@ final class LivingClusterTest {
                                 List.of(),
                                 List.of(),
                                 Optional.of(new MemberReport.ReadFailure(MemberReason.TIMEOUT, "no answer in time")))),
-                two.units());
+                two.controls());
 
         assertThat(ClusterProblem.seen(findings(state, health(false))))
                 .startsWith("the cluster: the quorum is lost, and the cluster serves no requests; h1, h2: away");
@@ -97,7 +97,7 @@ final class LivingClusterTest {
     @Test
     void a_member_whose_host_is_gone_for_good_can_be_left_out_of_the_play() {
         ClusterState all = Trace34.at(Moment.STARTED_WITHOUT_SWITCH).cluster();
-        ClusterState others = new ClusterState(List.copyOf(all.answered()), all.units());
+        ClusterState others = new ClusterState(List.copyOf(all.answered()), all.controls());
 
         assertThat(findings(others, health(true))).isEmpty();
         List<ClusterProblem> found = findings(others, health(false));
@@ -151,7 +151,7 @@ final class LivingClusterTest {
         ClusterState quiet = Trace34.at(Moment.STARTED_WITHOUT_SWITCH).cluster();
         List<MemberReport> seen = new ArrayList<>(quiet.reports());
         seen.replaceAll(s -> s instanceof MemberReport.Answered a ? alarmed(a, kind) : s);
-        return new ClusterState(seen, quiet.units());
+        return new ClusterState(seen, quiet.controls());
     }
 
     private static MemberReport alarmed(MemberReport.Answered a, String kind) {

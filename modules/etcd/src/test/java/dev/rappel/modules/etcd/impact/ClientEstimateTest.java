@@ -18,8 +18,8 @@ import org.junit.jupiter.api.Test;
 final class ClientEstimateTest {
     private static final long GB = 1_000_000_000;
     private static final Set<String> HOSTS = Set.of("a", "b", "c");
-    private static final PlannedWork DOWNGRADE =
-            new PlannedWork(EnumSet.allOf(NoticeableStep.class), HOSTS, false, Optional.empty());
+    private static final PlannedWork DOWNGRADE = new PlannedWork(
+            EnumSet.allOf(NoticeableStep.class), HOSTS, PlannedWork.Interruption.RESTART, Optional.empty());
     private static final Optional<WalScan> LONG_WAL = Optional.of(new WalScan(0, 430_000_000, 88_000, 100_000));
 
     private static ClusterFacts cluster(
@@ -32,7 +32,8 @@ final class ClientEstimateTest {
                                 bytes,
                                 new HashCost(bytes, bytes / 4_000, hasSpace, Long.MAX_VALUE),
                                 MemberTuning.of(options),
-                                wal))
+                                wal,
+                                false))
                         .toList(),
                 rate,
                 rate == 0 ? 0 : 6,
@@ -129,5 +130,21 @@ final class ClientEstimateTest {
         };
         assertThat(stall.apply(GB)).isPositive().isLessThan(Duration.ofSeconds(1));
         assertThat(stall.apply(4 * GB)).isGreaterThan(Duration.ofSeconds(2));
+    }
+
+    @Test
+    void a_static_pod_is_away_for_as_long_as_the_kubelet_takes() {
+        ClusterFacts facts = new ClusterFacts(
+                List.of(new ClusterFacts.Member(
+                        "pod", 0, new HashCost(0, 0, true, 0), MemberTuning.of(Map.of()), Optional.empty(), true)),
+                0,
+                0,
+                0);
+        PlannedWork stop = new PlannedWork(Set.of(), Set.of("pod"), PlannedWork.Interruption.STOP, Optional.empty());
+
+        assertThat(new ForecastText(facts, stop, ImpactSettings.DEFAULTS)
+                        .forecast("etcd")
+                        .lines())
+                .contains("pod is down for at most 29s plus the time that the playbook leaves it stopped");
     }
 }

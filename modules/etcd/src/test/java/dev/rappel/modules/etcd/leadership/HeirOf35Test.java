@@ -47,7 +47,7 @@ final class HeirOf35Test {
         MemberAlarm damage =
                 new MemberAlarm(state.on("h1").orElseThrow().status().id(), MemberAlarm.CORRUPT);
         List<MemberReport> seen = Otherwise.alarmed(state, damage);
-        assertThat(heir(new ClusterState(seen, state.units()))).isEqualTo("h2");
+        assertThat(heir(new ClusterState(seen, state.controls()))).isEqualTo("h2");
     }
 
     private static String heir(Moment moment) {

@@ -4,6 +4,7 @@ import dev.rappel.engine.value.DurationText;
 import dev.rappel.engine.value.VersionNumber;
 import dev.rappel.modules.etcd.config.ConfigSources;
 import dev.rappel.modules.etcd.config.ConfigTranslator;
+import dev.rappel.modules.etcd.config.ContainerDefinition;
 import dev.rappel.modules.etcd.config.MemberConfig;
 import dev.rappel.modules.etcd.config.ParsedPodManifest;
 import dev.rappel.modules.etcd.config.UnappliedConfigCheck;
@@ -241,6 +242,13 @@ public record Member(
             case Deployment.Pod _ -> manifest().flatMap(pod -> pod.hostPath(path));
             case Deployment.Container _ -> container().flatMap(container -> container.nextHostPath(path));
         };
+    }
+
+    /** Returns the image that its manifest or its unit's files name. */
+    public Optional<String> nextImage() {
+        return manifest()
+                .flatMap(ParsedPodManifest::imageName)
+                .or(() -> container().flatMap(MemberContainer::next).map(ContainerDefinition::image));
     }
 
     public Optional<Deployment.Pod> pod() {

@@ -1,6 +1,5 @@
 package dev.rappel.modules.etcd.host.member;
 
-import dev.rappel.engine.text.Failure;
 import dev.rappel.modules.etcd.config.ConfigSetting;
 import dev.rappel.modules.etcd.config.ConfigSources;
 import dev.rappel.modules.etcd.config.ContainerDefinition;
@@ -75,17 +74,6 @@ public record MemberContainer(
         return ContainerMount.containing(nextMounts(), path)
                 .flatMap(mount -> mount.hostPath(path))
                 .filter(found -> found.startsWith("/") && ConfigSetting.isLiteral(found));
-    }
-
-    /** Refuses an operation that would take the paths and binaries of a container for those of its host. */
-    public static void requireNone(Member member, String operation) throws Failure {
-        Optional<MemberContainer> container = member.container();
-        if (container.isPresent()) {
-            throw Failure.of(Failure.Kind.REFUSED, operation + " is not supported for etcd in a container")
-                    .why(container.get().current().engine() + " runs the member on "
-                            + member.host().node())
-                    .help("use the tool that deployed the container");
-        }
     }
 
     /** Returns a problem if a restart would have to pull its image, or would start an unknown version. */

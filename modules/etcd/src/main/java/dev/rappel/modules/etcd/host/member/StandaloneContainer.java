@@ -11,6 +11,7 @@ import dev.rappel.engine.text.syntax.ShellWords;
 import dev.rappel.modules.BestEffortQuery;
 import dev.rappel.modules.ScriptFactory;
 import dev.rappel.modules.etcd.cluster.JournalExplainer;
+import dev.rappel.modules.etcd.probe.MemberControls;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -105,7 +106,22 @@ public record StandaloneContainer(String engine, String container) implements Su
 
     @Override
     public String log(String name) {
-        return engine + " logs " + container;
+        return MemberControls.ofContainer(engine, container).log();
+    }
+
+    @Override
+    public String describe(String name) {
+        return "the container " + container;
+    }
+
+    @Override
+    public String definition(Member member) {
+        return engine + " inspect " + container;
+    }
+
+    @Override
+    public String enableCommand(Member member) {
+        return engine + " update --restart=always " + container;
     }
 
     @Override

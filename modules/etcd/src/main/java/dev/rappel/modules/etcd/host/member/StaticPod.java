@@ -2,6 +2,7 @@ package dev.rappel.modules.etcd.host.member;
 
 import dev.rappel.engine.module.Disruption;
 import dev.rappel.engine.module.HostAccess;
+import dev.rappel.engine.module.Remedy;
 import dev.rappel.engine.module.Script;
 import dev.rappel.engine.module.ScriptResult;
 import dev.rappel.engine.module.Step;
@@ -12,6 +13,7 @@ import dev.rappel.modules.BestEffortQuery;
 import dev.rappel.modules.ScriptFactory;
 import dev.rappel.modules.etcd.cluster.JournalExplainer;
 import dev.rappel.modules.etcd.probe.Deployment;
+import dev.rappel.modules.etcd.probe.MemberControls;
 import dev.rappel.modules.etcd.probe.OtherEtcdInstances;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -24,6 +26,10 @@ import java.util.Optional;
  * its manifest is parked in a directory that the kubelet ignores.
  */
 public final class StaticPod implements Supervisor {
+    /** Follows advice that may lead an operator to change a running member's options. */
+    public static final String EDIT_CAUTION =
+            "an edit of a static pod's manifest restarts its member at once, so " + Remedy.ONE_HOST_AT_A_TIME;
+
     private static final Duration MARGIN = Duration.ofSeconds(60);
     private static final String PARKING = ".rappel-stopped";
 
@@ -33,20 +39,15 @@ public final class StaticPod implements Supervisor {
         if (!pod.node().kubeletRuns()) {
             return Optional.of(new HostProblem(
                     "kubelet is not running, so it cannot start the member from " + pod.manifest(),
-                    "start it: systemctl start kubelet"));
+                    "systemctl start kubelet; that restarts a member whose manifest has changed meanwhile, so "
+                            + Remedy.ONE_HOST_AT_A_TIME));
         }
         if (pod.node().distribution().isPresent()) {
             OtherEtcdInstances other =
                     OtherEtcdInstances.managedBy(pod.node().distribution().get());
             return Optional.of(new HostProblem(other.why("etcd", false), other.help()));
         }
-        List<String> extra = pod.node().extraManifests();
-        return extra.isEmpty()
-                ? Optional.empty()
-                : Optional.of(new HostProblem(
-                        "the kubelet has several etcd manifests: " + pod.manifest() + " and "
-                                + String.join(" and ", extra),
-                        "move the extra manifests out of the manifest directory"));
+        return PodManifests.of(member).flatMap(PodManifests::strayProblem);
     }
 
     @Override
@@ -145,7 +146,22 @@ public final class StaticPod implements Supervisor {
 
     @Override
     public String log(String name) {
-        return "tail /var/log/pods/kube-system_etcd-*/etcd/*.log";
+        return MemberControls.POD.log();
+    }
+
+    @Override
+    public String describe(String name) {
+        return "the static pod etcd";
+    }
+
+    @Override
+    public String definition(Member member) {
+        return pod(member).manifest();
+    }
+
+    @Override
+    public String enableCommand(Member member) {
+        return "systemctl enable kubelet";
     }
 
     @Override

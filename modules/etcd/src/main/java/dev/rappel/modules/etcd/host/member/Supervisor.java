@@ -76,6 +76,15 @@ public sealed interface Supervisor permits SystemdUnit, StaticPod, StandaloneCon
     /** Returns the command that shows the member's log. */
     String log(String name);
 
+    /** Returns what a message calls the member of this {@link Member#unit}. */
+    String describe(String name);
+
+    /** Returns the file that defines the member, or the command that shows its definition. */
+    String definition(Member member);
+
+    /** Returns the command that makes the member start with its host. */
+    String enableCommand(Member member);
+
     /** Returns the command with which an operator starts the member anew. It does not wait, since a quorum may be missing. */
     String startCommand(Member member);
 

@@ -16,6 +16,7 @@ import dev.rappel.modules.ScriptFactory;
 import dev.rappel.modules.etcd.cluster.JournalExplainer;
 import dev.rappel.modules.etcd.probe.Activity;
 import dev.rappel.modules.etcd.probe.Deployment;
+import dev.rappel.modules.etcd.probe.MemberControls;
 import dev.rappel.modules.systemd.DependentUnits;
 import java.time.Duration;
 import java.util.List;
@@ -25,16 +26,6 @@ import java.util.Optional;
 public sealed class SystemdUnit implements Supervisor permits ContainerUnit {
     /** Extra time for systemd itself, on top of the member's timeouts. */
     private static final Duration MARGIN = Duration.ofSeconds(60);
-
-    /** Refuses a static pod or a container for a job that only a unit with its own binary supports. */
-    public static void requireUnlessAbsent(Member member, String job) throws Failure {
-        MemberContainer.requireNone(member, job);
-        if (member.deployment() instanceof Deployment.Pod) {
-            throw Failure.of(Failure.Kind.REFUSED, job + " is not supported for a static pod")
-                    .why("the kubelet runs the member on " + member.host().node())
-                    .help("use kubeadm");
-        }
-    }
 
     @Override
     public Optional<HostProblem> refusal(Member member) {
@@ -140,7 +131,22 @@ public sealed class SystemdUnit implements Supervisor permits ContainerUnit {
 
     @Override
     public String log(String name) {
-        return "journalctl -u " + name;
+        return MemberControls.ofUnit(name).log();
+    }
+
+    @Override
+    public String describe(String name) {
+        return name;
+    }
+
+    @Override
+    public String definition(Member member) {
+        return "systemctl cat " + member.unit();
+    }
+
+    @Override
+    public String enableCommand(Member member) {
+        return "systemctl enable " + member.unit();
     }
 
     @Override

@@ -35,7 +35,7 @@ public final class V2KeysCheck {
                     + EtcdVersions.V2_STORE.lastMinor().next() + " would not start",
             "delete the keys with etcdctl 3.5 or older (ETCDCTL_API=2 etcdctl ls, rm --recursive,"
                     + " user remove, role remove), which requires enable-v2 on the members; then"
-                    + " restart all members without enable-v2 and with snapshot-count=10, write 20 keys, and run this playbook again");
+                    + " restart the members one at a time without enable-v2 and with snapshot-count=10, write 20 keys, and run this playbook again");
 
     /** The pattern for writes of v2 keys in the WAL. */
     private static final String WRITE_IN_LOG = "(PUT|POST)\\032./1/";

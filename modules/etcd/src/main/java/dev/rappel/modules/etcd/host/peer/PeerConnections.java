@@ -11,6 +11,7 @@ import dev.rappel.modules.etcd.cluster.ClusterQuery;
 import dev.rappel.modules.etcd.cluster.ClusterState;
 import dev.rappel.modules.etcd.cluster.ClusterSurvey;
 import dev.rappel.modules.etcd.cluster.MemberAccessByHost;
+import dev.rappel.modules.etcd.cluster.MemberConnector;
 import dev.rappel.modules.etcd.cluster.MemberReport;
 import dev.rappel.modules.etcd.cluster.PeerTlsFiles;
 import dev.rappel.modules.etcd.rpc.Endpoint;
@@ -230,9 +231,9 @@ public final class PeerConnections {
         return isolated;
     }
 
-    private String help(HostAccess host) {
-        return "check its peer certificates, peer-crl-file, listen-peer-urls and the firewall; the rejecting member logs the reason: journalctl -u "
-                + connections.of(host).unit()
+    private String help(HostAccess host) throws Failure, InterruptedException {
+        return "check its peer certificates, peer-crl-file, listen-peer-urls and the firewall; the rejecting member logs the reason: "
+                + MemberConnector.controls(host, connections).log()
                 + " | grep 'rejected connection'";
     }
 

@@ -21,6 +21,16 @@ public final class CrashLoopWatch {
         this.supervisor = supervisor;
     }
 
+    /** Returns what a message calls the member. */
+    public String describe() {
+        return supervisor.describe(unit);
+    }
+
+    /** Returns the command that shows the member's log. */
+    public String log() {
+        return supervisor.log(unit);
+    }
+
     /**
      * Queries the unit or pod once.
      *

@@ -119,8 +119,8 @@ public final class MemberRebootModule implements DisruptingModule<MemberRebootAr
             case Change.Some<RestartNeed> _
             when !member.startsWithHost() ->
                 new Change.Blocked<>(
-                        member.unit() + " is not enabled to start at boot",
-                        "run `systemctl enable " + member.unit() + "` on that host",
+                        member.supervisor().describe(member.unit()) + " is not enabled to start at boot",
+                        "run `" + member.supervisor().enableCommand(member) + "` on that host",
                         Change.Lifted.BY_ACTS);
             case Change.Some<RestartNeed> starts -> {
                 PlannedMemberStart effect = PlannedMemberStart.of(starts.acts().getFirst());

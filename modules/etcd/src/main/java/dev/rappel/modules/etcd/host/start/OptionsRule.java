@@ -31,9 +31,22 @@ final class OptionsRule implements StartRule {
 
     /** Returns the binary to run, unless the running process shows that it accepts these options. */
     private static Optional<String> binary(MemberStart start) {
+        if (start.member().isContained()) {
+            return runningBinary(start).filter(_ -> !start.isUnchanged());
+        }
         return Optional.ofNullable(start.member().binaries().get("etcd"))
                 .map(Binary::path)
                 .filter(_ -> !start.has(MemberStart.Trait.NEW_BINARY) && !start.isUnchanged());
+    }
+
+    /** An image cannot be run without a container, but the binary of a process can, as long as the version stays. */
+    private static Optional<String> runningBinary(MemberStart start) {
+        return start.member()
+                .process()
+                .filter(process ->
+                        process.version().isPresent() && process.version().equals(start.version()))
+                .filter(_ -> start.certaintyOf(Stream.of(StartInput.BINARY)) != StartInput.Certainty.UNKNOWN)
+                .map(process -> "/proc/" + process.pid() + "/exe");
     }
 
     @Override
@@ -49,12 +62,14 @@ final class OptionsRule implements StartRule {
             probe.lines(queries(start)).stream()
                     .limit(1)
                     .forEach(why -> problems.add(new HostProblem(
-                            binary(start).orElseThrow() + " rejects its options: " + why,
+                            (start.member().isContained()
+                                            ? "etcd"
+                                            : binary(start).orElseThrow()) + " rejects its options: " + why,
                             "fix the options; see "
                                     + config.source().environmentFiles().stream()
                                             .map(file -> file.path() + " and ")
                                             .collect(Collectors.joining())
-                                    + "systemctl cat " + start.member().unit())));
+                                    + start.member().supervisor().definition(start.member()))));
         }
         if (binary(start).isEmpty() && start.occasion() != Occasion.PREFLIGHT) {
             start.member()
@@ -77,10 +92,12 @@ final class OptionsRule implements StartRule {
                 .toList();
     }
 
-    /** The binary in an image is not run. It may be a patch with a flag that Rappel does not know yet. */
+    /** The binary of another image is not run. It may be a patch with a flag that Rappel does not know yet. */
     private static Stream<Fault> unknownFlags(MemberStart start) {
         return start.config().unknownFlags().stream()
-                .filter(_ -> start.member().isContained() && !start.isUnchanged())
+                .filter(_ -> start.member().isContained()
+                        && !start.isUnchanged()
+                        && binary(start).isEmpty())
                 .map(flag -> Fault.advice(new HostProblem(
                         "--%s (%s) is not a known flag, so etcd may exit at startup"
                                 .formatted(flag.name(), flag.location().at()),

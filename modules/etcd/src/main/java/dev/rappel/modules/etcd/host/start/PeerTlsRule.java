@@ -50,15 +50,18 @@ final class PeerTlsRule implements StartRule {
         PeerHandshake handshake = files.dialing().get();
         List<Optional<HostProblem>> refusals = Parallel.all(
                 probe.peers(),
-                peer -> handshake
-                        .with(probe.host(), peer)
-                        .filter(refusal -> refusal.cause() != PeerHandshake.Cause.CLOSED || !bindsSourceAddress(start))
-                        .map(refusal -> refused(
-                                start,
-                                handshake,
-                                peer.name(),
-                                probe.connections().of(probe.host()).unit(),
-                                refusal)));
+                peer -> probe.isSilent(peer)
+                        ? Optional.empty()
+                        : handshake
+                                .with(probe.host(), peer)
+                                .filter(refusal ->
+                                        refusal.cause() != PeerHandshake.Cause.CLOSED || !bindsSourceAddress(start))
+                                .map(refusal -> refused(
+                                        start,
+                                        handshake,
+                                        peer.name(),
+                                        probe.connections().of(probe.host()).unit(),
+                                        refusal)));
         // If only some peers refuse, the fault may be theirs. In an outage, the peers may load new files too.
         boolean isolated =
                 refusals.stream().allMatch(Optional::isPresent) && !start.has(MemberStart.Trait.OUTAGE_ALLOWED);
@@ -120,7 +123,7 @@ final class PeerTlsRule implements StartRule {
                         .formatted(other, start.file("peer-cert-file").orElse("peer-cert-file"), refusal.why()),
                 refusal.cause() == PeerHandshake.Cause.CLOSED
                         ? "install this member's own peer certificate, as etcd-renew-certificates.yml does; if it has that, see the reason on "
-                                + other + ": journalctl -u " + unit + " | grep 'rejected connection'"
+                                + other + ": " + start.member().supervisor().log(unit) + " | grep 'rejected connection'"
                         : RENEWAL_HELP);
     }
 }

@@ -7,9 +7,13 @@ import dev.rappel.engine.value.Value;
 import dev.rappel.modules.etcd.host.member.Member;
 import dev.rappel.modules.etcd.host.member.MemberFile;
 import dev.rappel.modules.etcd.host.member.MemberFile.Role;
+import dev.rappel.modules.etcd.host.member.PodManifests;
 import dev.rappel.modules.etcd.probe.Deployment;
+import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -29,19 +33,31 @@ public final class PlannedConfigFiles {
         return member;
     }
 
-    /** Whether an act is on a file from which the member takes its options, or on a new drop-in of its unit. */
+    /** Whether an act is on a file from which the member takes its options, on a new drop-in of its unit, or on a file that may override its manifest. */
     static boolean configures(Member member, Act act) {
-        return find(member, act).isPresent() || isDropIn(member, act.subject());
+        return find(member, act).isPresent()
+                || isDropIn(member, act.subject())
+                || otherManifest(member, act).isPresent();
     }
 
     /** Returns the member after such an act; empty if the file's new text is unknown. */
     static Optional<Member> after(Member member, Act act) {
         Optional<MemberFile> old = find(member, act);
+        Optional<String> other = otherManifest(member, act).filter(_ -> old.isEmpty());
+        if (other.isPresent()) {
+            return withOtherManifest(member, other.get(), act);
+        }
         boolean isManifest = old.filter(text -> text.role() == Role.MANIFEST).isPresent();
         List<MemberFile> texts = new ArrayList<>(member.files());
         if (act.kind() == Act.Kind.REMOVE) {
-            // A pod whose manifest is removed is only stopped.
-            old.filter(_ -> !isManifest).ifPresent(texts::remove);
+            if (isManifest) {
+                // The pod is only stopped, unless a copy takes over. The kubelet skips an empty file as it does a
+                // missing one.
+                Member emptied = withManifestText(member, "");
+                return Optional.of(
+                        PodManifests.of(emptied).flatMap(PodManifests::winner).isPresent() ? emptied : member);
+            }
+            old.ifPresent(texts::remove);
             return Optional.of(member.withFiles(texts));
         }
         // An act that was planned from another text, or whose secrets the journal has masked, predicts nothing. The
@@ -73,6 +89,43 @@ public final class PlannedConfigFiles {
         return Optional.of(member.withFiles(texts));
     }
 
+    /** Returns the name of the file that an act is on, if that is beside the member's manifest and may define its pod. */
+    private static Optional<String> otherManifest(Member member, Act act) {
+        String name = name(act.subject());
+        return member.pod()
+                .filter(pod -> act.subject()
+                        .equals(Path.of(pod.manifest()).resolveSibling(name).toString()))
+                .filter(pod -> name.startsWith("etcd")
+                        || PodManifests.of(member)
+                                .filter(manifests -> manifests.strays().contains(name))
+                                .isPresent())
+                .map(_ -> name);
+    }
+
+    private static Optional<Member> withOtherManifest(Member member, String name, Act act) {
+        Deployment.Pod pod = member.pod().orElseThrow();
+        Map<String, String> others = new HashMap<>(pod.node().otherManifests());
+        if (act.kind() == Act.Kind.REMOVE) {
+            others.remove(name);
+        } else if (act.difference().isPresent()) {
+            others.put(name, text(act.difference().get().after()));
+        } else {
+            return Optional.empty();
+        }
+        // The running process may be that of the other file, so it is no evidence that the member's own one works.
+        return Optional.of(
+                withManifestText(member, member.manifest().orElseThrow().text())
+                        .withDeployment(pod.withOtherManifests(others)));
+    }
+
+    private static Member withManifestText(Member member, String text) {
+        return member.withFiles(member.files().stream()
+                .map(file -> file.role() == Role.MANIFEST
+                        ? file.with(text, member.host().clock())
+                        : file)
+                .toList());
+    }
+
     /** Has the mode as discovery will report it, because a later edit keeps it. */
     private static MemberFile newDropIn(Act act, String text, double time) {
         String mode = act.steps().stream()
@@ -84,7 +137,7 @@ public final class PlannedConfigFiles {
 
     /** Returns the member as a static pod whose manifest an act is about to create. */
     static Member withManifest(Member member, Act act) {
-        Deployment.Pod.Node node = new Deployment.Pod.Node(true, List.of(), Optional.empty(), Optional.empty());
+        Deployment.Pod.Node node = new Deployment.Pod.Node(true, Map.of(), Optional.empty(), Optional.empty());
         return member.withDeployment(
                         new Deployment.Pod(act.subject(), member.deployment().state(), false, node))
                 .withFiles(List.of(new MemberFile(

@@ -20,6 +20,8 @@ public enum StartCheck {
     V2_DATA(MinorStepRules::v2Data, Protects.DATA, StartInput.BINARY, DATA, CLUSTER),
     WAL_ENTRIES(MinorStepRules::walEntries, Protects.DATA, StartInput.BINARY, DATA, CLUSTER),
     ACCESS_CONTROL(MinorStepRules::accessControl, Protects.DATA, StartInput.BINARY, DATA),
+    MANIFEST(new ManifestRule(), Protects.AVAILABILITY, StartInput.OPTIONS),
+    IMAGE(new ImageRule(), Protects.AVAILABILITY, StartInput.OPTIONS),
     OPTIONS(new OptionsRule(), Protects.AVAILABILITY, StartInput.OPTIONS),
     UNIT(new UnitRule(), Protects.AVAILABILITY, StartInput.OPTIONS, StartInput.FILES),
     DISK_SPACE(HostRules::diskSpace, Protects.AVAILABILITY, StartInput.OPTIONS, DATA, SPACE),
@@ -64,6 +66,8 @@ public enum StartCheck {
         return switch (this) {
             case FORCE_NEW_CLUSTER, OPTIONS, UNIT, LISTEN_URLS, FILES, CRL, PEER_TLS -> true;
             case BINARY -> occasion != Occasion.PREFLIGHT;
+            case MANIFEST -> occasion != Occasion.NEW_MEMBER;
+            case IMAGE -> occasion == Occasion.START || occasion == Occasion.REBOOT;
             case DATA_DIR, WAL_DIR, DATA_MOUNT, V2_DATA, DISK_SPACE -> keepsData;
             case VERSION, WAL_ENTRIES, ACCESS_CONTROL -> keepsData && occasion != Occasion.PREFLIGHT;
             // These two query the cluster, which accepts no connection once its CA has expired.

@@ -13,6 +13,7 @@ import dev.rappel.modules.etcd.host.member.HostProblem;
 import dev.rappel.modules.etcd.host.member.Member;
 import dev.rappel.modules.etcd.host.member.MemberDiscovery;
 import dev.rappel.modules.etcd.host.member.MemberFile;
+import dev.rappel.modules.etcd.host.member.StaticPod;
 import dev.rappel.modules.etcd.host.mount.MountSettings;
 import dev.rappel.modules.etcd.version.EtcdVersions;
 import dev.rappel.modules.etcd.version.MinorVersion;
@@ -104,7 +105,7 @@ public final class StartChecks {
                     if ((certainty == StartInput.Certainty.KNOWN && !deferred)
                             || fault.severity() == Fault.Severity.ADVICE) {
                         findings.add(new StartFindings.Finding(
-                                check, fault.problem(), true, blocks(check, fault, start, probe)));
+                                check, withCaution(fault.problem(), start), true, blocks(check, fault, start, probe)));
                     } else if (certainty != StartInput.Certainty.UNKNOWN) {
                         HostProblem problem = new HostProblem(
                                 "unless a task changes this before the start, "
@@ -122,6 +123,14 @@ public final class StartChecks {
             }
         }
         return findings;
+    }
+
+    /** The fault of an etcd module's start is on the host, where the operator may repair it by hand. Health adds its own caution. */
+    private static HostProblem withCaution(HostProblem problem, MemberStart start) {
+        boolean byHand = start.has(MemberStart.Trait.STRICT) && start.occasion() != Occasion.HEALTH;
+        return byHand && start.member().pod().isPresent() && start.member().isRunning()
+                ? new HostProblem(problem.what(), problem.help() + "; " + StaticPod.EDIT_CAUTION)
+                : problem;
     }
 
     private static boolean blocks(StartCheck check, Fault fault, MemberStart start, StartProbe probe)

@@ -23,11 +23,9 @@ import dev.rappel.engine.module.Step;
 import dev.rappel.engine.module.UpcomingStart;
 import dev.rappel.engine.module.Upload;
 import dev.rappel.engine.value.VersionNumber;
-import dev.rappel.modules.etcd.config.ContainerDefinition;
 import dev.rappel.modules.etcd.host.member.Artifact;
 import dev.rappel.modules.etcd.host.member.ImageName;
 import dev.rappel.modules.etcd.host.member.Member;
-import dev.rappel.modules.etcd.host.member.MemberContainer;
 import dev.rappel.modules.etcd.host.member.MemberDiscovery;
 import dev.rappel.modules.etcd.host.member.PlannedMemberStart;
 import dev.rappel.modules.etcd.host.member.Supervisor;
@@ -287,7 +285,9 @@ public final class StartForecast {
                 || !before.config().configFile().equals(after.config().configFile())) {
             namesOtherFiles = true;
         }
-        if (!program(before).equals(program(after))) {
+        // A manifest that cannot be parsed names no image.
+        if (!program(before).equals(program(after))
+                && (member.pod().isEmpty() || member.nextImage().isPresent())) {
             install(ImageName.version(program(after)), false);
         }
     }
@@ -306,11 +306,7 @@ public final class StartForecast {
     }
 
     private static String program(MemberStart start) {
-        return start.member()
-                .container()
-                .flatMap(MemberContainer::next)
-                .map(ContainerDefinition::image)
-                .orElse(start.config().executable());
+        return start.member().nextImage().orElse(start.config().executable());
     }
 
     /** Marks the inputs that an act on any other path affects. */

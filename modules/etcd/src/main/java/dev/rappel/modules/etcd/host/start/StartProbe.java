@@ -9,6 +9,7 @@ import dev.rappel.modules.etcd.cluster.ClusterQuery;
 import dev.rappel.modules.etcd.cluster.ClusterState;
 import dev.rappel.modules.etcd.cluster.InitialCluster;
 import dev.rappel.modules.etcd.cluster.MemberAccessByHost;
+import dev.rappel.modules.etcd.cluster.MemberReason;
 import dev.rappel.modules.etcd.cluster.MemberReport;
 import dev.rappel.modules.etcd.database.BackendProgress;
 import dev.rappel.modules.etcd.database.BackendSummary;
@@ -126,7 +127,25 @@ final class StartProbe {
     /** Queries the member alone. */
     ClusterState own() throws Failure, InterruptedException {
         boolean mayAnswer = start.member().isRunning() && start.occasion() != Occasion.OUTAGE;
-        return ClusterQuery.ofBriefly(mayAnswer ? List.of(host) : List.of(), connections);
+        return query(mayAnswer ? List.of(host) : List.of());
+    }
+
+    /** Some of a cluster's members never show a quorum, without which a silent one gets its full deadline again. */
+    private ClusterState query(List<HostAccess> hosts) throws Failure, InterruptedException {
+        return start.occasion() == Occasion.HEALTH
+                ? ClusterQuery.ofResponsive(hosts, connections)
+                : ClusterQuery.ofBriefly(hosts, connections);
+    }
+
+    /** Whether a health check has already waited for this peer in vain. */
+    boolean isSilent(ListedMember peer) throws Failure, InterruptedException {
+        if (start.occasion() != Occasion.HEALTH) {
+            return false;
+        }
+        ClusterState cluster = query(host.partitionHosts());
+        return cluster.unresponsive().stream()
+                .anyMatch(report ->
+                        report.reason() == MemberReason.TIMEOUT && report.host().equals(cluster.voterName(peer)));
     }
 
     Optional<MemberReport.Answered> self() throws Failure, InterruptedException {
@@ -145,7 +164,7 @@ final class StartProbe {
         List<HostAccess> others = host.partitionHosts().stream()
                 .filter(other -> !other.name().equals(host.name()))
                 .toList();
-        return ClusterQuery.ofBriefly(others, connections).answered().stream()
+        return query(others).answered().stream()
                 .filter(other -> other.isHealthy() && other.members().stream().anyMatch(this::hasOwnUrl))
                 .findFirst();
     }

@@ -242,7 +242,7 @@ final class ContainerVersionChangeTest {
 
     @Test
     void operations_on_the_files_of_the_host_are_refused() {
-        assertThatThrownBy(() -> MemberContainer.requireNone(ContainerStyles.kubespray(), "restoring a snapshot"))
-                .hasMessageContaining("restoring a snapshot is not supported");
+        assertThatThrownBy(() -> LimitedJob.ADD_MEMBER.requireSupported(ContainerStyles.kubespray()))
+                .hasMessageContaining("adding a member is not supported");
     }
 }

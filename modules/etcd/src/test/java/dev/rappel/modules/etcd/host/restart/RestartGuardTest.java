@@ -113,6 +113,6 @@ final class RestartGuardTest {
                 seen.indexOf(one),
                 new MemberReport.Answered(
                         one.host(), status, one.clusterVersion(), one.members(), alarms, one.readFailure()));
-        return new ClusterState(seen, state.units());
+        return new ClusterState(seen, state.controls());
     }
 }

@@ -41,6 +41,8 @@ final class FakeMemberHost extends VirtualTimeHost {
     static final String UNIT = "/etc/systemd/system/etcd.service";
     static final String MANIFEST = "/etc/kubernetes/manifests/etcd.yaml";
 
+    static final String IMAGE_QUERY = "the image";
+
     enum Style {
         UNIT,
         CONTAINER,
@@ -106,6 +108,9 @@ final class FakeMemberHost extends VirtualTimeHost {
                 "[Service]\nExecStart=/usr/bin/docker run -v /d:/d etcd:v" + installed + " etcd "
                         + String.join(" ", flags) + "\n";
             case POD -> """
+                    apiVersion: v1
+                    kind: Pod
+                    metadata: {name: etcd}
                     spec:
                       containers:
                       - name: etcd
@@ -116,7 +121,7 @@ final class FakeMemberHost extends VirtualTimeHost {
                         livenessProbe: {httpGet: {path: /health}}
                         volumeMounts: [{name: d, mountPath: /d}]
                       volumes: [{name: d, hostPath: {path: /d}}]
-                    """.formatted(installed, String.join("\n    - ", flags));
+                    """.formatted(installed, String.join("\n    - ", flags)) + directives;
         };
     }
 
@@ -172,6 +177,7 @@ final class FakeMemberHost extends VirtualTimeHost {
     static boolean is(Script script, String resource) {
         return switch (resource) {
             case "probe/member.sh" -> script.text().equals(ProbeScripts.MEMBER);
+            case IMAGE_QUERY -> script.text().contains("echo absent");
             case "probe/process.sh" -> script.text().equals(ProbeScripts.PROCESS);
             default ->
                 script.text()

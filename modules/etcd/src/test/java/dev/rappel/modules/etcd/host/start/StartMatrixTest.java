@@ -42,6 +42,8 @@ final class StartMatrixTest {
             v2-data            B   B   B   B   B   B   B   B   B   B   B   B   B   -   -   -
             wal-entries        B   B   B   B   B   B   B   B   B   B   B   B   -   -   -   -
             access-control     B   B   B   B   B   B   B   B   B   B   W   B   -   -   -   -
+            manifest           -   -   -   -   B   -   -   B   B   B   B   B   B   B   -   -
+            image              B   B   B   B   B   B   B   -   -   -   -   -   -   -   -   -
             options            B   B   B   B   B   B   B   B   B   B   B   B   B   B   B   B
             unit               B   B   B   B   B   B   -   B   B   B   B   B   B   B   -   B
             disk-space         B   B   B   B   B   B   B   B   B   B   B   B   B   -   -   -
@@ -202,6 +204,17 @@ final class StartMatrixTest {
             case ACCESS_CONTROL -> {
                 host.versions("3.5.33", "3.4.45").auth = true;
                 yield "authentication is enabled";
+            }
+            case MANIFEST -> {
+                host.style = FakeMemberHost.Style.POD;
+                host.directives = "- --flag\n";
+                yield "cannot use " + FakeMemberHost.MANIFEST;
+            }
+            case IMAGE -> {
+                host.style = FakeMemberHost.Style.POD;
+                host.discovered.add("next_image 3.6.14 previous");
+                host.answers.put(FakeMemberHost.IMAGE_QUERY, "absent\nnot found");
+                yield "cannot be pulled: not found";
             }
             case OPTIONS -> {
                 host.option("election-timeout", "100");
