@@ -162,7 +162,7 @@ public final class AdviceFollower {
     }
 
     /** Splits a printed command line, and approves its plan. */
-    static List<String> arguments(String line) {
+    public static List<String> arguments(String line) {
         List<String> words =
                 ShellWords.split(line + " --yes", ShellWords.Dialect.POSIX).texts();
         return words.subList(1, words.size());

@@ -17,7 +17,6 @@ import org.junit.jupiter.api.io.TempDir;
 /** The README's two commands, with static pods. */
 @LabTest
 @Tag("versions")
-@Tag("slow")
 final class KubeadmLabIT {
     private static final String LAB = LabName.of("kubeadm-lab");
 

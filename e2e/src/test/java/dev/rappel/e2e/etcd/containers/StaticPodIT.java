@@ -1,10 +1,17 @@
 package dev.rappel.e2e.etcd.containers;
 
+import static dev.rappel.testkit.ExitCodes.PAUSED;
+import static dev.rappel.testkit.ExitCodes.REFUSED;
+import static dev.rappel.testkit.ExitCodes.ROLLED_BACK;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rappel.e2e.etcd.Command;
+import dev.rappel.e2e.etcd.Operator;
+import dev.rappel.e2e.etcd.Playbook34;
 import dev.rappel.e2e.etcd.TestRoll;
 import dev.rappel.e2e.etcd.TestSite;
+import dev.rappel.e2e.etcd.restore.RecoveryIT;
+import dev.rappel.e2e.etcd.starts.StartLab;
 import dev.rappel.engine.platform.LocalCommand;
 import dev.rappel.lab.cluster.ClusterSpec;
 import dev.rappel.lab.cluster.ConfigStyle;
@@ -17,8 +24,10 @@ import dev.rappel.lab.load.LoadClient;
 import dev.rappel.lab.load.LoadReport;
 import dev.rappel.lab.process.ProgressListener;
 import dev.rappel.lab.release.EtcdVersion;
+import dev.rappel.lab.release.ReleaseStore;
 import dev.rappel.testkit.LabName;
 import dev.rappel.testkit.LabTest;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -126,7 +135,9 @@ final class StaticPodIT {
                     "-e",
                     "etcd_waive_checks=options");
             assertThat(broken.status()).isNotZero();
-            assertThat(broken.out() + broken.err()).contains("--no-such-flag (" + MANIFEST, "rolled back");
+            assertThat(broken.out() + broken.err())
+                    .contains("waived: etcd rejects its options", "rolled back")
+                    .doesNotContain("etcd.service");
             assertEveryMemberRuns("--no-such-flag", false);
 
             var removal = roll.rappel(
@@ -140,6 +151,125 @@ final class StaticPodIT {
         }
         assertThat(roll.host("etcd1").exec("cat " + MANIFEST).out()).isEqualTo(before);
         assertThat(report.verdict()).as(report.text()).isEqualTo(LoadReport.Verdict.KEPT);
+    }
+
+    private static Path task(String task) throws Exception {
+        return roll.written(
+                "task.yml",
+                "- hosts: etcd3\n  become: true\n  tasks:\n    - " + task.replace("MANIFEST", MANIFEST) + "\n");
+    }
+
+    @Test
+    @Order(2)
+    void a_backup_is_hidden_from_the_kubelet_and_the_edit_takes_effect() throws Exception {
+        Path edit = task(
+                "{lineinfile: {path: MANIFEST, insertafter: '^    - etcd$', line: '    - --max-wals=8', backup: true}, register: edit}\n    - debug: {var: edit.backup}");
+
+        String output = Operator.run(roll, 0, edit, "--ansible");
+
+        String backup = Operator.remedy(output, "/etc/kubernetes/manifests/\\.etcd\\.yaml\\.\\S+~")
+                .group();
+        assertThat(output).doesNotContain("not fully compared");
+        assertThat(Operator.exec(roll, "etcd3", "cat '" + backup + "'"))
+                .contains("kind: Pod")
+                .doesNotContain("--max-wals=8");
+        assertThat(Operator.exec(roll, "etcd3", "pgrep -ax etcd")).contains("--max-wals=8");
+    }
+
+    @Test
+    @Order(2)
+    void a_plan_is_blocked_by_a_rejected_option_and_by_an_image_that_cannot_be_pulled() throws Exception {
+        assertThat(
+                        Operator.run(
+                                roll,
+                                REFUSED,
+                                task(
+                                        "lineinfile: {path: MANIFEST, insertafter: '^    - etcd$', line: '    - --max-wals=many'}")))
+                .contains("etcd rejects its options");
+        assertThat(Operator.run(
+                        roll, REFUSED, task("replace: {path: MANIFEST, regexp: ':3.7.1-0', replace: ':3.7.99-0'}")))
+                .contains(":3.7.99-0 is not on the host, and cannot be pulled");
+    }
+
+    /** The plan cannot know the content behind a link, and the kubelet prefers etcd.yaml to it. */
+    @Test
+    @Order(2)
+    void a_manifest_that_is_not_in_effect_fails_its_task() throws Exception {
+        Operator.exec(
+                roll, "etcd3", "sed 's/^    - etcd$/&\\n    - --max-snapshots=9/' " + MANIFEST + " > /root/other.yaml");
+
+        assertThat(Operator.run(
+                        roll,
+                        ROLLED_BACK,
+                        task("file: {src: /root/other.yaml, path: /etc/kubernetes/manifests/a.yaml, state: link}")))
+                .contains("a.yaml is not in effect");
+        roll.assertAllOn("3.7.1");
+    }
+
+    @Test
+    @Order(5)
+    void the_downgrade_to_3_6_survives_a_pause_and_a_member_that_fails() throws Exception {
+        pauseFailAndReturn(TestSite.OLD, TestSite.NEW, TestRoll.DOWN, "etcd-back-to-3.7.yml");
+    }
+
+    @Test
+    @Order(5)
+    void the_downgrade_to_3_4_survives_a_pause_and_a_member_that_fails() throws Exception {
+        StartLab.assume34IsAvailable();
+        pauseFailAndReturn(
+                Playbook34.OLD, ReleaseStore.LAST_34, "etcd-downgrade-3.5-to-3.4.yml", "etcd-back-to-3.5.yml");
+    }
+
+    private static void pauseFailAndReturn(EtcdVersion from, EtcdVersion target, String down, String back)
+            throws Exception {
+        roll = site.cluster(ClusterSpec.of(3, from).style(ConfigStyle.KUBEADM));
+        roll.lead("etcd3");
+        String image = KubeadmEtcdHost.image(site.release(target)).name();
+        String archive = "etcd_archive=" + site.release(target).archive();
+        try (LoadClient clients = LoadClient.start(roll.load("load/").perSecond(TestRoll.RATE))) {
+            Operator.run(roll, PAUSED, Command.PLAYBOOKS.resolve(down), to(target, "-e", archive, "--stop-after", "1"));
+            assertThat(roll.versions().values()).containsExactly(target.toString(), from.toString(), from.toString());
+
+            // The image has no etcd, which only the start reveals.
+            Operator.exec(
+                    roll,
+                    "etcd2",
+                    "ctr -n k8s.io images tag --force %1$s kept/etcd:1; ctr -n k8s.io images tag --force registry.k8s.io/pause:3.10.1 %1$s"
+                            .formatted(image));
+            LocalCommand.Result failed = roll.resume("-e", "etcd_start_deadline=50s");
+            assertThat(failed.status()).as(failed.out() + failed.err()).isEqualTo(ROLLED_BACK);
+            assertThat(failed.out() + failed.err()).doesNotContain("etcd.service");
+            assertThat(roll.versions().values()).containsExactly(target.toString(), from.toString(), from.toString());
+
+            Operator.exec(roll, "etcd2", "ctr -n k8s.io images tag --force kept/etcd:1 " + image);
+            assertSucceeds(roll.resume("-e", "etcd_start_deadline=3m"));
+            roll.assertAllOn(target.toString());
+            assertSucceeds(playbook("run", back, "-y"));
+            roll.assertAllOn(from.toString());
+            LoadReport report = clients.stop();
+            assertThat(report.verdict()).as(report.text()).isEqualTo(LoadReport.Verdict.KEPT);
+        }
+    }
+
+    @Test
+    @Order(6)
+    void a_restore_returns_the_pods_to_a_snapshot() throws Exception {
+        roll = site.cluster(ClusterSpec.of(3, TestSite.OLD).style(ConfigStyle.KUBEADM));
+        assertSucceeds(roll.cluster().etcdctl("put", "key/kept", "yes"));
+        Operator.run(roll, 0, Command.PLAYBOOKS.resolve("etcd-backup.yml"));
+        assertSucceeds(roll.cluster().etcdctl("put", "key/lost", "yes"));
+
+        Operator.run(
+                roll,
+                0,
+                Command.PLAYBOOKS.resolve("etcd-restore.yml"),
+                "-e",
+                "etcd_snapshot=" + RecoveryIT.snapshot(roll.directory()),
+                "-e",
+                "etcd_restore_while_serving=true");
+
+        roll.assertAllOn("3.7.1");
+        assertThat(roll.keys("key/")).isOne();
     }
 
     @Test

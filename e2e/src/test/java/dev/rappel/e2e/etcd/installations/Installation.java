@@ -109,10 +109,18 @@ final class Installation {
     }
 
     LocalCommand.Result rappel(String playbook, String... arguments) throws Exception {
+        return new Command(roll.directory()).run(commandLine(playbook, arguments));
+    }
+
+    void killAt(String event, String playbook, String... arguments) throws Exception {
+        new Command(roll.directory()).killAt(event, commandLine(playbook, arguments));
+    }
+
+    private List<String> commandLine(String playbook, String... arguments) {
         List<String> all = new ArrayList<>(List.of("run", "-y", playbook, "-i", inventory.toString()));
         variables.forEach(variable -> Collections.addAll(all, "-e", variable));
         Collections.addAll(all, arguments);
-        return new Command(roll.directory()).run(all);
+        return all;
     }
 
     /** Runs a playbook to its end. A refusal must come before any change, and its remedy must lead there. */

@@ -7,6 +7,7 @@ import dev.rappel.e2e.etcd.Playbook34;
 import dev.rappel.e2e.etcd.SharedLab;
 import dev.rappel.e2e.etcd.TestRoll;
 import dev.rappel.e2e.etcd.TestSite;
+import dev.rappel.e2e.etcd.restore.RecoveryIT;
 import dev.rappel.e2e.etcd.starts.StartLab;
 import dev.rappel.engine.platform.LocalCommand;
 import dev.rappel.lab.cluster.ClusterSpec;
@@ -234,5 +235,58 @@ final class UnusualMembersIT {
 
         installation.run("etcd-back-to-3.5");
         installation.assertServes(Playbook34.OLD);
+    }
+
+    @Test
+    @Tag("slow")
+    void members_on_one_machine_are_not_rebooted_and_their_killed_restore_is_resumed() throws Exception {
+        Installation installation =
+                Installation.create(site, Traits.plain().with(Trait.NEIGHBOUR, "members"), TestSite.OLD);
+        installation.run("etcd-rolling-restart", "-e", "etcd_restart_all=true");
+        assertThat(output(
+                        installation.rappel(
+                                "etcd-reboot-hosts",
+                                "-e",
+                                "etcd_reboot_only_if_needed=false",
+                                "-e",
+                                "etcd_update_packages=false"),
+                        ExitCodes.REFUSED))
+                .contains("on the same machine")
+                .doesNotContain("left stopped by this playbook");
+
+        installation.run("etcd-backup");
+        String snapshot =
+                "etcd_snapshot=" + RecoveryIT.snapshot(installation.roll().directory());
+        installation.stopMembers();
+        installation.killAt("\"act_ended\".*etcd-m2.service", "etcd-restore", "-e", snapshot);
+
+        output(installation.roll().resume(), 0);
+        installation.assertServes(TestSite.OLD);
+        assertThat(installation.run("etcd-restore", "-e", snapshot)).contains("No changes");
+    }
+
+    @Test
+    @Tag("slow")
+    void a_conflicting_start_names_the_stop_and_a_refused_task_gets_no_advice_about_the_unused_unit() throws Exception {
+        Installation installation = Installation.create(site, BESIDE_UNUSED, TestSite.OLD);
+        Path start = installation
+                .roll()
+                .written(
+                        "start.yml", "- {hosts: etcd, become: true, tasks: [{systemd: {name: etcd, state: started}}]}");
+        assertThat(Operator.plan(installation.roll(), start, "-e", "etcd_unit=etcd3"))
+                .contains("this stops etcd3.service", "the playbook leaves it stopped")
+                .doesNotContain("set etcd_unit");
+
+        Path move = installation.roll().written("move.yml", """
+                - hosts: etcd
+                  become: true
+                  tasks:
+                    - copy: {dest: /etc/systemd/system/etcd3.service.d/bad.conf, content: "[Service]\\nUser=no-such-user\\n"}
+                    - systemd: {name: etcd3, state: restarted, daemon_reload: true}
+                """);
+        installation.shell("mkdir -p /etc/systemd/system/etcd3.service.d");
+        assertThat(output(installation.rappel(move.toString()), ExitCodes.REFUSED))
+                .contains("no-such-user")
+                .doesNotContain("may be the member");
     }
 }
