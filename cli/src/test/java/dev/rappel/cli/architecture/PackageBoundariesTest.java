@@ -54,7 +54,7 @@ final class PackageBoundariesTest {
                     + " KeepsStartConditions LimitedJob LiveManifest LoadedUnit LocalReleaseCache MemberContainer MemberDiscovery MemberModules"
                     + " MemberRebootArguments MemberRestartArguments MemberRestartModule MemberScripts MemberStart MemberTimeouts"
                     + " MissingMount Mounts MountSettings Occasion OptionConflicts OutageRestart PackagedBinary PeerConnections PeerHandshake PeerMemberList"
-                    + " PeerReachability PeerUrlCheck PeerUrlUpdate PlannedMemberStart ReleaseArchive ReleaseArchives"
+                    + " PeerReachability PeerUrlCheck PeerUrlUpdate PlannedMemberStart PodManifests ReleaseArchive ReleaseArchives"
                     + " RestartGuard RestartNeed RollbackVersion StagingOptions StartCheck StartChecks"
                     + " StartFindings StartForecast StaticPod Supervisor TlsFiles UnreadableWalEntries V2KeysCheck"
                     + " VersionChangeCheck Waivers WalComparison");

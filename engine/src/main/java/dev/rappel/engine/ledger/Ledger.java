@@ -367,8 +367,8 @@ public record Ledger(
                 .flatMap(entry -> entry.interruptions().stream())
                 .filter(interruption -> interruption.down() && !interruption.undeclared())
                 .map(Interruption::member)
-                .map(member -> "%s on %s was interrupted and has not been seen to serve again; check %s there"
-                        .formatted(member.service(), member.host(), member.unit()))
+                .map(member -> "%s on %s was interrupted and has not been seen to serve again; check it there"
+                        .formatted(member.service(), member.host()))
                 .distinct()
                 .toList();
     }

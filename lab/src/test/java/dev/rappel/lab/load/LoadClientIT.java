@@ -9,6 +9,9 @@ import io.etcd.jetcd.api.KVGrpc;
 import io.etcd.jetcd.api.KeyValue;
 import io.etcd.jetcd.api.PutRequest;
 import io.grpc.ManagedChannel;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -60,6 +63,25 @@ final class LoadClientIT {
                     .isEqualTo(3 * report.writes().ok());
             assertThat(report.keysKept()).isFalse();
             assertThat(keys(etcd, report.prefix())).isEmpty();
+        }
+    }
+
+    @Test
+    void a_client_that_cannot_reach_one_endpoint_does_not_warm_up() throws Exception {
+        try (LocalEtcd etcd = cluster("3.7.1", 1);
+                ServerSocket silent = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+            URI unanswered = URI.create("http://127.0.0.1:" + silent.getLocalPort());
+            try (LoadClient load =
+                    LoadClient.start(LoadSpec.of(etcd.endpoints()).perSecond(10))) {
+                assertThat(load.warmUp()).isTrue();
+            }
+            try (LoadClient load =
+                    LoadClient.start(LoadSpec.of(List.of(etcd.endpoints().getFirst(), unanswered))
+                            .perSecond(10)
+                            .leases(0)
+                            .watches(0))) {
+                assertThat(load.warmUp()).isFalse();
+            }
         }
     }
 

@@ -11,7 +11,10 @@ import dev.rappel.engine.platform.LocalCommand;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.lab.cluster.ClusterSpec;
 import dev.rappel.lab.cluster.ConfigStyle;
+import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
@@ -74,5 +77,83 @@ final class PodAdviceIT extends ContainedAdviceScenario {
 
         assertThat(Operator.run(roll, REFUSED, HEALTH)).doesNotContain("etcd.service", "journalctl -u etcd");
         assertThat(followAdvice(new AdviceFollower.Person() {})).isPositive();
+    }
+
+    @Test
+    void kubeadm_renews_the_certificates_without_a_restart() throws Exception {
+        String refusal = Operator.run(roll, REFUSED, Command.PLAYBOOKS.resolve("etcd-issue-certificates.yml"));
+        String certificate = "cat /etc/kubernetes/pki/etcd/server.crt";
+        String before = Operator.exec(roll, "etcd1", certificate);
+        Map<String, String> pids = processes();
+
+        // The lab has no API server, and kubeadm must not look for its configuration elsewhere.
+        String renew = Operator.remedy(refusal, "`(kubeadm certs renew NAME)`").group(1)
+                + " --config /etc/kubernetes/kubeadm.yaml";
+        for (String name : List.of("etcd-server", "etcd-peer", "etcd-healthcheck-client")) {
+            assertThat(refusal).contains(name);
+            Operator.exec(roll, "etcd1", renew.replace("NAME", name));
+        }
+
+        assertThat(Operator.exec(roll, "etcd1", certificate)).isNotEqualTo(before);
+        assertThat(Operator.run(roll, 0, HEALTH)).doesNotContain("do not restart");
+        assertThat(processes()).isEqualTo(pids);
+    }
+
+    @Test
+    void commands_that_move_the_manifest_keep_the_quorum() throws Exception {
+        String away =
+                "- hosts: etcd\n  become: true\n  tasks:\n    - command: mv %s /root/away.yaml\n".formatted(MANIFEST);
+        String back = "    - command: mv /root/away.yaml %s\n".formatted(MANIFEST);
+        Map<String, String> before = processes();
+        assertThat(Operator.run(roll, REFUSED, roll.written("away.yml", away))).contains("etcd would lose its quorum");
+
+        Operator.run(roll, 0, roll.written("back.yml", away + back), "--ansible");
+
+        assertThat(processes().entrySet()).doesNotContainAnyElementsOf(before.entrySet());
+    }
+
+    private Map<String, String> processes() throws Exception {
+        Map<String, String> pids = new TreeMap<>();
+        for (String host : roll.hosts()) {
+            pids.put(host, Operator.exec(roll, host, "pgrep -x etcd"));
+        }
+        return pids;
+    }
+
+    @Test
+    void a_gateway_in_a_pod_is_no_member_and_a_probe_without_a_listener_is_a_warning() throws Exception {
+        Map<String, String> before = processes();
+        Path gateway = roll.written("gateway.yaml", """
+                apiVersion: v1
+                kind: Pod
+                metadata: {name: etcd-gateway}
+                spec:
+                  hostNetwork: true
+                  containers:
+                  - name: gateway
+                    image: registry.k8s.io/etcd:3.7.1-0
+                    command: [etcd, gateway, start, "--endpoints=127.0.0.1:2379", "--listen-addr=127.0.0.1:23790"]
+                """);
+        String play = "- {hosts: etcd1, become: true, tasks: [%s]}";
+        String path = MANIFEST.replace(".yaml", "-gateway.yaml");
+
+        assertThat(Operator.run(
+                        roll,
+                        0,
+                        roll.written("add.yml", play.formatted("copy: {src: %s, dest: %s}".formatted(gateway, path)))))
+                .doesNotContain("guard for etcd");
+        assertThat(Operator.run(roll, 0, HEALTH)).doesNotContain("do not restart");
+        Operator.run(
+                roll, 0, roll.written("remove.yml", play.formatted("file: {path: %s, state: absent}".formatted(path))));
+        Operator.exec(roll, "etcd1", "timeout 60 sh -c 'while pgrep -f \"^etcd gateway\"; do sleep 1; done'");
+        assertThat(processes()).isEqualTo(before);
+
+        assertThat(Operator.plan(
+                        roll,
+                        roll.written(
+                                "port.yml",
+                                play.formatted(
+                                        "replace: {path: %s, regexp: ':2381', replace: ':2382'}".formatted(MANIFEST)))))
+                .contains("asks port 2381");
     }
 }

@@ -234,14 +234,16 @@ final class StaticPodIT {
             Operator.exec(
                     roll,
                     "etcd2",
-                    "ctr -n k8s.io images tag --force %1$s kept/etcd:1; ctr -n k8s.io images tag --force registry.k8s.io/pause:3.10.1 %1$s"
+                    "ctr -n k8s.io images tag --force %1$s registry.k8s.io/kept:1; ctr -n k8s.io images tag --force registry.k8s.io/pause:3.10.1 %1$s"
                             .formatted(image));
             LocalCommand.Result failed = roll.resume("-e", "etcd_start_deadline=50s");
             assertThat(failed.status()).as(failed.out() + failed.err()).isEqualTo(ROLLED_BACK);
-            assertThat(failed.out() + failed.err()).doesNotContain("etcd.service");
+            assertThat(failed.out() + failed.err())
+                    .contains("the kubelet did not start it")
+                    .doesNotContain("etcd.service");
             assertThat(roll.versions().values()).containsExactly(target.toString(), from.toString(), from.toString());
 
-            Operator.exec(roll, "etcd2", "ctr -n k8s.io images tag --force kept/etcd:1 " + image);
+            Operator.exec(roll, "etcd2", "ctr -n k8s.io images tag --force registry.k8s.io/kept:1 " + image);
             assertSucceeds(roll.resume("-e", "etcd_start_deadline=3m"));
             roll.assertAllOn(target.toString());
             assertSucceeds(playbook("run", back, "-y"));

@@ -4,10 +4,12 @@ import static dev.rappel.testkit.ExitCodes.REFUSED;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rappel.e2e.etcd.Command;
+import dev.rappel.e2e.etcd.Operator;
 import dev.rappel.e2e.etcd.Playbook34;
 import dev.rappel.e2e.etcd.SharedLab;
 import dev.rappel.e2e.etcd.TestRoll;
 import dev.rappel.e2e.etcd.TestSite;
+import dev.rappel.e2e.etcd.advice.AdviceFollower;
 import dev.rappel.engine.platform.LocalCommand;
 import dev.rappel.lab.cluster.ClusterSpec;
 import dev.rappel.lab.release.EtcdVersion;
@@ -151,5 +153,34 @@ final class PrintedRemediesIT {
                         .lines())
                 .containsExactly("etcd." + TestSite.NEW);
         assertThat(roll.host("etcd1").exec("systemctl restart etcd").ok()).isTrue();
+    }
+
+    @Test
+    void an_auto_tls_certificate_is_generated_again_under_the_guard() throws Exception {
+        TestRoll roll = site.cluster(ClusterSpec.of(1, TestSite.NEW));
+        Operator.exec(roll, "etcd1", """
+                mkdir -p /etc/systemd/system/etcd.service.d
+                printf '[Service]\\nExecStart=\\nExecStart=/usr/local/bin/etcd --data-dir=/var/lib/etcd --auto-tls --listen-client-urls=%s --advertise-client-urls=%s\\n' \\
+                  https://127.0.0.1:2379 https://127.0.0.1:2379 > /etc/systemd/system/etcd.service.d/auto.conf
+                systemctl daemon-reload; systemctl restart etcd""");
+        String certificate = "cat /var/lib/etcd/fixtures/client/cert.pem";
+        String before = Operator.exec(roll, "etcd1", certificate);
+        String command = Operator.remedy(
+                        Operator.run(
+                                roll,
+                                0,
+                                Command.PLAYBOOKS.resolve("etcd-health.yml"),
+                                "-e",
+                                "etcd_certificate_warning=400d"),
+                        "rappel exec [^']*'[^']*'")
+                .group();
+
+        LocalCommand.Result result = new Command(roll.directory())
+                .run(AdviceFollower.arguments(command.replace("HOSTS", "etcd1")
+                        .replace("INVENTORY", roll.inventory().toString())));
+
+        assertThat(result.status()).as(result.out() + result.err()).isZero();
+        assertThat(result.out()).contains("guard for etcd");
+        assertThat(Operator.exec(roll, "etcd1", certificate)).isNotEqualTo(before);
     }
 }

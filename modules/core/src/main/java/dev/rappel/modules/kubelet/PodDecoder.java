@@ -45,6 +45,9 @@ final class PodDecoder {
 
     private static final Pattern NAME = Pattern.compile("[a-z0-9][-.a-z0-9]*");
 
+    private static final Pattern QUANTITY =
+            Pattern.compile("[+-]?(\\d+\\.?\\d*|\\.\\d+)([KMGTPE]i|[numkMGTPE]|[eE][+-]?\\d+)?");
+
     private final List<String> faults = new ArrayList<>();
 
     private PodDecoder() {}
@@ -141,6 +144,21 @@ final class PodDecoder {
             require(
                     volumes.contains(mount.path("name").asText()),
                     "an item of volumeMounts names no volume of the pod");
+        }
+        for (String field : List.of("requests", "limits")) {
+            for (JsonNode amount : container.path("resources").path(field)) {
+                require(
+                        !amount.isTextual()
+                                || QUANTITY.matcher(amount.asText().strip()).matches(),
+                        "a value in resources." + field + " is not a quantity such as 512Mi or 100m");
+            }
+        }
+        for (String probe : List.of("startupProbe", "livenessProbe", "readinessProbe")) {
+            container
+                    .path(probe)
+                    .forEachEntry((field, value) -> require(
+                            !field.matches(".*(Seconds|Threshold)") || value.isNumber() || value.isNull(),
+                            probe + "." + field + " is not a number"));
         }
         return new PodDefinition.Container(image, texts(container, "command"), texts(container, "args"));
     }

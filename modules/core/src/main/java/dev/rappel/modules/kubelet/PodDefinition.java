@@ -1,6 +1,7 @@
 package dev.rappel.modules.kubelet;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /** What the kubelet finds in one file. */
@@ -30,6 +31,11 @@ public sealed interface PodDefinition {
             return command.isEmpty()
                     ? List.of()
                     : Stream.concat(command.stream(), args.stream()).toList();
+        }
+
+        /** Returns its first argument, unless that is a flag. */
+        public Optional<String> subcommand() {
+            return commandLine().stream().skip(1).findFirst().filter(argument -> !argument.startsWith("-"));
         }
 
         /** Returns the file name of its binary; empty if the image decides on it. */

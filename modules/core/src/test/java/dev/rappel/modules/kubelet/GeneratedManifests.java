@@ -87,6 +87,12 @@ final class GeneratedManifests {
         forms.put("base 60", withLine("    - 2379:30"));
         forms.put("continued flag", withLine("      - --more"));
         forms.put("alias", POD.replace("name: main", "name: &binary main").replace("- main", "- *binary"));
+        forms.put(
+                "quantities",
+                withLine("    resources: {requests: {cpu: 0.5, memory: 1e3}, limits: {cpu: 900m, memory: 1.5Gi}}"));
+        forms.put("megabytes", withLine("    resources: {requests: {memory: 512MB}}"));
+        forms.put("upper-case kilo", withLine("    resources: {limits: {memory: 512K}}"));
+        forms.put("quoted period", withLine("    livenessProbe: {httpGet: {port: 1}, periodSeconds: '5'}"));
         forms.put("flag without indentation", withLine("- --more"));
         forms.put("flag as a container", withLine("  - --more"));
         forms.put("flag without dash", withLine("    --more=1"));

@@ -33,7 +33,8 @@ final class ManifestDirectoryTest {
                         "quoted number",
                         "base 60",
                         "continued flag",
-                        "alias");
+                        "alias",
+                        "quantities");
     }
 
     @ParameterizedTest

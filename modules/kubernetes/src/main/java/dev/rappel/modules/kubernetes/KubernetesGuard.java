@@ -32,7 +32,7 @@ public final class KubernetesGuard implements ServiceGuard {
     public ObservationMethod<Act> withImpliedEffects(Act act) {
         return ManifestEdits.isCandidate(act)
                 ? new ObservationMethod.Direct<>(host -> ManifestEdits.withDisruptions(act, StaticPods.query(host)))
-                : new ObservationMethod.Known<>(act);
+                : new ObservationMethod.Known<>(ManifestCommands.withInferredEffects(act));
     }
 
     @Override

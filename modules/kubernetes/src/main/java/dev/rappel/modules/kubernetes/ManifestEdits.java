@@ -96,16 +96,16 @@ final class ManifestEdits {
         }
         if (!new PodManifest(change.path(), change.before())
                 .isEquivalentTo(new PodManifest(change.path(), change.after()))) {
-            effects.add(new Disruption.Delayed(
-                    awaitStop(edit.manifest(), mayBeOverridden(edit, after) ? STOP_TIMEOUT : Duration.ZERO)));
+            effects.add(new Disruption.Delayed(awaitStop(
+                    name, edit.manifest().path(), mayBeOverridden(edit, after) ? STOP_TIMEOUT : Duration.ZERO)));
         }
         String outcome = stops ? "stops" : change.kind() == FileChange.Kind.CREATE ? "starts" : "restarts";
         return act.withAddedEffects(effects)
                 .withNote(
                         after.kubeletRuns()
-                                ? "the kubelet " + outcome + " the static pod " + name
-                                : "no kubelet is running; once started, it " + outcome + " the static pod " + name
-                                        + " without a guard");
+                                ? "(the kubelet " + outcome + " the static pod " + name + ")"
+                                : "(no kubelet is running; once started, it " + outcome + " the static pod " + name
+                                        + " without a guard)");
     }
 
     /** The kubelet first runs a file that was just written, and returns to the one that overrides it at its next listing. */
@@ -120,12 +120,12 @@ final class ManifestEdits {
         };
     }
 
-    private static Step awaitStop(PodManifest manifest, Duration minimum) {
+    static Step awaitStop(String container, HostPath manifest, Duration minimum) {
         return ScriptFactory.step(
                 AWAIT,
                 STOP_TIMEOUT.multipliedBy(2),
-                manifest.container(),
-                manifest.path().text(),
+                container,
+                manifest.text(),
                 Long.toString(minimum.toSeconds()),
                 Long.toString(STOP_TIMEOUT.toSeconds()));
     }

@@ -36,7 +36,12 @@ record PodManifest(HostPath path, Optional<String> content) {
     /** Returns the name by which the guards know the pod: its binary if they guard that, or else the file's stem. */
     String container() {
         Matcher command = COMMAND.matcher(text());
-        return command.find() ? command.group(1) : stem();
+        // With a subcommand, such as `gateway`, etcd is no member.
+        boolean isTool = definition() instanceof PodDefinition.Valid pod
+                && pod.containers().stream()
+                        .filter(each -> each.binary().equals("etcd"))
+                        .anyMatch(each -> each.subcommand().isPresent());
+        return command.find() && !isTool ? command.group(1) : stem();
     }
 
     /** Returns the file's name up to its first dot, which a backup shares with its original. */

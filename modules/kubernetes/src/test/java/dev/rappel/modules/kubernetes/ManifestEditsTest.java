@@ -179,6 +179,16 @@ final class ManifestEditsTest {
     }
 
     @Test
+    void a_gateway_is_not_the_member() throws Exception {
+        String gateway = ETCD.replace("{name: etcd}", "{name: gateway}") + "    - gateway\n";
+
+        assertThat(examined(edit(directory + "/etcd-gateway.yaml", "", gateway))
+                        .effects(Disruption.class)
+                        .map(Disruption::target))
+                .containsExactly(new Disruption.Container("etcd-gateway"));
+    }
+
+    @Test
     void a_comment_is_guarded_but_no_restart_is_awaited() throws Exception {
         Act act = examined(edit(directory + "/store.yaml", ETCD, "# managed\n" + ETCD));
         assertThat(act.disrupts()).isTrue();

@@ -122,7 +122,10 @@ public final class JournalExplainer {
                 .filter(JournalExplainer::isPlainMessage)
                 .map(JournalExplainer::text)
                 .findFirst());
-        String why = Stream.concat(summary.stream(), fatal.stream()).distinct().collect(Collectors.joining(": "));
+        String why = Stream.concat(summary.stream(), fatal.stream())
+                .filter(part -> !part.isBlank())
+                .distinct()
+                .collect(Collectors.joining(": "));
         return Failure.of(Failure.Kind.FAILED, unit + " on " + host + " is not serving")
                 .why(why.isEmpty() ? "status " + status : why)
                 .reason(fatal.<Failure.Reason>flatMap(ExitExplainer::of).orElse(Failure.Reason.UNKNOWN))

@@ -8,7 +8,9 @@ import dev.rappel.engine.value.YamlReader;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
@@ -107,6 +109,29 @@ public record ParsedPodManifest(
                                 && url.text().matches("/health(\\?.*)?")
                                 && !url.text().contains("exclude=NOSPACE"))
                 .findFirst();
+    }
+
+    /** Returns the port of each probe by which the kubelet decides to kill the member, if no other container may answer it. */
+    public Map<String, String> probePorts() {
+        Optional<YamlNode> root =
+                YamlReader.read(new SourceText(path, text), YamlReader.Dialect.VARIABLES, new DiagnosticCollector());
+        Optional<YamlNode> container = etcdContainer(root);
+        Map<String, String> ports = new TreeMap<>();
+        if (items(child(child(root, "spec"), "containers")).count() != 1) {
+            return ports;
+        }
+        for (String probe : List.of("startupProbe", "livenessProbe")) {
+            scalar(child(child(container, probe), "httpGet"), "port")
+                    .ifPresent(port -> ports.put(
+                            probe,
+                            items(child(container, "ports"))
+                                    .map(Optional::of)
+                                    .filter(named -> scalar(named, "name").equals(Optional.of(port)))
+                                    .findFirst()
+                                    .flatMap(named -> scalar(named, "containerPort"))
+                                    .orElse(port)));
+        }
+        return ports;
     }
 
     /** Returns where a path in the etcd container is on the host; empty unless it is on a {@code hostPath} volume. */

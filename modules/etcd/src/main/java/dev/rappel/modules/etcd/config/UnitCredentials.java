@@ -41,6 +41,14 @@ public record UnitCredentials(String unit, UnitSettings settings) {
         return Optional.empty();
     }
 
+    /** Returns the files and directories that systemd copies. */
+    public List<String> sources() {
+        return settings.list("Service", "LoadCredential").stream()
+                .map(credential -> credential.substring(credential.indexOf(':') + 1))
+                .filter(path -> path.startsWith("/"))
+                .toList();
+    }
+
     private boolean hasOwnEntry(String name) {
         return settings.list("Service", "LoadCredential").stream().anyMatch(entry -> entry.startsWith(name + ":"));
     }

@@ -12,6 +12,7 @@ import dev.rappel.modules.etcd.host.member.Artifact;
 import dev.rappel.modules.etcd.host.member.HostProblem;
 import dev.rappel.modules.etcd.host.member.Member;
 import dev.rappel.modules.etcd.host.member.MemberDiscovery;
+import dev.rappel.modules.etcd.host.member.PodManifests;
 import dev.rappel.modules.etcd.host.member.Supervisor;
 import dev.rappel.modules.etcd.host.peer.PeerUrlCheck;
 import dev.rappel.modules.etcd.host.start.MemberStart;
@@ -30,6 +31,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -101,12 +103,24 @@ record HostExaminer(
     }
 
     private List<StartFindings.Finding> faults(MemberStart start, boolean down) throws Failure, InterruptedException {
-        return Stream.concat(
+        return Stream.of(
                         StartChecks.run(host, start, connections).all().stream(),
-                        foreignPeerCertificate(start).stream())
+                        foreignPeerCertificate(start).stream(),
+                        overridingManifest(start.member()).filter(_ -> down).stream())
+                .flatMap(Function.identity())
                 .filter(finding ->
                         finding.blocks() && (down ? !DATA_CHECKS.contains(finding.check()) : finding.checked()))
                 .toList();
+    }
+
+    /** A new copy restarts the pod. While the member serves, the status warns of the copy instead. */
+    private static Optional<StartFindings.Finding> overridingManifest(Member member) {
+        return PodManifests.of(member)
+                .flatMap(manifests -> manifests.winner().map(manifests::path))
+                .map(copy -> new HostProblem(
+                        "the kubelet runs it from " + copy + " instead of its manifest, and may just be restarting it",
+                        "check again in half a minute; if it is still down, move that file out of the directory"))
+                .map(problem -> new StartFindings.Finding(StartCheck.MANIFEST, problem, true, true));
     }
 
     /** The start checks ask a healthy peer about the certificate, and there may be none. */

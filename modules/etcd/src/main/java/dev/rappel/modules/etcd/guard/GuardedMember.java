@@ -491,7 +491,7 @@ record GuardedMember(
                                         + " has not recovered after "
                                         + DurationText.print(settings.startDeadline()))
                         .why(problem.get())
-                        .help("see " + crashes.map(CrashLoopWatch::log).orElse("its log")
+                        .help("see " + crashes.map(CrashLoopWatch::logs).orElse("its log")
                                 + "; if it is just slow to start, raise etcd_start_deadline");
             }
             if (time.elapsed().toSeconds() > reported) {

@@ -157,7 +157,8 @@ record StartGuard(HostAccess host, UpcomingStart upcoming, GuardSettings setting
         } else if (!start.member().isDeployed()) {
             // Either an earlier task installs it, or something else runs it.
             return interruptedUnits().contains(unit)
-                    ? unreadable(unit, "no unit, pod or container runs it")
+                    ? unreadable(
+                            startsContainer() ? "this pod or container" : unit, "what will run it cannot be seen yet")
                     : StartReview.NONE;
         } else if (!isMember
                 && member.process().isEmpty()
@@ -176,6 +177,10 @@ record StartGuard(HostAccess host, UpcomingStart upcoming, GuardSettings setting
                 .whyIncomplete()
                 .map(why -> review.and(unreadable(member.displayName(), why)))
                 .orElse(review);
+    }
+
+    private boolean startsContainer() {
+        return upcoming.starts().stream().anyMatch(start -> start.target() instanceof Disruption.Container);
     }
 
     private Member discover(String unit) throws Failure, InterruptedException {

@@ -62,7 +62,7 @@ public record PodManifests(String directory, String file, Map<String, String> te
                 : Optional.empty();
     }
 
-    /** Returns the other files that define the same pod, or another pod that runs etcd. */
+    /** Returns the other files that define the same pod, or another pod that runs a member. A gateway has a subcommand. */
     public List<String> strays() {
         ManifestDirectory files = asRead();
         return files.files().entrySet().stream()
@@ -70,8 +70,10 @@ public record PodManifests(String directory, String file, Map<String, String> te
                 .filter(other -> files.duplicatesOf(file).contains(other.getKey())
                         || (other.getValue() instanceof PodDefinition.Valid pod
                                 && pod.containers().stream()
-                                        .anyMatch(
-                                                container -> container.binary().equals("etcd"))))
+                                        .anyMatch(container -> container
+                                                        .binary()
+                                                        .equals("etcd")
+                                                && container.subcommand().isEmpty())))
                 .map(Map.Entry::getKey)
                 .toList();
     }

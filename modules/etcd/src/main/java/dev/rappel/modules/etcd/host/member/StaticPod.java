@@ -149,6 +149,12 @@ public final class StaticPod implements Supervisor {
         return MemberControls.POD.log();
     }
 
+    /** A pod whose manifest the kubelet rejects, or whose image it cannot pull, has no log of its own. */
+    @Override
+    public String startLog(String name) {
+        return "journalctl -u kubelet";
+    }
+
     @Override
     public String describe(String name) {
         return "the static pod etcd";

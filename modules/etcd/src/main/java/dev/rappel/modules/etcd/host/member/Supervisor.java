@@ -76,6 +76,11 @@ public sealed interface Supervisor permits SystemdUnit, StaticPod, StandaloneCon
     /** Returns the command that shows the member's log. */
     String log(String name);
 
+    /** Returns the command that shows why the member has no process. */
+    default String startLog(String name) {
+        return log(name);
+    }
+
     /** Returns what a message calls the member of this {@link Member#unit}. */
     String describe(String name);
 

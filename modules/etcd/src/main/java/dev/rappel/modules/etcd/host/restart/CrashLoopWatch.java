@@ -6,6 +6,8 @@ import dev.rappel.modules.BestEffortQuery;
 import dev.rappel.modules.etcd.host.member.Supervisor;
 import java.util.HashSet;
 import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Detects that a starting member keeps crashing, or that systemd has given up on it. */
 public final class CrashLoopWatch {
@@ -26,9 +28,11 @@ public final class CrashLoopWatch {
         return supervisor.describe(unit);
     }
 
-    /** Returns the command that shows the member's log. */
-    public String log() {
-        return supervisor.log(unit);
+    /** Returns the commands that show why the member does not serve. */
+    public String logs() {
+        return Stream.of(supervisor.log(unit), supervisor.startLog(unit))
+                .distinct()
+                .collect(Collectors.joining(", and "));
     }
 
     /**

@@ -91,11 +91,11 @@ final class FilesRule implements StartRule {
         List<String> files = new ArrayList<>(all ? TlsFiles.openedByMember(start) : List.of());
         if (!start.member().isContained()) {
             ReferencedFiles referenced = new ReferencedFiles(start.config(), process.workingDirectory());
-            List<String> sources = start.unit().list("Service", "LoadCredential");
+            List<String> sources = start.member().credentials().sources();
             start.config()
                     .configFile()
                     .flatMap(referenced::absolute)
-                    .filter(path -> sources.stream().noneMatch(credential -> credential.endsWith(":" + path)))
+                    .filter(path -> !sources.contains(path))
                     .ifPresent(files::add);
             files.addAll(referenced.tokenKeys());
             List<String> written = new ArrayList<>();

@@ -1,6 +1,7 @@
 package dev.rappel.modules.etcd.host.start;
 
 import dev.rappel.engine.text.Failure;
+import dev.rappel.modules.etcd.config.ConfigSetting;
 import dev.rappel.modules.etcd.config.ParsedPodManifest;
 import dev.rappel.modules.etcd.host.member.HostProblem;
 import dev.rappel.modules.etcd.host.peer.PeerUrlCheck;
@@ -8,6 +9,8 @@ import dev.rappel.modules.etcd.rpc.MemberAlarm;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The rules that need no script of their own. */
 final class HostRules {
@@ -54,6 +57,11 @@ final class HostRules {
 
     /** Finds a static pod that the kubelet would keep killing. */
     static List<Fault> podProbe(MemberStart start, StartProbe probe) throws Failure, InterruptedException {
+        Optional<HostProblem> unanswered = unansweredProbe(start);
+        if (unanswered.isPresent()) {
+            // The member serves for minutes, in which a later task may correct the probe.
+            return List.of(Fault.harmIf(start.occasion() == Occasion.HEALTH, unanswered.get()));
+        }
         Optional<String> failing = start.member().manifest().flatMap(ParsedPodManifest::probeFailingUnderNoSpace);
         if (failing.isEmpty() || probe.own().alarms().stream().noneMatch(MemberAlarm::isNoSpace)) {
             return List.of();
@@ -63,5 +71,29 @@ final class HostRules {
                 "the pod's " + failing.get()
                         + " fails during the NOSPACE alarm, so the kubelet would keep killing the restarted member",
                 "free space and disarm the alarm first: etcd-defrag.yml, with the same inventory")));
+    }
+
+    private static Optional<HostProblem> unansweredProbe(MemberStart start) {
+        String urls = Stream.of("listen-metrics-urls", "listen-client-urls", "listen-client-http-urls")
+                .flatMap(option -> start.config().value(option).stream())
+                .collect(Collectors.joining(",", "", ","));
+        // The environment or a configuration file may set what the manifest's flags do not show.
+        boolean known = start.config().parseError().isEmpty()
+                && start.config().configFile().isEmpty()
+                && start.config().value("listen-client-urls").isPresent()
+                && ConfigSetting.isLiteral(urls)
+                && start.member()
+                        .manifest()
+                        .filter(manifest -> !manifest.text().contains("ETCD_LISTEN_")
+                                && !manifest.text().contains("envFrom"))
+                        .isPresent();
+        return start.member().manifest().filter(_ -> known).stream()
+                .flatMap(manifest -> manifest.probePorts().entrySet().stream())
+                .filter(probe -> !urls.replace("/,", ",").contains(":" + probe.getValue() + ","))
+                .findFirst()
+                .map(probe -> new HostProblem(
+                        "the pod's %s asks port %s, on which etcd does not listen, so the kubelet would keep killing the member"
+                                .formatted(probe.getKey(), probe.getValue()),
+                        "give the probes and listen-metrics-urls the same port"));
     }
 }

@@ -35,8 +35,7 @@ final class UnitRule implements StartRule {
                 .map(words -> String.join(" ", words))
                 .filter(path -> path.matches("/(?!run/)[\\w./@-]+"))
                 .forEach(path -> Collections.addAll(needs, "file", path));
-        unit.list("Service", "LoadCredential").stream()
-                .map(credential -> credential.substring(credential.indexOf(':') + 1))
+        start.member().credentials().sources().stream()
                 .filter(path -> path.matches("/(?!run/)[\\w./@-]+")
                         && unit.list("Service", "SetCredential").isEmpty())
                 .forEach(path -> Collections.addAll(needs, "credential", path));

@@ -140,6 +140,8 @@ while [ -z "$why" ]; do
   # One failed start is tolerated: the bridge may have released the port too late.
   if [ -z "$pid" ] && [ "$(echo "$new_logs" | wc -l)" -gt 1 ]; then
     why="it exited right after starting"
+  elif [ -z "$pid$new_logs" ] && [ "$(now)" -ge "$end" ]; then
+    why="the kubelet did not start it in time; see journalctl -u kubelet"
   elif [ "$(now)" -ge "$end" ]; then
     why="it did not become ready in time; a member needs a quorum to become ready"
   fi

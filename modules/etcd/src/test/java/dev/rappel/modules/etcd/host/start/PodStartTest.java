@@ -58,6 +58,24 @@ final class PodStartTest {
     }
 
     @Test
+    void a_probe_of_a_port_without_a_listener_is_a_warning_because_a_later_task_may_correct_it() throws Exception {
+        host.option("listen-client-urls", "http://127.0.0.1:2379")
+                .option("listen-metrics-urls", "http://127.0.0.1:2381");
+        String named = "/health, port: probe}}\n    ports: [{name: probe, containerPort: %d}]";
+
+        assertThat(warnings(edit("/health}}", named.formatted(2381)))).isEmpty();
+        assertThat(warnings(edit("/health}}", named.formatted(238))))
+                .singleElement()
+                .asString()
+                .contains("livenessProbe asks port 238,");
+    }
+
+    private List<String> warnings(PendingChange change) throws Exception {
+        return TestChanges.review(host, Waivers.NONE, TestChanges.upcoming(ServiceMember.Purpose.PLAN, false, change))
+                .warnings();
+    }
+
+    @Test
     void a_new_image_is_a_change_of_version() throws Exception {
         assertThat(denial(edit("3.6.14-0", "3.5.33-0"))).contains("the downgrade is not enabled");
     }
@@ -74,6 +92,11 @@ final class PodStartTest {
                 "kube-apiserver.yaml",
                 host.definition().replace("{name: etcd}", "{name: api}").replace("- etcd\n", "- kube-apiserver\n"));
         addFile("notes.txt", "etcd");
+        addFile(
+                "proxy.yaml",
+                host.definition()
+                        .replace("{name: etcd}", "{name: proxy}")
+                        .replace("- etcd\n", "- etcd\n    - gateway\n"));
         assertThat(host.member().supervisor().refusal(host.member())).isEmpty();
 
         addFile("etcd.yaml.bak", host.definition());
