@@ -94,6 +94,16 @@ abstract class ContainedAdviceScenario {
     }
 
     @Test
+    void the_clients_are_held_for_a_leadership_transfer() throws Exception {
+        Path restart = roll.written(
+                "leader.yml",
+                "- {hosts: etcd, become: true, tasks: [{etcd.start: {always: true}, when: \"inventory_hostname == 'etcd2'\"}]}");
+
+        assertThat(Operator.run(roll, 0, restart, "-e", "etcd_hold_clients=true"))
+                .contains("clients held for");
+    }
+
+    @Test
     void the_manual_says_which_playbooks_are_refused_and_what_to_do_instead() throws Exception {
         SoftAssertions all = new SoftAssertions();
         for (SupportTable.Cell cell : SupportTable.cells(column)) {

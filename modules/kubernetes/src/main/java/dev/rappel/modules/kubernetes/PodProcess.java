@@ -56,6 +56,10 @@ record PodProcess(List<String> commandLine, boolean isNew, List<String> images) 
                         .toList());
     }
 
+    boolean mayRun(PodDefinition.Container container) {
+        return compareTo(container).match() != Match.DIFFERENT;
+    }
+
     Comparison compareTo(PodDefinition.Container container) {
         if (!images.isEmpty()
                 && images.stream().map(PodProcess::qualified).noneMatch(qualified(container.image())::equals)) {

@@ -65,8 +65,9 @@ record StartedPodCheck(HostAccess host, GuardSettings settings) {
         List<String> warnings = new ArrayList<>();
         for (String container : containers) {
             for (PodManifest manifest : pods.running(container)) {
-                Optional<String> why =
-                        pods.kubeletRuns() ? compare(manifest, waits) : Optional.of("the kubelet is not running");
+                Optional<String> why = pods.kubeletRuns()
+                        ? compare(manifest, pods.running(container), waits)
+                        : Optional.of("the kubelet is not running");
                 why.ifPresent(text -> warnings.add("the static pod was not fully compared with "
                         + manifest.path().text() + ": " + text));
             }
@@ -96,15 +97,23 @@ record StartedPodCheck(HostAccess host, GuardSettings settings) {
         }
     }
 
-    /** Returns why the comparison is incomplete; empty if the process is that of the manifest. */
-    private Optional<String> compare(PodManifest manifest, boolean waits) throws Failure, InterruptedException {
-        if (!(manifest.definition() instanceof PodDefinition.Valid pod)) {
+    /**
+     * Returns why the comparison is incomplete; empty if the process is that of the manifest.
+     *
+     * @param alike the manifests with the same binary, including this one
+     */
+    private Optional<String> compare(PodManifest manifest, List<PodManifest> alike, boolean waits)
+            throws Failure, InterruptedException {
+        Optional<PodDefinition.Container> defined = mainContainer(manifest);
+        if (defined.isEmpty()) {
             return Optional.of("Rappel cannot read it");
         }
-        PodDefinition.Container container = pod.containers().stream()
-                .filter(each -> each.binary().equals(manifest.container()))
-                .findFirst()
-                .orElse(pod.containers().getFirst());
+        PodDefinition.Container container = defined.get();
+        List<PodDefinition.Container> others = alike.stream()
+                .filter(other -> !other.equals(manifest))
+                .flatMap(other -> mainContainer(other).stream())
+                .filter(other -> !other.equals(container))
+                .toList();
         if (LAUNCHERS.contains(container.binary())) {
             return Optional.of("its command does not name the binary");
         }
@@ -115,8 +124,10 @@ record StartedPodCheck(HostAccess host, GuardSettings settings) {
                                 .podTimeout()
                         : Duration.ZERO);
         while (true) {
-            // Several pods may have the same binary.
+            // The process of another pod with the same binary says nothing about this one.
             Optional<PodProcess.Comparison> best = PodProcess.query(host, container.binary(), manifest.path()).stream()
+                    .filter(process ->
+                            process.mayRun(container) || others.stream().noneMatch(process::mayRun))
                     .map(process -> process.compareTo(container))
                     .min(Comparator.comparing(PodProcess.Comparison::match));
             if (best.isPresent() && best.get().match() != PodProcess.Match.DIFFERENT) {
@@ -136,6 +147,16 @@ record StartedPodCheck(HostAccess host, GuardSettings settings) {
                     "waiting for the kubelet to apply " + manifest.path().text() + " " + time);
             host.pause(POLL_INTERVAL);
         }
+    }
+
+    private static Optional<PodDefinition.Container> mainContainer(PodManifest manifest) {
+        if (!(manifest.definition() instanceof PodDefinition.Valid pod)) {
+            return Optional.empty();
+        }
+        return pod.containers().stream()
+                .filter(each -> each.binary().equals(manifest.container()))
+                .findFirst()
+                .or(() -> Optional.of(pod.containers().getFirst()));
     }
 
     private Failure notInEffect(PodManifest manifest) {

@@ -1,5 +1,7 @@
 package dev.rappel.modules.etcd.host.member;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.rappel.engine.text.syntax.ShellWords;
 import dev.rappel.modules.kubelet.ManifestDirectory;
 import dev.rappel.modules.kubelet.PodDefinition;
@@ -30,7 +32,10 @@ public record PodManifests(String directory, String file, Map<String, String> te
                             Map<String, String> texts = new HashMap<>(pod.node().otherManifests());
                             texts.put(pod.name(), own.text());
                             return new PodManifests(
-                                    Path.of(pod.manifest()).getParent().toString(), pod.name(), texts);
+                                    requireNonNull(Path.of(pod.manifest()).getParent())
+                                            .toString(),
+                                    pod.name(),
+                                    texts);
                         }));
     }
 
