@@ -196,7 +196,9 @@ final class EngineAdapter {
                 "run-" + past.events(Event.RunStarted.class).count(),
                 plan -> pace.orContinuing(lastRun(past), plan),
                 runner -> planned.accept(runner, cluster));
-        return Optional.of(past.followedBy(recorder.entries()));
+        Trace trace = past.followedBy(recorder.entries());
+        TraceDigests.record(scenario.seed(), trace);
+        return Optional.of(trace);
     }
 
     /** Plans and runs the playbook once. */
