@@ -14,7 +14,7 @@
   <dependencies>
     <dependency>
       <groupId>dev.rappel</groupId>
-      <artifactId>rappel-modules-core</artifactId>
+      <artifactId>rappel-modules-etcd</artifactId>
     </dependency>
   </dependencies>
 </project>

@@ -5,8 +5,7 @@
   patroni.supports_etcd:
     from: "{{health.oldest}}"
     to: "{{step.version}}"
-    authentication: true
-  when: step.authentication
+    authentication: "{{step.authentication}}"
 
 - name: Stage the binaries
   etcd.binary:

@@ -235,6 +235,32 @@ final class ControlPlaneIT {
         }
     }
 
+    @Test
+    @Order(8)
+    void authentication_is_turned_on_and_off_only_with_a_user_for_the_api_server() throws Exception {
+        Path auth = Command.PLAYBOOKS.resolve("etcd-auth.yml");
+        String users = """
+            etcd_auth_enabled: true
+            etcd_auth_user: root
+            etcd_auth_password: root-word
+            etcd_users:
+              root: {roles: [root], password: root-word}
+            """;
+        String variables = "-e@" + roll.written("users.yml", users);
+        assertThat(run(roll, REFUSED, auth, variables))
+                .contains("the API server on etcd1", "etcd has no user kube-apiserver-etcd-client");
+        roll.written("users.yml", users + "  kube-apiserver-etcd-client: {roles: [root], no_password: true}");
+        try (KubernetesClient client = site.client()) {
+            run(roll, 0, auth, variables);
+            exec(roll, "etcd1", "kubectl create configmap with-authentication");
+            assertThat(run(roll, 0, Command.PLAYBOOKS.resolve("etcd-health.yml"), variables))
+                    .doesNotContain("cannot use etcd");
+            run(roll, 0, auth, variables, "-eetcd_auth_enabled=false");
+            exec(roll, "etcd1", "kubectl delete configmap with-authentication");
+            client.stop().assertStayedAvailable();
+        }
+    }
+
     /** Last, because the lab's own tools do not know the new CA. */
     @Test
     @Order(9)

@@ -72,8 +72,11 @@ final class ModulesArchitectureTest {
     static final ArchRule rpc_depends_only_on_net = dependsOnlyOn("etcd.rpc", "net");
 
     @ArchTest
-    static final ArchRule cluster_queries_do_not_depend_on_modules =
-            dependsOnlyOn("etcd.cluster", "etcd.config", "etcd.probe", "etcd.rpc", "etcd.version", "systemd", "tls");
+    static final ArchRule cluster_queries_do_not_depend_on_modules = dependsOnlyOn(
+            "etcd.cluster", "etcd.config", "etcd.probe", "etcd.rpc", "etcd.tls", "etcd.version", "systemd", "tls");
+
+    @ArchTest
+    static final ArchRule tls_files_are_judged_without_a_member = dependsOnlyOn("etcd.tls", "tls");
 
     @ArchTest
     static final ArchRule probes_do_not_depend_on_their_users = dependsOnlyOn("etcd.probe", "etcd.rpc", "systemd");

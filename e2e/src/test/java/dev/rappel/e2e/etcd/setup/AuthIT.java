@@ -15,7 +15,10 @@ import dev.rappel.lab.cluster.ClusterSpec;
 import dev.rappel.lab.load.LoadClient;
 import dev.rappel.lab.release.EtcdVersion;
 import dev.rappel.testkit.LabTest;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
@@ -32,6 +35,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 @Tag("slow")
 final class AuthIT {
     private static final Path AUTH = Command.PLAYBOOKS.resolve("etcd-auth.yml");
+    private static final Path HEALTH = Command.PLAYBOOKS.resolve("etcd-health.yml");
     private static final String LOGIN = "--extra-vars={etcd_auth_user: root, etcd_auth_password: root-word}";
     private static final String USERS = """
     etcd_auth_enabled: true
@@ -108,42 +112,102 @@ final class AuthIT {
     }
 
     @Test
-    void neither_rappel_nor_a_known_client_is_locked_out() throws Exception {
+    void rappel_is_not_locked_out() throws Exception {
         TestRoll roll = site.cluster(ClusterSpec.of(3, TestSite.NEW).flag("bcrypt-cost", "4"));
-        // Processes and files in the shape that the clients have.
-        Operator.exec(roll, "etcd3", """
-            mkdir -p /etc/kubernetes/manifests
-            echo '    - --etcd-servers=http://127.0.0.1:2379' > /etc/kubernetes/manifests/kube-apiserver.yaml
-            echo '{scope: db, etcd3: {host: "127.0.0.1:2379", username: app, password: app-word}}' > /run/db.yml
-            echo 'sleep 600' > /run/patroni; systemd-run --unit client sh /run/patroni /run/db.yml
+        assertThat(apply(roll, REFUSED, USERS.replace("root-word", "other")))
+                .contains("Rappel: it would be locked out");
+        roll.killAt("\"act_started\".*user robot", AUTH, LOGIN, "-e", "@" + roll.written("users.yml", USERS));
+        assertThat(roll.resume(LOGIN).status()).isZero();
+
+        assertThat(Operator.run(roll, REFUSED, AUTH, LOGIN.replace("-word", "-next")))
+                .contains("rejects Rappel's login");
+        assertThat(apply(roll, INVALID, "etcd_users: {app: {pasword: misspelled}}"))
+                .contains("at `app.pasword`")
+                .doesNotContain("misspelled");
+        Operator.run(roll, REFUSED, AUTH, LOGIN, "-e", "@" + roll.written("users.yml", USERS), "-l", "etcd1");
+        assertThat(writes(roll, "app:app-word", "/app/a")).isTrue();
+        assertThat(writes(roll, "app:app-word", "a")).isFalse();
+    }
+
+    @Test
+    void each_member_is_logged_in_to_once_for_each_of_its_processes() throws Exception {
+        TestRoll roll = site.cluster(ClusterSpec.of(3, TestSite.OLD).flag("bcrypt-cost", "4"));
+        apply(roll, 0, USERS);
+        List<Integer> before = logins(roll);
+        Operator.run(roll, 0, HEALTH, LOGIN);
+        assertThat(logins(roll))
+                .isEqualTo(before.stream().map(count -> count + 1).toList());
+
+        Operator.run(
+                roll,
+                0,
+                Command.PLAYBOOKS.resolve(TestRoll.DOWN),
+                LOGIN,
+                "-e",
+                "etcd_archive=" + site.release(TestSite.NEW).archive());
+        // The counters began again with the restarts, so those before them are counted in Rappel's log.
+        assertThat(logins(roll)).containsExactly(1, 1, 1);
+        try (Stream<Path> files = Files.walk(roll.directory().resolve("state/runs"))) {
+            Path log = files.filter(file -> file.endsWith("debug.log"))
+                    .max(Comparator.naturalOrder())
+                    .orElseThrow();
+            assertThat(Files.readAllLines(log))
+                    .filteredOn(line -> line.endsWith("authenticate the user root"))
+                    .hasSizeBetween(3, 6);
+        }
+    }
+
+    private static List<Integer> logins(TestRoll roll) throws Exception {
+        List<Integer> counts = new ArrayList<>();
+        for (String host : roll.hosts()) {
+            String metrics = Operator.exec(
+                    roll, host, "curl -s http://" + roll.host(host).address() + ":2379/metrics");
+            counts.add(Integer.valueOf(
+                    Operator.remedy(metrics, "grpc_server_started_total\\{grpc_method=\"Authenticate\"[^ ]* (\\d+)")
+                            .group(1)));
+        }
+        return counts;
+    }
+
+    @Test
+    void a_slow_login_is_waited_for_and_is_no_verdict() throws Exception {
+        TestRoll roll = site.cluster(ClusterSpec.of(1, TestSite.NEW).flag("bcrypt-cost", "17"));
+        Operator.exec(
+                roll,
+                "etcd1",
+                "export ETCDCTL_COMMAND_TIMEOUT=2m; etcdctl user add root:root-word; etcdctl user grant-role root root; etcdctl auth enable");
+        Operator.run(roll, 0, HEALTH, LOGIN, "-e", "etcd_login_timeout=5m");
+        LocalCommand.Result hurried = roll.rappel("run", HEALTH, LOGIN, "-e", "etcd_login_timeout=500ms");
+        assertThat(hurried.ok()).isFalse();
+        assertThat(hurried.out() + hurried.err())
+                .contains("raise etcd_login_timeout")
+                .doesNotContain("no quorum", "etcd-restore", "systemctl");
+    }
+
+    /** A wrapper of dd makes the file grow between Rappel's query of its length and its first read. */
+    @Test
+    void the_users_are_read_while_the_database_grows() throws Exception {
+        TestRoll roll = site.cluster(ClusterSpec.of(1, TestSite.NEW).flag("bcrypt-cost", "4"));
+        Operator.exec(roll, "etcd1", """
+            etcdctl user add app:word
+            cat > /usr/local/sbin/dd <<'END'
+            #!/bin/sh
+            if mkdir /run/grown 2>/dev/null; then
+              for i in $(seq 24); do head -c 900000 /dev/zero | tr '\\0' x | etcdctl put "key$i"; done >/dev/null 2>&1; sleep 1
+            fi
+            exec /usr/bin/dd "$@"
+            END
+            chmod +x /usr/local/sbin/dd
             """);
         try {
-            assertThat(apply(roll, REFUSED, USERS.replace("root-word", "other")))
-                    .contains(
-                            "Rappel: it would be locked out",
-                            "the API server on etcd3: it would be locked out",
-                            "app would lack readwrite on the prefix /service/db/");
-            Operator.exec(roll, "etcd3", "rm /etc/kubernetes/manifests/kube-apiserver.yaml");
-            String enough = USERS.replace("prefix: /app/", "prefix: /service/");
-            Operator.exec(roll, "etcd3", "sleep 2; touch /run/db.yml");
-            assertThat(apply(roll, REFUSED, enough))
-                    .contains("/run/db.yml has changed since its start", "restart Patroni");
-            Operator.exec(roll, "etcd3", "systemctl restart client");
-            roll.killAt("\"act_started\".*user robot", AUTH, LOGIN, "-e", "@" + roll.written("users.yml", enough));
-            assertThat(roll.resume(LOGIN).status()).isZero();
-
-            assertThat(Operator.run(roll, REFUSED, AUTH, LOGIN.replace("-word", "-next")))
-                    .contains("rejects Rappel's login");
-            assertThat(apply(roll, INVALID, "etcd_users: {app: {pasword: misspelled}}"))
-                    .contains("at `app.pasword`")
-                    .doesNotContain("misspelled");
-            assertThat(apply(roll, REFUSED, enough.replace("app-word", "new-word")))
-                    .contains("Patroni on etcd3");
-            Operator.run(roll, REFUSED, AUTH, LOGIN, "-e", "@users.yml", "-l", "etcd1");
-            assertThat(writes(roll, "app:app-word", "/service/db/leader")).isTrue();
-            assertThat(writes(roll, "app:app-word", "a")).isFalse();
+            Operator.run(
+                    roll,
+                    0,
+                    roll.written(
+                            "read.yml",
+                            "- {hosts: etcd, become: true, tasks: [etcd.password_watch: {keep_authentication: true}]}"));
         } finally {
-            Operator.exec(roll, "etcd3", "systemctl stop client; rm -f /etc/kubernetes/manifests/kube-apiserver.yaml");
+            Operator.exec(roll, "etcd1", "rm /usr/local/sbin/dd; rmdir /run/grown");
         }
     }
 

@@ -110,7 +110,7 @@ final class UrlFaultsIT {
             assertThat(run(roll, REFUSED, ENABLE_TLS, "-e", REQUIRE_TLS))
                     .contains("the API server on etcd3", "would be locked out");
             urls.assign(1, SECOND);
-            assertThat(run(roll, REFUSED, CHANGE_ADDRESS)).contains("would lose all its endpoints");
+            assertThat(run(roll, REFUSED, CHANGE_ADDRESS)).contains("would be locked out: no member listens at");
         } finally {
             exec(roll, "etcd3", "systemctl stop stand-in; rm /usr/local/sbin/kube-apiserver");
         }

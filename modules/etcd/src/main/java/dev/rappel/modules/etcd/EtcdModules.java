@@ -77,7 +77,7 @@ public final class EtcdModules implements ModuleSource {
                 new ModuleRegistration(HealthSpecs.MEMBER, MemberFactsModule::new),
                 new ModuleRegistration(HealthSpecs.HEALTH, HealthModule::new),
                 new ModuleRegistration(StatusModule.SPEC, () -> new StatusModule(host.discovery())),
-                new ModuleRegistration(AuthModule.SPEC, () -> new AuthModule(host.discovery())),
+                new ModuleRegistration(AuthModule.SPEC, AuthModule::new),
                 new ModuleRegistration(AuthExportModule.SPEC, AuthExportModule::new),
                 new ModuleRegistration(PasswordWatchModule.SPEC, PasswordWatchModule::new),
                 new ModuleRegistration(CompareModule.SPEC, CompareModule::new),

@@ -66,7 +66,7 @@ record StartedPodCheck(HostAccess host, GuardSettings settings) {
         for (String container : containers) {
             for (PodManifest manifest : pods.running(container)) {
                 Optional<String> why = pods.kubeletRuns()
-                        ? compare(manifest, pods.running(container), waits)
+                        ? compare(manifest, pods.running(), waits)
                         : Optional.of("the kubelet is not running");
                 why.ifPresent(text -> warnings.add("the static pod was not fully compared with "
                         + manifest.path().text() + ": " + text));
@@ -100,16 +100,16 @@ record StartedPodCheck(HostAccess host, GuardSettings settings) {
     /**
      * Returns why the comparison is incomplete; empty if the process is that of the manifest.
      *
-     * @param alike the manifests with the same binary, including this one
+     * @param all the manifests of all running pods
      */
-    private Optional<String> compare(PodManifest manifest, List<PodManifest> alike, boolean waits)
+    private Optional<String> compare(PodManifest manifest, List<PodManifest> all, boolean waits)
             throws Failure, InterruptedException {
         Optional<PodDefinition.Container> defined = mainContainer(manifest);
         if (defined.isEmpty()) {
             return Optional.of("Rappel cannot read it");
         }
         PodDefinition.Container container = defined.get();
-        List<PodDefinition.Container> others = alike.stream()
+        List<PodDefinition.Container> others = all.stream()
                 .filter(other -> !other.equals(manifest))
                 .flatMap(other -> mainContainer(other).stream())
                 .filter(other -> !other.equals(container))

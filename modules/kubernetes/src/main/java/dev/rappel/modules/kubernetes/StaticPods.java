@@ -129,9 +129,14 @@ record StaticPods(boolean kubeletRuns, Map<HostPath, HostPath> directories, List
 
     /** Returns the manifests from which the kubelet runs, or may run, a pod that the guards know by this name. */
     List<PodManifest> running(String container) {
+        return running().stream()
+                .filter(manifest -> manifest.container().equals(container))
+                .toList();
+    }
+
+    List<PodManifest> running() {
         return manifests.stream()
                 .map(Installed::manifest)
-                .filter(manifest -> manifest.container().equals(container))
                 .filter(manifest -> switch (outcome(manifest.path())) {
                     case ManifestDirectory.Runs _, ManifestDirectory.Unknown _ -> true;
                     case ManifestDirectory.Overridden _, ManifestDirectory.Skipped _ -> false;

@@ -7,6 +7,7 @@ import dev.rappel.engine.value.ExampleValue;
 import dev.rappel.engine.value.FlattenedRecord;
 import dev.rappel.engine.value.VersionNumber;
 import dev.rappel.modules.patroni.cluster.PatroniSettings;
+import java.util.Optional;
 
 /** Arguments of {@code patroni.supports_etcd}. */
 public record EtcdCompatibilityArguments(
@@ -17,8 +18,8 @@ public record EtcdCompatibilityArguments(
         @ExampleValue("3.6.17")
         VersionNumber to,
 
-        @Doc("Whether etcd has authentication enabled.") @DefaultValue("false") @ExampleValue("true")
-        boolean authentication,
+        @Doc("Whether etcd has authentication enabled. If omitted, logins are not checked.") @ExampleValue("true")
+        Optional<Boolean> authentication,
 
         @Doc("Skip the check, for a Patroni that uses another etcd cluster or has the fix backported.")
         @DefaultFromVariable("patroni_assume_compatible")

@@ -6,9 +6,16 @@ import dev.rappel.engine.module.ModuleCall;
 import dev.rappel.engine.module.ModuleSpec;
 import dev.rappel.engine.module.ObservationMethod;
 import dev.rappel.engine.text.Failure;
+import dev.rappel.engine.value.Value;
 import dev.rappel.engine.value.VersionNumber;
 import dev.rappel.modules.Failures;
 import dev.rappel.modules.ReadOnlyModule;
+import dev.rappel.modules.etcd.clients.ClientCheck;
+import dev.rappel.modules.etcd.clients.DependentClient;
+import dev.rappel.modules.etcd.clients.MemberService;
+import dev.rappel.modules.etcd.clients.Rejection;
+import dev.rappel.modules.etcd.rpc.Endpoint;
+import dev.rappel.modules.etcd.rpc.EtcdCredentials;
 import dev.rappel.modules.patroni.cluster.PatroniApi;
 import dev.rappel.modules.patroni.host.HostInstances;
 import dev.rappel.modules.patroni.host.PatroniConfig;
@@ -16,20 +23,13 @@ import dev.rappel.modules.patroni.host.PatroniProcess;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Blocks a change of etcd's version that would cut off a Patroni on the host. */
 public final class EtcdCompatibilityModule
         implements ReadOnlyModule<EtcdCompatibilityArguments, List<EtcdCompatibilityModule.Client>> {
-    private static final VersionNumber ETCD_WITHOUT_V2 = version("3.6");
-
-    /** The first patch of each minor version that requires a token to list members and to keep a lease alive. */
-    private static final List<VersionNumber> STRICTER_PATCHES =
-            List.of(version("3.4.42"), version("3.5.28"), version("3.6.9"));
-
-    /** The first patch of each minor version of Patroni that sends that token. */
-    private static final List<VersionNumber> PATRONI_WITH_TOKENS =
-            List.of(version("3.3.9"), version("4.0.8"), version("4.1.1"));
+    private static final long NEWEST_PATCH = 9999;
+    private static final Endpoint.Url ANY_ENDPOINT = new Endpoint.Url(false, "localhost", Endpoint.PORT);
 
     private static final String OVERRIDE = "; if it uses another etcd cluster, set patroni_assume_compatible=true";
 
@@ -53,10 +53,6 @@ public final class EtcdCompatibilityModule
           become: true
         """);
 
-    private static VersionNumber version(String text) {
-        return VersionNumber.parse(text).orElseThrow();
-    }
-
     @Override
     public ModuleSpec<EtcdCompatibilityArguments> spec() {
         return SPEC;
@@ -65,7 +61,7 @@ public final class EtcdCompatibilityModule
     @Override
     public ObservationMethod<List<Client>> observe(ModuleCall<EtcdCompatibilityArguments> call) {
         EtcdCompatibilityArguments args = call.args();
-        return args.assumeCompatible() || !(dropsV2(args) || tightensAuthentication(args))
+        return args.assumeCompatible() || !mayAffectPatroni(args)
                 ? new ObservationMethod.Known<>(List.of())
                 : new ObservationMethod.Direct<>(host -> clients(host, args));
     }
@@ -75,9 +71,10 @@ public final class EtcdCompatibilityModule
         List<Client> clients = new ArrayList<>();
         for (PatroniProcess process : HostInstances.query(host).requireReadable(host.name())) {
             PatroniConfig config = process.config();
-            Optional<VersionNumber> version = config.hasEtcdUser() && tightensAuthentication(args)
-                    ? patroniVersion(new PatroniApi(host, process, args.settings()))
-                    : Optional.empty();
+            Optional<VersionNumber> version =
+                    config.hasEtcdUser() && args.authentication().isPresent()
+                            ? patroniVersion(new PatroniApi(host, process, args.settings()))
+                            : Optional.empty();
             clients.add(new Client(config.cluster(), config.usesEtcdV2(), config.hasEtcdUser(), version));
         }
         return clients;
@@ -96,49 +93,51 @@ public final class EtcdCompatibilityModule
     public Change<List<Client>> diff(List<Client> clients, ModuleCall<EtcdCompatibilityArguments> call) {
         EtcdCompatibilityArguments args = call.args();
         for (Client client : clients) {
-            if (client.usesV2() && dropsV2(args)) {
+            Optional<Rejection> rejection = rejection(client, args);
+            if (rejection.isPresent()) {
                 return new Change.Blocked<>(
-                        "the Patroni cluster " + client.cluster() + " uses etcd's v2 API, which etcd 3.6 has removed",
-                        "pause the cluster, change `etcd:` to `etcd3:` in each member's configuration, restart Patroni, and resume"
-                                + OVERRIDE);
-            }
-            if (client.hasUser()
-                    && tightensAuthentication(args)
-                    && client.version()
-                            .filter(version -> includes(version, PATRONI_WITH_TOKENS))
-                            .isEmpty()) {
-                return new Change.Blocked<>(
-                        client.version()
-                                        .map(version -> "Patroni " + version + " cannot")
-                                        .orElse("Patroni does not answer, and may be unable to")
-                                + " authenticate with etcd " + args.to() + ", so the cluster " + client.cluster()
-                                + " would lose its primary",
-                        "first upgrade Patroni to a release with the fix: "
-                                + PATRONI_WITH_TOKENS.stream()
-                                        .map(VersionNumber::written)
-                                        .collect(Collectors.joining(", "))
-                                + " or their successors" + OVERRIDE);
+                        "the Patroni cluster " + client.cluster() + " would lose etcd: "
+                                + rejection.get().why(),
+                        rejection.get().help() + OVERRIDE);
             }
         }
         return new Change.None<>();
     }
 
-    private static boolean dropsV2(EtcdCompatibilityArguments args) {
-        return args.from().compareTo(ETCD_WITHOUT_V2) < 0 && args.to().compareTo(ETCD_WITHOUT_V2) >= 0;
+    /** Spares the hosts a query if not even the oldest Patroni would notice the change. */
+    private static boolean mayAffectPatroni(EtcdCompatibilityArguments args) {
+        return Stream.of(true, false)
+                .anyMatch(usesV2 -> rejection(new Client("", usesV2, true, Optional.empty()), args)
+                        .isPresent());
     }
 
-    private static boolean tightensAuthentication(EtcdCompatibilityArguments args) {
-        return args.authentication()
-                && !includes(args.from(), STRICTER_PATCHES)
-                && (args.to().parts().size() < 3 || includes(args.to(), STRICTER_PATCHES));
-    }
-
-    /** Whether a release includes a change that first appeared in these patches, the last of which is the newest. */
-    private static boolean includes(VersionNumber release, List<VersionNumber> patches) {
-        return release.compareTo(patches.getLast()) >= 0
-                || patches.stream()
-                        .anyMatch(first -> first.major() == release.major()
-                                && first.minor() == release.minor()
-                                && release.compareTo(first) >= 0);
+    private static Optional<Rejection> rejection(Client client, EtcdCompatibilityArguments args) {
+        Optional<EtcdCredentials> login = Optional.of(new EtcdCredentials("", new Value.Secret(new Value.Text(""))))
+                .filter(_ -> client.hasUser());
+        if (!client.usesV2() && (login.isEmpty() || args.authentication().isEmpty())) {
+            return Optional.empty();
+        }
+        DependentClient patroni = new DependentClient(
+                client.usesV2() ? DependentClient.Kind.PATRONI_V2 : DependentClient.Kind.PATRONI,
+                "",
+                List.of(ANY_ENDPOINT),
+                DependentClient.Tls.NONE,
+                login,
+                Optional.empty(),
+                client.version()
+                        .<DependentClient.Release>map(DependentClient.Release.Known::new)
+                        .orElseGet(DependentClient.Release.Unknown::new),
+                Optional.empty());
+        MemberService member = MemberService.OPEN.with(
+                MemberService.Feature.AUTHENTICATION, args.authentication().orElse(false));
+        VersionNumber to = args.to().parts().size() < 3
+                ? new VersionNumber(
+                        List.of(args.to().major(), args.to().minor(), NEWEST_PATCH),
+                        "",
+                        args.to().written())
+                : args.to();
+        ClientCheck.Route route = new ClientCheck.Route(
+                ANY_ENDPOINT, member.withVersion(Optional.of(args.from())), member.withVersion(Optional.of(to)));
+        return new ClientCheck(patroni, List.of(route)).newRejections().stream().findFirst();
     }
 }

@@ -1,7 +1,7 @@
 /**
  * Keeps a Patroni cluster available while its hosts are changed.
  *
- * <p>Must not depend on the etcd modules.
+ * <p>Of the etcd modules, it uses only the rules for clients.
  */
 @NullMarked
 package dev.rappel.modules.patroni;

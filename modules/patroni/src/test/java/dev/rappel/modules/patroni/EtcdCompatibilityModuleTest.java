@@ -8,6 +8,7 @@ import dev.rappel.engine.value.VersionNumber;
 import dev.rappel.modules.patroni.cluster.PatroniSettings;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -20,7 +21,8 @@ final class EtcdCompatibilityModuleTest {
         "3.5.36, 3.6,    true,  false, 4.1.4, true",
         "3.4.45, 3.7.4,  true,  false, 4.1.4, true",
         "3.4.45, 3.5.36, true,  false, 4.1.4, false",
-        "3.5.36, 3.6.17, false, false, 3.0.2, false",
+        "3.5.36, 3.6.17, false, false, 3.0.2, true",
+        "3.5.36, 3.6.17, false, false, 4.1.1, false",
         "3.5.27, 3.5.28, false, true,  4.1.0, true",
         "3.5.27, 3.5.28, false, true,  4.1.1, false",
         "3.5.27, 3.5.28, false, true,  4.0.7, true",
@@ -40,7 +42,7 @@ final class EtcdCompatibilityModuleTest {
         EtcdCompatibilityArguments args = new EtcdCompatibilityArguments(
                 VersionNumber.parse(from).orElseThrow(),
                 VersionNumber.parse(to).orElseThrow(),
-                authentication,
+                Optional.of(authentication),
                 false,
                 SETTINGS);
         var client = new EtcdCompatibilityModule.Client("pg", v2, true, VersionNumber.parse(patroni));

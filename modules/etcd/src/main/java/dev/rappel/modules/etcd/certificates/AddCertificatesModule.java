@@ -10,7 +10,6 @@ import dev.rappel.engine.module.ObservationMethod;
 import dev.rappel.engine.module.Step;
 import dev.rappel.engine.module.Undo;
 import dev.rappel.engine.module.Upload;
-import dev.rappel.engine.platform.PemReader;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.text.LocalPaths;
 import dev.rappel.engine.value.DefaultFromVariable;
@@ -27,6 +26,7 @@ import dev.rappel.modules.etcd.host.member.FileRevert;
 import dev.rappel.modules.etcd.host.member.HostProblem;
 import dev.rappel.modules.etcd.host.member.Member;
 import dev.rappel.modules.etcd.host.member.MemberDiscovery;
+import dev.rappel.modules.etcd.tls.TlsFile;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -100,7 +100,7 @@ public record AddCertificatesModule(MemberDiscovery discovery)
             Path local = LocalPaths.of(file.getValue());
             FileContent content = LocalCertificateDirectory.content(local);
             HostFile old = present.get(file.getKey() + " key-file");
-            boolean isKey = PemReader.read(local).text().contains("PRIVATE KEY");
+            boolean isKey = TlsFile.supplied(local).text().contains("PRIVATE KEY");
             if (old != null && !old.sha256().equals(content.sha256())) {
                 return refused(file.getKey() + " exists, and differs from " + local, "move it away if nothing uses it");
             } else if (old == null && isKey && hasDynamicUser(member)) {

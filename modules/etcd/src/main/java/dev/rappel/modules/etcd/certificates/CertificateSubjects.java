@@ -11,6 +11,8 @@ import dev.rappel.modules.etcd.host.member.LimitedJob;
 import dev.rappel.modules.etcd.host.member.Member;
 import dev.rappel.modules.etcd.host.member.MemberDiscovery;
 import dev.rappel.modules.etcd.rpc.Endpoint;
+import dev.rappel.modules.etcd.tls.KeyType;
+import dev.rappel.modules.etcd.tls.TlsSide;
 import dev.rappel.modules.tls.CertificateChainCheck;
 import dev.rappel.modules.tls.CertificateNames;
 import java.nio.file.Path;
@@ -103,7 +105,7 @@ final class CertificateSubjects {
     List<String> distrusting(Optional<SigningCa> ca) throws Failure {
         List<String> hosts = new ArrayList<>();
         for (Subject subject : subjects) {
-            for (MemberCertificate.Side side : MemberCertificate.Side.values()) {
+            for (TlsSide side : TlsSide.values()) {
                 if (!trusts(subject.tls(), side, ca)) {
                     hosts.add(subject.host().name());
                     break;
@@ -114,15 +116,15 @@ final class CertificateSubjects {
     }
 
     /** Without a CA file, a member's own certificate shows which CA its clients trust. */
-    private static boolean trusts(MemberTlsFiles tls, MemberCertificate.Side side, Optional<SigningCa> ca)
-            throws Failure {
+    private static boolean trusts(MemberTlsFiles tls, TlsSide side, Optional<SigningCa> ca) throws Failure {
         Optional<HostFile> trusted = tls.file(side.option("trusted-ca-file"));
         Optional<HostFile> own = tls.file(side.option("cert-file"));
         if (ca.isEmpty() || (trusted.isEmpty() && own.isEmpty())) {
             return trusted.isEmpty() && own.isEmpty();
         }
         if (trusted.isPresent()) {
-            return CertificateChainCheck.of(ca.get().chain(), trusted.get().certificates());
+            return CertificateChainCheck.of(
+                    ca.get().chain(), trusted.get().parsed().cas());
         }
         return own.get().leaf().stream()
                 .allMatch(leaf -> leaf.getIssuerX500Principal()
@@ -139,7 +141,8 @@ final class CertificateSubjects {
         for (Subject subject : subjects) {
             for (String option : MemberTlsFiles.CA_OPTIONS) {
                 Optional<HostFile> file = subject.tls().file(option);
-                if (file.isPresent() && !ca.chain().containsAll(file.get().certificates())) {
+                if (file.isPresent()
+                        && !ca.chain().containsAll(file.get().parsed().cas())) {
                     return true;
                 }
             }
@@ -260,7 +263,7 @@ final class CertificateSubjects {
     private Map<String, String> paths(Subject subject) {
         Subject model = model(subject);
         Map<String, String> paths = new HashMap<>();
-        for (MemberCertificate.Side side : MemberCertificate.Side.values()) {
+        for (TlsSide side : TlsSide.values()) {
             paths.put(side.option("cert-file"), MemberCertificate.DIRECTORY + side.certificateName());
             paths.put(side.option("key-file"), MemberCertificate.DIRECTORY + side.keyName());
         }

@@ -16,6 +16,8 @@ import dev.rappel.modules.etcd.host.member.HostProblem;
 import dev.rappel.modules.etcd.host.member.Member;
 import dev.rappel.modules.etcd.host.member.MemberDiscovery;
 import dev.rappel.modules.etcd.host.restart.OutageRestart;
+import dev.rappel.modules.etcd.tls.Validity;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -62,7 +64,7 @@ public record ExpiredCaRestartModule(MemberDiscovery discovery)
             List<String> unreplaced = new ArrayList<>();
             for (String option : expired) {
                 HostFile file = files.file(option).orElseThrow();
-                if (file.certificates().stream().allMatch(MemberTlsFiles::isExpired)) {
+                if (file.parsed().cas().stream().allMatch(ca -> Validity.hasExpired(ca, Instant.now()))) {
                     unreplaced.add(file.path());
                 }
             }

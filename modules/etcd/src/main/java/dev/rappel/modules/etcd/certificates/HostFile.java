@@ -6,6 +6,7 @@ import dev.rappel.engine.platform.PemReader;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.modules.SafetyQuery;
 import dev.rappel.modules.ScriptFactory;
+import dev.rappel.modules.etcd.tls.TlsFile;
 import java.security.cert.X509Certificate;
 import java.util.ArrayList;
 import java.util.Base64;
@@ -54,7 +55,7 @@ record HostFile(String path, String sha256, String mode, String owner, String te
         return files;
     }
 
-    private static boolean isKey(String option) {
+    static boolean isKey(String option) {
         return option.endsWith("key-file");
     }
 
@@ -62,20 +63,24 @@ record HostFile(String path, String sha256, String mode, String owner, String te
     static HostFile parse(String line) {
         String[] part = line.split(" ", 6);
         byte[] text = part[4].equals("-") ? new byte[0] : Base64.getDecoder().decode(part[4]);
-        return new HostFile(
-                part[5], part[0], part[1], part[2], new PemReader("", text).text(), Long.parseLong(part[3]));
+        return new HostFile(part[5], part[0], part[1], part[2], new TlsFile("", text).text(), Long.parseLong(part[3]));
     }
 
-    List<X509Certificate> certificates() throws Failure {
-        return new PemReader(path, text).certificates();
+    TlsFile parsed() {
+        return new TlsFile(path, text);
     }
 
     /** Returns its first certificate; empty if the file is damaged. */
     Optional<X509Certificate> leaf() {
         try {
-            return Optional.of(certificates().getFirst());
+            return Optional.of(parsed().chain().getFirst());
         } catch (Failure damaged) {
             return Optional.empty();
         }
+    }
+
+    /** Returns it as a client's CA file, which etcd does not load. */
+    List<X509Certificate> clientCas() throws Failure {
+        return new PemReader(path, text).certificates();
     }
 }

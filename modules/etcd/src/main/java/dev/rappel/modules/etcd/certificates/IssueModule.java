@@ -21,6 +21,7 @@ import dev.rappel.engine.value.Value;
 import dev.rappel.modules.ResultlessModule;
 import dev.rappel.modules.etcd.host.member.HostProblem;
 import dev.rappel.modules.etcd.host.member.MemberDiscovery;
+import dev.rappel.modules.etcd.tls.Validity;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -33,6 +34,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import net.schmizz.sshj.common.Message;
 
 /** Writes the local directory of certificates that the other etcd modules install. */
 public record IssueModule(MemberDiscovery discovery)
@@ -145,7 +147,7 @@ public record IssueModule(MemberDiscovery discovery)
     /** Returns why the CA that Rappel has created can sign nothing. */
     private static Optional<HostProblem> whyUnusable(IssueArguments args, X509Certificate ca) {
         String help = "to create a new CA, add -e etcd_rotate_ca=true";
-        if (MemberTlsFiles.isExpired(ca)) {
+        if (Validity.hasExpired(ca, Instant.now())) {
             return Optional.of(new HostProblem(
                     "the CA in %s expired on %s"
                             .formatted(args.caDirectory(), ca.getNotAfter().toInstant()),

@@ -4,9 +4,9 @@ import static dev.rappel.modules.etcd.certificates.KubernetesClients.API_SERVER;
 import static dev.rappel.modules.etcd.certificates.KubernetesClients.API_SERVER_CA;
 
 import dev.rappel.engine.text.Failure;
+import dev.rappel.modules.etcd.clients.ClientRules;
 import dev.rappel.modules.etcd.cluster.ClusterProblem;
 import dev.rappel.modules.etcd.rpc.Endpoint;
-import dev.rappel.modules.tls.CertificateChainCheck;
 import dev.rappel.modules.tls.CertificateNames;
 import java.security.cert.X509Certificate;
 import java.util.ArrayList;
@@ -53,7 +53,7 @@ final class KubernetesAccessCheck {
         if (file.isEmpty()
                 || trusted.isEmpty()
                 || !(renewed || dropsCa)
-                || CertificateChainCheck.of(member.certificates(option), trusted)) {
+                || ClientRules.acceptsCertificate(trusted, member.certificates(option))) {
             return;
         }
         String path = file.get().path();
@@ -95,8 +95,8 @@ final class KubernetesAccessCheck {
         }
         HostFile caFile = current.file(API_SERVER_CA).orElseThrow();
         List<X509Certificate> trusted =
-                current.sharesCaWithApiServer() ? member.caCertificates("trusted-ca-file") : caFile.certificates();
-        if (!CertificateChainCheck.of(member.certificates("cert-file"), trusted)) {
+                current.sharesCaWithApiServer() ? member.caCertificates("trusted-ca-file") : caFile.clientCas();
+        if (!ClientRules.trustsMember(trusted, member.certificates("cert-file"))) {
             add(
                     "the API server would be cut off: "
                             + member.newFiles("cert-file").orElseThrow().name() + " is signed by a CA that is not in "

@@ -4,21 +4,23 @@ import static dev.rappel.modules.tls.CertificateChainCheck.CLIENT_AUTH;
 import static dev.rappel.modules.tls.CertificateChainCheck.SERVER_AUTH;
 
 import dev.rappel.engine.module.HostAccess;
-import dev.rappel.engine.platform.PemReader;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.modules.CommaSeparated;
 import dev.rappel.modules.etcd.cluster.AddressSettings;
-import dev.rappel.modules.etcd.cluster.CommonName;
 import dev.rappel.modules.etcd.cluster.HostRoute;
+import dev.rappel.modules.etcd.tls.CommonName;
+import dev.rappel.modules.etcd.tls.MemberTls;
+import dev.rappel.modules.etcd.tls.TlsFault;
+import dev.rappel.modules.etcd.tls.TlsFile;
 import dev.rappel.modules.tls.CaConstraints;
 import dev.rappel.modules.tls.CertificateChainCheck;
 import dev.rappel.modules.tls.CertificateNames;
-import dev.rappel.modules.tls.KeyPairCheck;
 import java.security.cert.X509Certificate;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -28,36 +30,9 @@ import java.util.stream.Stream;
  *
  * <p>Rappel installs new ones in {@link #DIRECTORY}, under the same names that {@code etcd_certificates} has them.
  */
-public record MemberCertificate(PemReader certificate, PemReader key) {
+public record MemberCertificate(TlsFile certificate, TlsFile key) {
     public static final String DIRECTORY = "/etc/etcd/pki/";
     public static final String CA = "ca.pem";
-
-    /** The two ends at which a member listens. */
-    public enum Side {
-        CLIENT("", "server"),
-        PEER("peer-", "peer");
-
-        private final String optionPrefix;
-        private final String baseName;
-
-        Side(String optionPrefix, String baseName) {
-            this.optionPrefix = optionPrefix;
-            this.baseName = baseName;
-        }
-
-        /** Returns this side's variant of an option such as {@code cert-file}. */
-        public String option(String name) {
-            return optionPrefix + name;
-        }
-
-        public String certificateName() {
-            return baseName + ".pem";
-        }
-
-        public String keyName() {
-            return baseName + "-key.pem";
-        }
-    }
 
     /**
      * Returns why a member could not use it.
@@ -68,18 +43,19 @@ public record MemberCertificate(PemReader certificate, PemReader key) {
      */
     public Optional<String> problem(List<X509Certificate> cas, Collection<String> names, boolean asClient)
             throws Failure {
-        List<X509Certificate> chain = certificate.certificates();
+        List<X509Certificate> chain = certificate.chain();
         X509Certificate leaf = chain.getFirst();
         List<String> uncovered = names.stream()
                 .filter(name -> !CertificateNames.of(leaf).has(name))
                 .toList();
-        Instant now = Instant.now();
-        if (!KeyPairCheck.of(key.privateKey(), leaf.getPublicKey())) {
-            return Optional.of("does not match its key");
-        } else if (now.isAfter(leaf.getNotAfter().toInstant())) {
-            return Optional.of("expired on " + leaf.getNotAfter().toInstant());
-        } else if (now.isBefore(leaf.getNotBefore().toInstant())) {
-            return Optional.of("is not valid before " + leaf.getNotBefore().toInstant());
+        Optional<TlsFault> fault =
+                MemberTls.of(Map.of("cert-file", certificate, "key-file", key))
+                        .faults(Instant.now(), Optional.empty())
+                        .stream()
+                        .filter(each -> each.kind() != TlsFault.Kind.PARTLY_SKIPPED)
+                        .findFirst();
+        if (fault.isPresent()) {
+            return fault.map(each -> "cannot be used: " + each.what());
         } else if (!cas.isEmpty() && !CertificateChainCheck.of(chain, cas)) {
             return constraintViolation(chain, cas)
                     .or(() -> Optional.of("is signed by another CA, "
@@ -130,7 +106,7 @@ public record MemberCertificate(PemReader certificate, PemReader key) {
             throws Failure, InterruptedException {
         if (cas.isEmpty()) {
             return Optional.empty();
-        } else if (!CertificateChainCheck.of(certificate.certificates(), cas)) {
+        } else if (!CertificateChainCheck.of(certificate.chain(), cas)) {
             return Optional.of("is signed by a CA that " + peer.name() + " does not trust");
         }
         return uncoveredSources(peer, AddressSettings.sourcesTowards(host, List.of(peerAddress))).stream()
@@ -143,7 +119,7 @@ public record MemberCertificate(PemReader certificate, PemReader key) {
      * one of its DNS names (client/pkg/transport/listener_tls.go).
      */
     private List<String> uncoveredSources(HostAccess peer, List<String> sources) throws Failure, InterruptedException {
-        CertificateNames names = CertificateNames.of(certificate.certificates().getFirst());
+        CertificateNames names = CertificateNames.of(certificate.chain().getFirst());
         List<String> uncovered = new ArrayList<>(
                 sources.stream().filter(source -> !names.has(source)).toList());
         for (String name : names.names()) {

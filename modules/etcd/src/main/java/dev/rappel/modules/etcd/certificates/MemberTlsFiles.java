@@ -1,7 +1,6 @@
 package dev.rappel.modules.etcd.certificates;
 
 import dev.rappel.engine.module.HostAccess;
-import dev.rappel.engine.platform.PemReader;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.modules.SafetyQuery;
 import dev.rappel.modules.ScriptFactory;
@@ -10,9 +9,12 @@ import dev.rappel.modules.etcd.host.member.LimitedJob;
 import dev.rappel.modules.etcd.host.member.Member;
 import dev.rappel.modules.etcd.host.member.MemberDiscovery;
 import dev.rappel.modules.etcd.host.member.MemberFile;
+import dev.rappel.modules.etcd.tls.MemberTls;
+import dev.rappel.modules.etcd.tls.TlsFault;
+import dev.rappel.modules.etcd.tls.TlsFile;
+import dev.rappel.modules.etcd.tls.Validity;
 import java.security.cert.X509Certificate;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -34,7 +36,7 @@ record MemberTlsFiles(
         String host,
         Member member,
         SequencedMap<String, HostFile> files,
-        Map<String, List<X509Certificate>> replacedCas,
+        Map<String, TlsFile> replacedCas,
         KubernetesClients kubernetes) {
     /** The options that name CA files, which etcd reads only at startup. */
     static final List<String> CA_OPTIONS = List.of("trusted-ca-file", "peer-trusted-ca-file");
@@ -81,7 +83,9 @@ record MemberTlsFiles(
         HostFile serving = files.get("cert-file");
         return ca != null
                 && serving != null
-                && (ca.equals(files.get("trusted-ca-file")) || reaches(serving.certificates(), ca.certificates()));
+                && (ca.equals(files.get("trusted-ca-file"))
+                        || !Validity.issuersOf(serving.parsed().chain(), ca.clientCas())
+                                .isEmpty());
     }
 
     /** Whether the API server's etcd CA file is the member's own, as on a kubeadm node. */
@@ -96,9 +100,9 @@ record MemberTlsFiles(
                 .isPresent();
     }
 
-    private Map<String, List<X509Certificate>> readReplacedCas(HostAccess access) throws Failure, InterruptedException {
+    private Map<String, TlsFile> readReplacedCas(HostAccess access) throws Failure, InterruptedException {
         String started = Long.toString((long) member.process().orElseThrow().started());
-        Map<String, List<X509Certificate>> replaced = new HashMap<>();
+        Map<String, TlsFile> replaced = new HashMap<>();
         for (String option : CA_OPTIONS) {
             Optional<HostFile> file = file(option);
             String backup = file.isEmpty()
@@ -110,7 +114,7 @@ record MemberTlsFiles(
                                     started)
                             .output(access);
             if (!backup.isBlank()) {
-                replaced.put(option, new PemReader("the backup of " + option, backup).certificates());
+                replaced.put(option, new TlsFile("the backup of " + option, backup));
             }
         }
         return replaced;
@@ -120,70 +124,30 @@ record MemberTlsFiles(
      * Returns the names of the options whose CA, as loaded by the running process, has expired. Such a member accepts
      * no new connections. An expired CA that is merely left over in a bundle is ignored.
      */
-    List<String> expiredCaOptions() throws Failure {
-        List<String> expired = new ArrayList<>();
-        for (String option : CA_OPTIONS) {
-            Optional<HostFile> file = file(option);
-            if (file.isEmpty()) {
-                continue;
-            }
-            List<X509Certificate> loaded =
-                    replacedCas.getOrDefault(option, file.get().certificates());
-            List<X509Certificate> valid =
-                    loaded.stream().filter(ca -> !isExpired(ca)).toList();
-            // Only the peer CA can be matched to a certificate; the issuer of client certificates
-            // is unknown.
-            if (valid.isEmpty()
-                    || (option.startsWith("peer-") && valid.size() < loaded.size() && !issuesPeerCertificate(valid))) {
-                expired.add(option);
-            }
-        }
-        return expired;
+    List<String> expiredCaOptions() {
+        return withFiles(replacedCas).faults(TlsFault.Kind.EXPIRED, Instant.now()).stream()
+                .filter(TlsFault::isOfCaFile)
+                .map(TlsFault::option)
+                .toList();
     }
 
-    private boolean issuesPeerCertificate(List<X509Certificate> cas) throws Failure {
-        Optional<HostFile> file = file("peer-cert-file");
-        return file.isEmpty() || reaches(file.get().certificates(), cas);
-    }
-
-    /** Whether one of the CAs has issued the leaf of the chain or one of its unexpired intermediates. */
-    private static boolean reaches(List<X509Certificate> chain, List<X509Certificate> cas) {
-        return Stream.concat(
-                        Stream.of(chain.getFirst()),
-                        chain.stream().skip(1).takeWhile(intermediate -> !isExpired(intermediate)))
-                .anyMatch(certificate -> cas.stream()
-                        .anyMatch(ca -> ca.getSubjectX500Principal().equals(certificate.getIssuerX500Principal())));
+    /** Returns the member's certificates and CAs with some files replaced, by option. Its keys stay on the host. */
+    MemberTls withFiles(Map<String, TlsFile> replacements) {
+        Map<String, TlsFile> all = new HashMap<>();
+        files.forEach((option, file) -> {
+            if (!HostFile.isKey(option)) {
+                all.put(option, file.parsed());
+            }
+        });
+        all.putAll(replacements);
+        return MemberTls.of(all);
     }
 
     /** Whether a certificate has expired, or an intermediate CA without which it is not trusted. A damaged one counts too. */
-    boolean hasExpiredCertificate(Instant now) throws Failure {
-        for (String prefix : KEY_PAIR_PREFIXES) {
-            Optional<HostFile> file = file(prefix + "cert-file");
-            if (file.isEmpty()) {
-                continue;
-            }
-            if (file.get().leaf().isEmpty()) {
-                return true;
-            }
-            List<X509Certificate> chain = file.get().certificates();
-            Optional<HostFile> cas = file(prefix.startsWith("peer-") ? "peer-trusted-ca-file" : "trusted-ca-file");
-            if (now.isAfter(chain.getFirst().getNotAfter().toInstant())
-                    || (chain.stream().anyMatch(MemberTlsFiles::isExpired)
-                            && !reaches(
-                                    chain,
-                                    cas.isEmpty()
-                                            ? List.of()
-                                            : cas.get().certificates().stream()
-                                                    .filter(ca -> !isExpired(ca))
-                                                    .toList()))) {
-                return true;
-            }
-        }
-        return false;
-    }
-
-    static boolean isExpired(X509Certificate certificate) {
-        return certificate.getNotAfter().toInstant().isBefore(Instant.now());
+    boolean hasExpiredCertificate(Instant now) {
+        return withFiles(Map.of()).faults(now, Optional.empty()).stream()
+                .anyMatch(fault -> !fault.isOfCaFile()
+                        && (fault.kind() == TlsFault.Kind.EXPIRED || fault.kind() == TlsFault.Kind.UNUSABLE));
     }
 
     /**

@@ -3,19 +3,25 @@ package dev.rappel.modules.etcd.certificates;
 import static dev.rappel.modules.tls.CertificateChainCheck.CLIENT_AUTH;
 import static dev.rappel.modules.tls.CertificateChainCheck.SERVER_AUTH;
 
-import dev.rappel.engine.platform.PemReader;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.modules.CommaSeparated;
 import dev.rappel.modules.etcd.cluster.ClusterProblem;
 import dev.rappel.modules.etcd.cluster.InitialCluster;
 import dev.rappel.modules.etcd.rpc.Endpoint;
+import dev.rappel.modules.etcd.tls.KeyType;
+import dev.rappel.modules.etcd.tls.TlsFault;
+import dev.rappel.modules.etcd.tls.TlsFile;
+import dev.rappel.modules.etcd.tls.TlsRole;
+import dev.rappel.modules.etcd.tls.Validity;
 import dev.rappel.modules.tls.CertificateChainCheck;
 import dev.rappel.modules.tls.CertificateNames;
 import dev.rappel.modules.tls.KeyPairCheck;
 import java.security.cert.X509Certificate;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -69,7 +75,7 @@ final class NewCertificateCheck {
      */
     private void checkReplaceable(RenewedMember member) throws Failure {
         for (String option : member.current().expiredCaOptions()) {
-            if (member.certificates(option).stream().allMatch(MemberTlsFiles::isExpired)) {
+            if (member.certificates(option).stream().allMatch(ca -> Validity.hasExpired(ca, now))) {
                 add(
                         member,
                         "the CA in its " + option + " has expired",
@@ -113,8 +119,8 @@ final class NewCertificateCheck {
         for (String prefix : Stream.concat(
                         MemberTlsFiles.KEY_PAIR_PREFIXES.stream(), KubernetesClients.PREFIXES.stream())
                 .toList()) {
-            Optional<PemReader> cert = member.newFiles(prefix + "cert-file");
-            Optional<PemReader> key = member.newFiles(prefix + "key-file");
+            Optional<TlsFile> cert = member.newFiles(prefix + "cert-file");
+            Optional<TlsFile> key = member.newFiles(prefix + "key-file");
             if (cert.isPresent() || key.isPresent()) {
                 checkPair(member, prefix, cert.or(() -> key).orElseThrow().name(), key);
             }
@@ -127,7 +133,7 @@ final class NewCertificateCheck {
      * @param prefix the prefix of their option names
      * @param name the new file, for messages
      */
-    private void checkPair(RenewedMember member, String prefix, String name, Optional<PemReader> key) throws Failure {
+    private void checkPair(RenewedMember member, String prefix, String name, Optional<TlsFile> key) throws Failure {
         List<X509Certificate> chain = member.certificates(prefix + "cert-file");
         if (chain.isEmpty()) {
             return; // a key without a certificate is unused
@@ -136,10 +142,10 @@ final class NewCertificateCheck {
         if (!keyMatches(member, prefix, key, leaf)) {
             add(
                     member,
-                    name + " and " + key.map(PemReader::name).orElse("the host's current key") + " do not match",
+                    name + " and " + key.map(TlsFile::name).orElse("the host's current key") + " do not match",
                     "provide a certificate together with its key");
         }
-        checkValidity(member, name, leaf);
+        checkFile(member, prefix);
         Optional<String> violation = MemberCertificate.constraintViolation(
                 chain, member.caCertificates((prefix.startsWith(PEER) ? PEER : "") + "trusted-ca-file"));
         if (violation.isPresent()) {
@@ -152,16 +158,6 @@ final class NewCertificateCheck {
         if (prefix.isEmpty() || prefix.equals(PEER)) {
             checkKeyUsage(member, name, chain, prefix, SERVER_AUTH, "servers");
             checkNames(member, name, leaf, prefix);
-            Optional<String> suites = member.current().option("cipher-suites");
-            if (currentCertificate(member, prefix)
-                    .flatMap(old -> KeyType.mismatch(old, suites))
-                    .isEmpty()) {
-                KeyType.mismatch(leaf, suites)
-                        .ifPresent(why -> add(
-                                member,
-                                name + " " + why,
-                                "issue it with such a key, as etcd-issue-certificates.yml does"));
-            }
         }
         if (prefix.endsWith("client-")
                 || (prefix.equals(PEER)
@@ -178,8 +174,8 @@ final class NewCertificateCheck {
      * Whether the key matches the certificate. Without a new key, the new certificate must have the
      * same public key as the current one.
      */
-    private static boolean keyMatches(
-            RenewedMember member, String prefix, Optional<PemReader> key, X509Certificate leaf) throws Failure {
+    private static boolean keyMatches(RenewedMember member, String prefix, Optional<TlsFile> key, X509Certificate leaf)
+            throws Failure {
         return key.isPresent()
                 ? KeyPairCheck.of(key.get().privateKey(), leaf.getPublicKey())
                 : currentCertificate(member, prefix)
@@ -191,13 +187,27 @@ final class NewCertificateCheck {
         return member.current().leaf(prefix + "cert-file");
     }
 
-    private void checkValidity(RenewedMember member, String name, X509Certificate leaf) {
-        Instant end = leaf.getNotAfter().toInstant();
-        Instant begin = leaf.getNotBefore().toInstant();
-        if (end.isBefore(now)) {
-            add(member, name + " expired on " + end, "issue a new one");
-        } else if (begin.isAfter(now)) {
-            add(member, name + " is not valid before " + begin, "wait until then, or check the clocks");
+    private void checkFile(RenewedMember member, String prefix) {
+        String option = prefix + "cert-file";
+        // The clients of Kubernetes are Go programs too, but have no options in etcd.
+        boolean isMembers = MemberTlsFiles.KEY_PAIR_PREFIXES.contains(prefix);
+        String judgedAs = isMembers ? option : TlsRole.DIALS_CLIENTS.certificateOption();
+        Optional<String> suites = member.current().option("cipher-suites");
+        // A member whose present key does not fit the suites evidently gets by with TLS 1.3.
+        boolean needsSuites = currentCertificate(member, prefix)
+                .flatMap(old -> KeyType.mismatch(old, suites))
+                .isEmpty();
+        Map<String, TlsFile> files = new HashMap<>(member.newFiles());
+        files.keySet().removeIf(HostFile::isKey);
+        files.put(
+                judgedAs,
+                member.newFiles(option)
+                        .orElseGet(() ->
+                                member.current().file(option).orElseThrow().parsed()));
+        for (TlsFault fault : member.current().withFiles(files).faults(now, suites.filter(_ -> needsSuites))) {
+            if (fault.option().equals(judgedAs) && fault.kind() != TlsFault.Kind.PARTLY_SKIPPED) {
+                add(member, fault.what(), fault.help());
+            }
         }
     }
 

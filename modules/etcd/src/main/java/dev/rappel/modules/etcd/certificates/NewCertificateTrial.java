@@ -1,12 +1,12 @@
 package dev.rappel.modules.etcd.certificates;
 
 import dev.rappel.engine.module.HostAccess;
-import dev.rappel.engine.platform.PemReader;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.modules.etcd.cluster.ClusterProblem;
 import dev.rappel.modules.etcd.host.peer.PeerHandshake;
 import dev.rappel.modules.etcd.rpc.Endpoint;
 import dev.rappel.modules.etcd.rpc.ListedMember;
+import dev.rappel.modules.etcd.tls.TlsFile;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -17,7 +17,6 @@ import java.util.stream.Stream;
  * certificates their CRLs revoke.
  */
 final class NewCertificateTrial {
-    private static final long MAX_KEY_BYTES = 1 << 20;
 
     private NewCertificateTrial() {}
 
@@ -25,16 +24,15 @@ final class NewCertificateTrial {
     static Optional<ClusterProblem> problem(HostAccess host, RenewedMember member, List<RenewedMember> all)
             throws Failure, InterruptedException {
         String prefix = member.current().file("peer-client-cert-file").isPresent() ? "peer-client-" : "peer-";
-        Optional<PemReader> given = member.newFiles(prefix + "cert-file");
+        Optional<TlsFile> given = member.newFiles(prefix + "cert-file");
         Optional<HostFile> keyFile = member.current().file(prefix + "key-file");
         if (given.isEmpty() || keyFile.isEmpty()) {
             return Optional.empty();
         }
         String keyPath = keyFile.get().path();
-        PemReader presentKey =
-                new PemReader(keyPath, host.read(keyPath, MAX_KEY_BYTES).orElseGet(() -> new byte[0]));
+        TlsFile presentKey = TlsFile.on(host, keyPath).orElseGet(() -> new TlsFile(keyPath, ""));
         PeerHandshake renewed = new PeerHandshake(
-                given.get().certificates(),
+                given.get().chain(),
                 member.newFiles(prefix + "key-file").orElse(presentKey).privateKey(),
                 List.of());
         for (RenewedMember other : all) {
@@ -48,7 +46,8 @@ final class NewCertificateTrial {
                                     member.current()
                                             .file(prefix + "cert-file")
                                             .orElseThrow()
-                                            .certificates(),
+                                            .parsed()
+                                            .chain(),
                                     presentKey.privateKey(),
                                     List.of())
                             .with(host, peer))) {

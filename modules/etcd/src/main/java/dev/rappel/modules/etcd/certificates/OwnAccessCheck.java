@@ -2,9 +2,9 @@ package dev.rappel.modules.etcd.certificates;
 
 import dev.rappel.engine.platform.PemReader;
 import dev.rappel.engine.text.Failure;
+import dev.rappel.modules.etcd.clients.ClientRules;
 import dev.rappel.modules.etcd.cluster.ClusterProblem;
 import dev.rappel.modules.etcd.cluster.MemberAccess;
-import dev.rappel.modules.tls.CertificateChainCheck;
 import java.nio.file.Path;
 import java.util.Optional;
 
@@ -20,7 +20,7 @@ final class OwnAccessCheck {
             Path trusted = access.cacert().get();
             var shown = member.certificates("cert-file");
             if (!shown.isEmpty()
-                    && !CertificateChainCheck.of(shown, PemReader.read(trusted).certificates())) {
+                    && !ClientRules.trustsMember(PemReader.read(trusted).certificates(), shown)) {
                 return Optional.of(new ClusterProblem(
                         host,
                         "its new certificate is signed by a CA that is not in " + trusted + " (etcd_client_cacert)",
@@ -33,8 +33,7 @@ final class OwnAccessCheck {
             var trusted = step == RenewalStep.DROP
                     ? member.certificates("trusted-ca-file")
                     : member.caCertificates("trusted-ca-file");
-            if (!trusted.isEmpty()
-                    && !CertificateChainCheck.of(PemReader.read(own).certificates(), trusted)) {
+            if (!ClientRules.acceptsCertificate(trusted, PemReader.read(own).certificates())) {
                 return Optional.of(new ClusterProblem(
                         host,
                         "the member would no longer accept " + own

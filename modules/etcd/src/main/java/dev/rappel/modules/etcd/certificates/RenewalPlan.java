@@ -161,7 +161,7 @@ record RenewalPlan(
                             || member.current()
                                             .file(KubernetesClients.API_SERVER_CA)
                                             .orElseThrow()
-                                            .certificates()
+                                            .clientCas()
                                             .size()
                                     > 1)) {
                 return RenewalStep.TRUST;

@@ -118,6 +118,9 @@ public record RenewalPreflightModule(MemberDiscovery discovery)
                             connections.of(host.partitionHosts().get(i)))
                     .ifPresent(problems::add);
         }
+        if (problems.isEmpty()) {
+            problems.addAll(PatroniAccessCheck.problems(host.partitionHosts(), members, renewal.step()));
+        }
         if (problems.isEmpty() && renewal.step() == RenewalStep.CERTIFICATES) {
             List<HostAccess> hosts = host.partitionHosts();
             Parallel.all(

@@ -2,13 +2,15 @@ package dev.rappel.modules.etcd.certificates;
 
 import dev.rappel.engine.module.FileContent;
 import dev.rappel.engine.module.Sha256;
-import dev.rappel.engine.platform.PemReader;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.value.Value;
+import dev.rappel.modules.etcd.tls.TlsFile;
+import dev.rappel.modules.etcd.tls.Validity;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.security.cert.CertificateEncodingException;
 import java.security.cert.X509Certificate;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.LinkedHashMap;
@@ -23,7 +25,7 @@ import java.util.stream.Stream;
  *
  * @param newFiles the new local files, by option name
  */
-record RenewedMember(MemberTlsFiles current, SequencedMap<String, PemReader> newFiles) {
+record RenewedMember(MemberTlsFiles current, SequencedMap<String, TlsFile> newFiles) {
     private static final int PEM_LINE_LENGTH = 64;
 
     /**
@@ -31,7 +33,7 @@ record RenewedMember(MemberTlsFiles current, SequencedMap<String, PemReader> new
      * configured path, or by that path with symbolic links resolved.
      */
     static RenewedMember of(MemberTlsFiles now, Path directory) throws Failure {
-        SequencedMap<String, PemReader> given = new LinkedHashMap<>();
+        SequencedMap<String, TlsFile> given = new LinkedHashMap<>();
         LocalCertificateDirectory all = new LocalCertificateDirectory(Optional.of(directory));
         for (Map.Entry<String, HostFile> file : now.files().entrySet()) {
             Optional<Path> found = Stream.concat(
@@ -42,13 +44,13 @@ record RenewedMember(MemberTlsFiles current, SequencedMap<String, PemReader> new
             if (found.isPresent()
                     && KubernetesClients.isReplaceable(
                             file.getKey(), file.getValue().path())) {
-                given.put(file.getKey(), PemReader.read(found.get()));
+                given.put(file.getKey(), TlsFile.supplied(found.get()));
             }
         }
         return new RenewedMember(now, given);
     }
 
-    Optional<PemReader> newFiles(String option) {
+    Optional<TlsFile> newFiles(String option) {
         return Optional.ofNullable(newFiles.get(option));
     }
 
@@ -56,8 +58,8 @@ record RenewedMember(MemberTlsFiles current, SequencedMap<String, PemReader> new
      * Returns the certificates that an option will have after the renewal; empty if it is not set.
      */
     List<X509Certificate> certificates(String option) throws Failure {
-        Optional<PemReader> file = newFiles(option);
-        return file.isPresent() ? file.get().certificates() : currentCertificates(option);
+        Optional<TlsFile> file = newFiles(option);
+        return file.isPresent() ? certificatesIn(file.get(), option) : currentCertificates(option);
     }
 
     /** Returns both the current and the new CAs of an option. */
@@ -69,7 +71,11 @@ record RenewedMember(MemberTlsFiles current, SequencedMap<String, PemReader> new
 
     private List<X509Certificate> currentCertificates(String option) throws Failure {
         Optional<HostFile> old = current.file(option);
-        return old.isPresent() ? old.get().certificates() : List.of();
+        return old.isPresent() ? certificatesIn(old.get().parsed(), option) : List.of();
+    }
+
+    private static List<X509Certificate> certificatesIn(TlsFile file, String option) throws Failure {
+        return MemberTlsFiles.CA_OPTIONS.contains(option) ? file.cas() : file.chain();
     }
 
     /** Returns the distinct files that a step changes. */
@@ -97,7 +103,7 @@ record RenewedMember(MemberTlsFiles current, SequencedMap<String, PemReader> new
     private Optional<RenewedFile> addNewCas(String option, boolean dropExpired) throws Failure {
         HostFile old = current.file(option).orElseThrow();
         List<X509Certificate> missing = new ArrayList<>(certificates(option));
-        missing.removeAll(old.certificates());
+        missing.removeAll(old.parsed().cas());
         if (missing.isEmpty()) {
             return Optional.empty();
         }
@@ -108,8 +114,8 @@ record RenewedMember(MemberTlsFiles current, SequencedMap<String, PemReader> new
         }
         StringBuilder text = new StringBuilder();
         if (dropExpired) {
-            old.certificates().stream()
-                    .filter(ca -> !MemberTlsFiles.isExpired(ca))
+            old.parsed().cas().stream()
+                    .filter(ca -> !Validity.hasExpired(ca, Instant.now()))
                     .forEach(ca -> text.append(pem(ca)));
         } else {
             text.append(old.text()).append(old.text().endsWith("\n") ? "" : "\n");
@@ -139,7 +145,7 @@ record RenewedMember(MemberTlsFiles current, SequencedMap<String, PemReader> new
     }
 
     private RenewedFile upload(String option, String description) {
-        PemReader file = newFiles(option).orElseThrow();
+        TlsFile file = newFiles(option).orElseThrow();
         byte[] bytes = file.text().getBytes(StandardCharsets.ISO_8859_1);
         HostFile old = current.file(option).orElseThrow();
         return new RenewedFile(

@@ -3,6 +3,7 @@ package dev.rappel.modules.etcd.certificates;
 import dev.rappel.engine.platform.PemReader;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.modules.etcd.host.member.HostProblem;
+import dev.rappel.modules.etcd.tls.KeyType;
 import dev.rappel.modules.tls.CaConstraints;
 import dev.rappel.modules.tls.CertificateChainCheck;
 import dev.rappel.modules.tls.KeyPairCheck;

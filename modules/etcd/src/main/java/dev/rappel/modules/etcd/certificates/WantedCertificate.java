@@ -1,8 +1,9 @@
 package dev.rappel.modules.etcd.certificates;
 
-import dev.rappel.engine.platform.PemReader;
 import dev.rappel.engine.text.Failure;
-import dev.rappel.modules.etcd.cluster.CommonName;
+import dev.rappel.modules.etcd.tls.CommonName;
+import dev.rappel.modules.etcd.tls.KeyType;
+import dev.rappel.modules.etcd.tls.TlsFile;
 import dev.rappel.modules.tls.CaConstraints;
 import dev.rappel.modules.tls.CertificateNames;
 import java.nio.file.Files;
@@ -67,8 +68,8 @@ record WantedCertificate(
                 return Optional.of("new");
             }
             try {
-                MemberCertificate present = new MemberCertificate(PemReader.read(file), PemReader.read(key));
-                X509Certificate leaf = present.certificate().certificates().getFirst();
+                MemberCertificate present = new MemberCertificate(TlsFile.supplied(file), TlsFile.supplied(key));
+                X509Certificate leaf = present.certificate().chain().getFirst();
                 Instant end = leaf.getNotAfter().toInstant();
                 Optional<String> why = present.problem(List.of(ca.certificate()), names, true)
                         .or(() -> CaConstraints.violation(

@@ -2,31 +2,29 @@ package dev.rappel.modules.etcd.cluster;
 
 import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.module.Remedy;
-import dev.rappel.engine.platform.PemReader;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.text.syntax.ShellWords;
 import dev.rappel.modules.Failures;
-import dev.rappel.modules.tls.ExpiringCertificate;
+import dev.rappel.modules.etcd.tls.ExpiringCertificate;
+import dev.rappel.modules.etcd.tls.MemberTls;
+import dev.rappel.modules.etcd.tls.TlsFault;
+import dev.rappel.modules.etcd.tls.TlsFile;
+import dev.rappel.modules.etcd.tls.TlsRole;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
-import java.util.LinkedHashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
 /** Checks the certificate and CA files of a running member for expiry. */
 public final class CertificateExpiryCheck {
-    private static final long MAX_FILE_SIZE = 1 << 20;
-
-    private static final List<String> CERTIFICATE_OPTIONS =
-            List.of("client-cert-file", "peer-client-cert-file", "trusted-ca-file", "peer-trusted-ca-file");
-
-    /** Reaches beyond the year 9999, the latest expiry that X.509 can express. */
-    private static final Duration ANY_TIME = Duration.ofDays(366 * 10_000);
 
     private CertificateExpiryCheck() {}
 
@@ -97,20 +95,21 @@ public final class CertificateExpiryCheck {
             running.peerCertificate()
                     .filter(_ -> running.option("peer-cert-file").isEmpty())
                     .ifPresent(generated::add);
-            for (String path : paths(running)) {
-                Optional<byte[]> text = host.read(path, MAX_FILE_SIZE);
-                if (text.isEmpty()) {
-                    errors.add(path + " does not exist");
-                    continue;
-                }
-                ExpiringCertificate.of(new PemReader(path, text.get()), Instant.now(), ANY_TIME)
-                        .ifPresent(earliest::add);
+            Map<String, TlsFile> files = new HashMap<>();
+            for (Map.Entry<String, String> path : pathsByOption(running).entrySet()) {
+                TlsFile.on(host, path.getValue())
+                        .ifPresentOrElse(
+                                file -> files.put(path.getKey(), file),
+                                () -> errors.add(path.getValue() + " does not exist"));
             }
+            MemberTls tls = MemberTls.of(files);
+            earliest.addAll(tls.expiries(Instant.now()));
+            tls.faults(TlsFault.Kind.UNUSABLE, Instant.now()).forEach(fault -> errors.add(fault.what()));
         } catch (Failure e) {
             Failures.throwIfUnreachable(e);
             errors.add("could not check all certificates: " + e.getMessage());
         }
-        return new Certificates(earliest, errors, generated);
+        return new Certificates(earliest, errors.stream().distinct().toList(), generated);
     }
 
     /** Says how to renew a generated certificate. etcd reads it for each handshake, so the restart cannot wait. */
@@ -124,10 +123,16 @@ public final class CertificateExpiryCheck {
     }
 
     private static List<String> paths(RunningMemberOptions running) {
-        Set<String> paths = new LinkedHashSet<>();
-        running.certificate().ifPresent(paths::add);
-        running.peerCertificate().ifPresent(paths::add);
-        CERTIFICATE_OPTIONS.forEach(name -> running.path(name).ifPresent(paths::add));
-        return List.copyOf(paths);
+        return pathsByOption(running).values().stream().distinct().toList();
+    }
+
+    private static Map<String, String> pathsByOption(RunningMemberOptions running) {
+        Map<String, String> paths = new LinkedHashMap<>();
+        running.certificate().ifPresent(path -> paths.put(TlsRole.SERVES_CLIENTS.certificateOption(), path));
+        running.peerCertificate().ifPresent(path -> paths.put(TlsRole.SERVES_PEERS.certificateOption(), path));
+        MemberTls.fileOptions().stream()
+                .filter(option -> !option.endsWith("key-file"))
+                .forEach(option -> running.path(option).ifPresent(path -> paths.put(option, path)));
+        return paths;
     }
 }

@@ -4,12 +4,19 @@ import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.platform.PemReader;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.modules.etcd.rpc.EtcdClientTls;
+import dev.rappel.modules.etcd.tls.MemberTls;
+import dev.rappel.modules.etcd.tls.TlsFile;
+import dev.rappel.modules.etcd.tls.TlsRole;
+import dev.rappel.modules.etcd.tls.TlsSide;
+import dev.rappel.modules.etcd.tls.Validity;
 import dev.rappel.modules.tls.CertificateNames;
 import java.security.cert.X509Certificate;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
@@ -20,7 +27,6 @@ import java.util.stream.Stream;
  * @param servingCertificate the member's serving certificate; empty if the user supplied a CA
  */
 record ClientCertificates(EtcdClientTls client, Optional<X509Certificate> servingCertificate) {
-    private static final long MAX_FILE_SIZE = 1 << 20;
 
     static ClientCertificates of(HostAccess host, MemberAccess access, RunningMemberOptions running)
             throws Failure, InterruptedException {
@@ -38,7 +44,7 @@ record ClientCertificates(EtcdClientTls client, Optional<X509Certificate> servin
                 : Stream.of(running.path("trusted-ca-file"), running.certificate());
         Stream<Optional<String>> own = access.cert().isPresent()
                 ? Stream.empty()
-                : Stream.of(own(running, "cert-file"), own(running, "key-file"));
+                : Stream.of(own(running, TlsRole::certificateOption), own(running, TlsRole::keyOption));
         return Stream.concat(trusted, own).flatMap(Optional::stream).toList();
     }
 
@@ -46,8 +52,9 @@ record ClientCertificates(EtcdClientTls client, Optional<X509Certificate> servin
      * Since 3.5 a member may have a separate client certificate, because its serving certificate may be for server use
      * only (client/pkg/transport/listener.go, TLSInfo).
      */
-    private static Optional<String> own(RunningMemberOptions running, String option) {
-        return running.path((running.path("client-cert-file").isPresent() ? "client-" : "") + option);
+    private static Optional<String> own(RunningMemberOptions running, Function<TlsRole, String> option) {
+        return running.path(option.apply(
+                TlsRole.DIALS_CLIENTS.effective(name -> running.path(name).isPresent())));
     }
 
     private static ClientCertificates load(HostAccess host, MemberAccess access, RunningMemberOptions running)
@@ -60,7 +67,10 @@ record ClientCertificates(EtcdClientTls client, Optional<X509Certificate> servin
         List<X509Certificate> trusted = new ArrayList<>();
         Optional<String> ca = running.path("trusted-ca-file");
         if (ca.isPresent()) {
-            trusted.addAll(readRemote(host, ca.get()).certificates());
+            // The member runs with the CAs that it loaded at its start, so a file that is unusable now must not cut
+            // Rappel off.
+            trusted.addAll(MemberTls.of(Map.of(TlsSide.CLIENT.caOption(), readRemote(host, ca.get())))
+                    .cas(TlsSide.CLIENT));
         }
         // The serving certificate was read from the member's host over trusted SSH, so pinning it
         // is as safe
@@ -68,7 +78,7 @@ record ClientCertificates(EtcdClientTls client, Optional<X509Certificate> servin
         Optional<String> file = running.certificate();
         Optional<X509Certificate> shown = Optional.empty();
         if (file.isPresent()) {
-            List<X509Certificate> chain = readRemote(host, file.get()).certificates();
+            List<X509Certificate> chain = readRemote(host, file.get()).chain();
             shown = Optional.of(chain.getFirst());
             // Clients cannot verify a certificate of auto-tls, so they do not notice its expiry.
             if (running.option("cert-file").isPresent()) {
@@ -100,10 +110,9 @@ record ClientCertificates(EtcdClientTls client, Optional<X509Certificate> servin
      * clients do not.
      */
     private static void requireUnexpired(HostAccess host, String path, X509Certificate shown) throws Failure {
-        Instant end = shown.getNotAfter().toInstant();
-        if (end.isBefore(Instant.now())) {
+        if (Validity.hasExpired(shown, Instant.now())) {
             throw Failure.of(Failure.Kind.FAILED, "the certificate of the member on " + host.name() + " has expired")
-                    .why(path + " expired on " + end)
+                    .why(path + " expired on " + Validity.end(shown))
                     .help("renew the certificate; the member reloads it without a restart");
         }
     }
@@ -115,21 +124,22 @@ record ClientCertificates(EtcdClientTls client, Optional<X509Certificate> servin
                     PemReader.read(access.cert().get()).certificates(),
                     PemReader.read(access.key().get()).privateKey()));
         }
-        Optional<String> cert = own(running, "cert-file");
-        Optional<String> key = own(running, "key-file");
+        Optional<String> cert = own(running, TlsRole::certificateOption);
+        Optional<String> key = own(running, TlsRole::keyOption);
         if (cert.isEmpty() || key.isEmpty()) {
             return Optional.empty();
         }
         return Optional.of(new EtcdClientTls.Identity(
-                readRemote(host, cert.get()).certificates(),
+                readRemote(host, cert.get()).chain(),
                 readRemote(host, key.get()).privateKey()));
     }
 
-    private static PemReader readRemote(HostAccess host, String path) throws Failure, InterruptedException {
+    private static TlsFile readRemote(HostAccess host, String path) throws Failure, InterruptedException {
         String name = path + " on " + host.name();
-        return new PemReader(
+        return new TlsFile(
                 name,
-                host.read(path, MAX_FILE_SIZE)
+                TlsFile.on(host, path)
+                        .map(TlsFile::text)
                         .orElseThrow(() -> Failure.of(Failure.Kind.FAILED, "cannot read " + name)
                                 .why("no such file")
                                 .help("set etcd_client_cacert, etcd_client_cert and" + " etcd_client_key")));

@@ -14,6 +14,7 @@ import dev.rappel.modules.etcd.rpc.Endpoint;
 import dev.rappel.modules.etcd.rpc.EtcdCredentials;
 import dev.rappel.modules.etcd.rpc.MemberStatus;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;
 
@@ -64,7 +65,13 @@ public record MemberAccess(
         Optional<String> user,
 
         @Doc("The password of `user`.") @DefaultFromVariable("etcd_auth_password")
-        Optional<Value.Secret> password)
+        Optional<Value.Secret> password,
+
+        @Doc("How long a member that answers may take to log `user` in.")
+        @DefaultFromVariable("etcd_login_timeout")
+        @DefaultValue("1m")
+        @ExampleValue("5m")
+        Duration loginTimeout)
         implements MemberAccessByHost, ServiceClient {
     /** The variable that names the unit, for modules that need only the unit. */
     public static final String UNIT_VARIABLE = "etcd_unit";
@@ -91,6 +98,18 @@ public record MemberAccess(
         }
     }
 
+    /** Creates settings with the default timeout. */
+    public MemberAccess(
+            String unit,
+            Optional<String> endpoint,
+            Optional<Path> cacert,
+            Optional<Path> cert,
+            Optional<Path> key,
+            Optional<String> user,
+            Optional<Value.Secret> password) {
+        this(unit, endpoint, cacert, cert, key, user, password, Duration.ofMinutes(1));
+    }
+
     /** Returns these settings for any host. */
     @Override
     public MemberAccess of(HostAccess host) {
@@ -99,7 +118,12 @@ public record MemberAccess(
 
     /** Returns a copy that reads the endpoint from the member's configuration. */
     public MemberAccess withoutEndpoint() {
-        return new MemberAccess(unit, Optional.empty(), cacert, cert, key, user, password);
+        return at(unit, Optional.empty());
+    }
+
+    /** Returns the settings for another member on the same host. */
+    public MemberAccess at(String otherUnit, Optional<String> otherEndpoint) {
+        return new MemberAccess(otherUnit, otherEndpoint, cacert, cert, key, user, password, loginTimeout);
     }
 
     /** Returns the etcd credentials; empty if no user is set. */

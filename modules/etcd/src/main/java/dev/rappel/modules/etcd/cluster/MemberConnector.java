@@ -9,8 +9,7 @@ import dev.rappel.modules.etcd.probe.MemberControls;
 import dev.rappel.modules.etcd.rpc.Endpoint;
 import dev.rappel.modules.etcd.rpc.EtcdClient;
 import dev.rappel.modules.etcd.rpc.EtcdClientTls;
-import dev.rappel.modules.etcd.rpc.EtcdCredentials;
-import dev.rappel.modules.etcd.rpc.EtcdError;
+import dev.rappel.modules.etcd.rpc.Login;
 import java.nio.channels.ByteChannel;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -37,9 +36,7 @@ public final class MemberConnector {
     public static EtcdClient open(HostAccess host, MemberAccessByHost connections)
             throws Failure, InterruptedException {
         MemberAccess access = connections.of(host);
-        if (access.user().isPresent()) {
-            return openUncached(host, access); // not cached: auth tokens expire
-        }
+
         Optional<EtcdClient> cached =
                 host.connectionCache().find(access, EtcdClient.class).filter(EtcdClient::isOriginalConnection);
         if (cached.isPresent()) {
@@ -47,7 +44,7 @@ public final class MemberConnector {
         }
         RunningMemberOptions running = running(host, access);
         if (running.equals(RunningMemberOptions.NONE)) {
-            return openUncached(host, access); // not cached: a restart would go undetected
+            return openUncached(host, connections); // not cached: a restart would go undetected
         }
         return host.connectionCache()
                 .get(
@@ -55,7 +52,7 @@ public final class MemberConnector {
                         running,
                         EtcdClient.class,
                         EtcdClient::isReady,
-                        () -> EtcdClient.open(host, endpoint(host, access, running), Optional.empty()))
+                        () -> EtcdClient.open(host, endpoint(host, access, running), login(host, connections, running)))
                 .borrow();
     }
 
@@ -68,15 +65,8 @@ public final class MemberConnector {
     public static EtcdClient openUncached(HostAccess host, MemberAccessByHost connections)
             throws Failure, InterruptedException {
         MemberAccess access = connections.of(host);
-        Optional<EtcdCredentials> user = access.credentials();
-        try {
-            return connect(host, access, user);
-        } catch (Failure refused) {
-            if (user.isEmpty() || !refused.is(EtcdError.NOT_SUPPORTED_FOR_LEARNER)) {
-                throw refused;
-            }
-            return connect(host, access, authenticateAtVoter(host, connections, user.get(), refused));
-        }
+        RunningMemberOptions running = running(host, access);
+        return EtcdClient.open(host, endpoint(host, access, running), login(host, connections, running));
     }
 
     /** Connects from one member's host to another member, using the first member's certificates. */
@@ -88,7 +78,6 @@ public final class MemberConnector {
                         ClientCertificates.of(via, access, running(via, access)).client())
                 : Optional.empty();
         Endpoint endpoint = new Endpoint(url.host(), url.port(), url.host(), tls, Optional.empty());
-        Optional<EtcdCredentials> user = access.credentials();
         HostAccess dialer = new ForwardingHost(via) {
             @Override
             public ByteChannel connect(String address, int port, Duration deadline)
@@ -96,36 +85,17 @@ public final class MemberConnector {
                 return super.connect(address, port, Collections.min(List.of(deadline, REMOTE_CONNECT_TIMEOUT)));
             }
         };
-        try {
-            return EtcdClient.open(dialer, endpoint, user);
-        } catch (Failure refused) {
-            if (user.isEmpty() || !refused.is(EtcdError.NOT_SUPPORTED_FOR_LEARNER)) {
-                throw refused;
-            }
-            return EtcdClient.open(dialer, endpoint, authenticateAtVoter(via, access, user.get(), refused));
-        }
+        return EtcdClient.open(dialer, endpoint, MemberLogins.atUrl(via, access, url));
     }
 
-    private static EtcdClient connect(HostAccess host, MemberAccess access, Optional<EtcdCredentials> user)
+    private static Optional<Login> login(HostAccess host, MemberAccessByHost connections, RunningMemberOptions running)
             throws Failure, InterruptedException {
-        return EtcdClient.open(host, endpoint(host, access, running(host, access)), user);
+        return MemberLogins.onHost(host, connections, running.process());
     }
 
-    /**
-     * Obtains an auth token from a voter, because a learner accepts tokens but cannot issue them. Returns empty if
-     * authentication is disabled.
-     */
-    private static Optional<EtcdCredentials> authenticateAtVoter(
-            HostAccess learner, MemberAccessByHost connections, EtcdCredentials user, Failure refused)
-            throws Failure, InterruptedException {
-        for (HostAccess other : learner.partitionHosts()) {
-            try (EtcdClient rpc = connect(other, connections.of(other), Optional.of(user))) {
-                return rpc.token().map(token -> new EtcdCredentials(user.user(), user.password(), Optional.of(token)));
-            } catch (Failure ignored) {
-                // Try the next member.
-            }
-        }
-        throw refused;
+    /** Connects with a login of the caller's own. */
+    static EtcdClient connect(HostAccess host, MemberAccess access, Login login) throws Failure, InterruptedException {
+        return EtcdClient.open(host, endpoint(host, access, running(host, access)), Optional.of(login));
     }
 
     /** Returns the controls of a member that has been connected to, without a query. For any other, they are its unit's. */

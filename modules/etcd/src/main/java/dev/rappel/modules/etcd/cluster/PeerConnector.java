@@ -37,6 +37,8 @@ public final class PeerConnector {
                     .client());
         }
         return EtcdClient.open(
-                via, new Endpoint(url.host(), url.port(), url.host(), tls, Optional.empty()), access.credentials());
+                via,
+                new Endpoint(url.host(), url.port(), url.host(), tls, Optional.empty()),
+                MemberLogins.atUrl(via, access, url));
     }
 }

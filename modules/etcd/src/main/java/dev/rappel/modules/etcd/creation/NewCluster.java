@@ -1,11 +1,11 @@
 package dev.rappel.modules.etcd.creation;
 
-import dev.rappel.engine.platform.PemReader;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.modules.etcd.certificates.LocalCertificateDirectory;
-import dev.rappel.modules.etcd.certificates.MemberCertificate;
-import dev.rappel.modules.etcd.cluster.CommonName;
 import dev.rappel.modules.etcd.cluster.InitialCluster;
+import dev.rappel.modules.etcd.tls.CommonName;
+import dev.rappel.modules.etcd.tls.TlsFile;
+import dev.rappel.modules.etcd.tls.TlsSide;
 import dev.rappel.modules.tls.CertificateNames;
 import java.nio.file.Path;
 import java.security.cert.X509Certificate;
@@ -35,11 +35,11 @@ record NewCluster(String members, NewRelease release, Optional<String> peerName)
         for (String host : hosts) {
             NewMemberSettings settings = settingsByHost.apply(host);
             LocalCertificateDirectory directory = new LocalCertificateDirectory(Optional.of(settings.certificates()));
-            Optional<Path> peerFile = directory.find(host, MemberCertificate.Side.PEER.certificateName());
+            Optional<Path> peerFile = directory.find(host, TlsSide.PEER.certificateName());
             if (!settings.tls() || peerFile.isEmpty()) {
                 return Optional.empty();
             }
-            X509Certificate peer = PemReader.read(peerFile.get()).certificates().getFirst();
+            X509Certificate peer = TlsFile.supplied(peerFile.get()).chain().getFirst();
             peerNames.add(CommonName.of(peer.getSubjectX500Principal()));
             if (hosts.size() == 1) {
                 unsuitable.addAll(CertificateNames.of(peer).names());
@@ -47,7 +47,7 @@ record NewCluster(String members, NewRelease release, Optional<String> peerName)
             Optional<Path> client = directory.find(host, "client.pem");
             if (client.isPresent()) {
                 unsuitable.add(CommonName.of(
-                        PemReader.read(client.get()).certificates().getFirst().getSubjectX500Principal()));
+                        TlsFile.supplied(client.get()).chain().getFirst().getSubjectX500Principal()));
             }
         }
         // Since 3.5.15, a comma separates several names.

@@ -3,10 +3,8 @@ package dev.rappel.modules.etcd.creation;
 import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.module.Parallel;
 import dev.rappel.engine.module.Upload;
-import dev.rappel.engine.platform.PemReader;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.modules.etcd.certificates.CaWarnings;
-import dev.rappel.modules.etcd.certificates.KeyType;
 import dev.rappel.modules.etcd.certificates.MemberCertificate;
 import dev.rappel.modules.etcd.cluster.ClusterProblem;
 import dev.rappel.modules.etcd.cluster.InitialCluster;
@@ -19,10 +17,17 @@ import dev.rappel.modules.etcd.host.start.StartCheck;
 import dev.rappel.modules.etcd.host.start.StartChecks;
 import dev.rappel.modules.etcd.host.start.StartFindings;
 import dev.rappel.modules.etcd.rpc.Endpoint;
+import dev.rappel.modules.etcd.tls.MemberTls;
+import dev.rappel.modules.etcd.tls.TlsFault;
+import dev.rappel.modules.etcd.tls.TlsFile;
+import dev.rappel.modules.etcd.tls.TlsSide;
 import dev.rappel.modules.etcd.version.EtcdVersions;
 import java.security.cert.X509Certificate;
+import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -163,8 +168,8 @@ record NewClusterCheck(List<Candidate> candidates, NewCluster cluster, List<Stri
             CaWarnings.ofTrustedRoot(
                             member.localCertificate(MemberCertificate.CA),
                             cas(member),
-                            PemReader.read(member.localCertificate(MemberCertificate.Side.PEER.certificateName()))
-                                    .certificates())
+                            TlsFile.supplied(member.localCertificate(TlsSide.PEER.certificateName()))
+                                    .chain())
                     .ifPresent(warnings::add);
         }
         return Stream.concat(
@@ -256,20 +261,35 @@ record NewClusterCheck(List<Candidate> candidates, NewCluster cluster, List<Stri
     private static Optional<HostProblem> ofCertificates(Candidate candidate, List<Candidate> peers)
             throws Failure, InterruptedException {
         NewMember member = candidate.member();
-        for (MemberCertificate.Side side : MemberCertificate.Side.values()) {
+        Map<String, TlsFile> files = new HashMap<>();
+        for (TlsSide side : TlsSide.values()) {
+            files.put(
+                    side.serving().certificateOption(),
+                    TlsFile.supplied(member.localCertificate(side.certificateName())));
+            files.put(side.serving().keyOption(), TlsFile.supplied(member.localCertificate(side.keyName())));
+            files.put(side.caOption(), TlsFile.supplied(member.localCertificate(MemberCertificate.CA)));
+        }
+        List<TlsFault> faults =
+                MemberTls.of(files).faults(Instant.now(), member.settings().option("cipher-suites"));
+        if (!faults.isEmpty()) {
+            TlsFault fault = faults.getFirst();
+            return Optional.of(new HostProblem(
+                    fault.what(),
+                    switch (fault.kind()) {
+                        case UNSUITED_KEY -> "run etcd-issue-certificates.yml with the same etcd_options";
+                        case EXPIRED -> "issue it again with etcd-issue-certificates.yml";
+                        default -> fault.help();
+                    }));
+        }
+        for (TlsSide side : TlsSide.values()) {
             MemberCertificate certificate = new MemberCertificate(
-                    PemReader.read(member.localCertificate(side.certificateName())),
-                    PemReader.read(member.localCertificate(side.keyName())));
-            boolean isPeer = side == MemberCertificate.Side.PEER;
+                    TlsFile.supplied(member.localCertificate(side.certificateName())),
+                    TlsFile.supplied(member.localCertificate(side.keyName())));
+            boolean isPeer = side == TlsSide.PEER;
             List<String> names = List.of((isPeer ? member.peerUrl() : member.clientUrl()).host());
             Optional<String> problem = certificate.problem(cas(member), names, true);
-            X509Certificate leaf = certificate.certificate().certificates().getFirst();
-            Optional<String> mismatch = KeyType.mismatch(leaf, member.settings().option("cipher-suites"));
-            if (problem.isEmpty() && mismatch.isPresent()) {
-                return Optional.of(new HostProblem(
-                        certificate.certificate().name() + " " + mismatch.get(),
-                        "run etcd-issue-certificates.yml with the same etcd_options"));
-            }
+            X509Certificate leaf = certificate.certificate().chain().getFirst();
+
             for (Candidate peer : isPeer ? peers : List.<Candidate>of()) {
                 if (!MemberCertificate.isAllowedPeer(leaf, peer.member().settings()::option)) {
                     return Optional.of(new HostProblem(
@@ -294,6 +314,6 @@ record NewClusterCheck(List<Candidate> candidates, NewCluster cluster, List<Stri
     }
 
     private static List<X509Certificate> cas(NewMember member) throws Failure {
-        return PemReader.read(member.localCertificate(MemberCertificate.CA)).certificates();
+        return TlsFile.supplied(member.localCertificate(MemberCertificate.CA)).cas();
     }
 }

@@ -17,6 +17,7 @@ import dev.rappel.modules.etcd.host.member.ConfigFileInstaller;
 import dev.rappel.modules.etcd.host.member.HostProblem;
 import dev.rappel.modules.etcd.host.member.MemberDiscovery;
 import dev.rappel.modules.etcd.rpc.Endpoint;
+import dev.rappel.modules.etcd.tls.TlsSide;
 import dev.rappel.modules.etcd.version.EtcdVersions;
 import dev.rappel.modules.etcd.version.MinorVersion;
 import java.nio.file.Path;
@@ -99,8 +100,7 @@ record NewMember(
     private static Stream<String> certificateNames() {
         return Stream.concat(
                 Stream.of(MemberCertificate.CA),
-                Stream.of(MemberCertificate.Side.values())
-                        .flatMap(side -> Stream.of(side.certificateName(), side.keyName())));
+                Stream.of(TlsSide.values()).flatMap(side -> Stream.of(side.certificateName(), side.keyName())));
     }
 
     /** Returns what is wrong with its name and the operator's options. Performs no I/O. */
@@ -144,8 +144,7 @@ record NewMember(
         options.put("data-dir", settings.dataDir());
         options.putAll(urls);
         options.put("initial-cluster", cluster.members());
-        for (MemberCertificate.Side side :
-                settings.tls() ? MemberCertificate.Side.values() : new MemberCertificate.Side[0]) {
+        for (TlsSide side : settings.tls() ? TlsSide.values() : new TlsSide[0]) {
             options.put(side.option("cert-file"), settings.layout().pkiFile(side.certificateName()));
             options.put(side.option("key-file"), settings.layout().pkiFile(side.keyName()));
             options.put(side.option("trusted-ca-file"), settings.layout().pkiFile(MemberCertificate.CA));

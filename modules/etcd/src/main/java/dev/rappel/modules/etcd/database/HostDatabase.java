@@ -12,6 +12,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 
 /** Reads a few pages of a member's database on its host, whether or not etcd is running. */
 public final class HostDatabase {
@@ -36,9 +37,14 @@ public final class HostDatabase {
      */
     public static <T> Optional<T> read(HostAccess host, String path, Decoder<T> decoder)
             throws Failure, InterruptedException {
+        OptionalLong length = length(host, path);
+        return length.isEmpty() ? Optional.empty() : read(host, path, length.getAsLong(), decoder);
+    }
+
+    private static OptionalLong length(HostAccess host, String path) throws Failure, InterruptedException {
         String size =
                 SafetyQuery.of("the database " + path, SIZE, path).output(host).strip();
-        return size.isEmpty() ? Optional.empty() : read(host, path, Long.parseLong(size), decoder);
+        return size.isEmpty() ? OptionalLong.empty() : OptionalLong.of(Long.parseLong(size));
     }
 
     /** Like {@link #read(HostAccess, String, Decoder)}, for a file whose length is known. */
@@ -47,6 +53,8 @@ public final class HostDatabase {
         for (int attempt = 0; attempt < MAX_ATTEMPTS; attempt++) {
             Map<List<Long>, byte[]> cache = new HashMap<>();
             RootPages roots = attempt == 0 ? RootPages.NONE : RootPages.read(host, path);
+            // The file grows before a meta page refers to its new end, so the length is read after those pages.
+            long current = attempt == 0 ? length : length(host, path).orElse(0);
             try {
                 return Optional.of(decoder.read(
                         (offset, count) -> {
@@ -58,7 +66,7 @@ public final class HostDatabase {
                             }
                             return bytes;
                         },
-                        length));
+                        current));
             } catch (IOException e) {
                 if (e.getCause() instanceof Failure failure) {
                     throw failure;

@@ -1,7 +1,6 @@
 package dev.rappel.modules.etcd.diagnosis;
 
 import dev.rappel.engine.module.HostAccess;
-import dev.rappel.engine.platform.PemReader;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.modules.BestEffortQuery;
 import dev.rappel.modules.KeywordLines;
@@ -23,15 +22,19 @@ import dev.rappel.modules.etcd.host.start.StartFindings;
 import dev.rappel.modules.etcd.host.start.TlsFiles;
 import dev.rappel.modules.etcd.probe.Activity;
 import dev.rappel.modules.etcd.probe.Deployment;
+import dev.rappel.modules.etcd.tls.MemberTls;
+import dev.rappel.modules.etcd.tls.TlsFault;
+import dev.rappel.modules.etcd.tls.TlsRole;
+import dev.rappel.modules.etcd.tls.TlsSide;
 import dev.rappel.modules.etcd.version.MinorVersion;
 import dev.rappel.modules.tls.CertificateChainCheck;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -167,33 +170,21 @@ record HostExaminer(
 
     /** Returns the expired files that the member's TLS listeners use. */
     List<HostEvidence.ExpiredFile> expired(Member member) throws InterruptedException {
-        List<HostEvidence.ExpiredFile> expired = new ArrayList<>();
-        for (String option : List.of(
-                "cert-file", "trusted-ca-file", "peer-cert-file", "peer-client-cert-file", "peer-trusted-ca-file")) {
-            boolean forPeers = option.startsWith("peer-");
-            boolean isCa = option.endsWith("ca-file");
-            Optional<String> path = member.option(forPeers ? "listen-peer-urls" : "listen-client-urls")
-                    .filter(urls -> urls.contains("https://"))
-                    .flatMap(_ -> member.hostPath(option));
-            if (path.isPresent() && hasExpired(path.get(), isCa)) {
-                expired.add(new HostEvidence.ExpiredFile(path.get(), isCa, forPeers));
-            }
-        }
-        return expired;
-    }
-
-    /** A chain needs all of its certificates, and a bundle of CAs only one. */
-    private boolean hasExpired(String path, boolean isCa) throws InterruptedException {
+        // Only its HTTP gateway dials the client port, and the keys stay on the host.
+        Predicate<String> isUsed =
+                option -> !option.endsWith("key-file") && !option.equals(TlsRole.DIALS_CLIENTS.certificateOption());
         try {
-            List<Boolean> ended = new PemReader(
-                            path, host.read(path, PemReader.MAX_FILE_BYTES).orElseGet(() -> new byte[0]))
-                    .certificates().stream()
-                            .map(certificate ->
-                                    certificate.getNotAfter().toInstant().isBefore(Instant.now()))
-                            .toList();
-            return ended.contains(true) && !(isCa && ended.contains(false));
-        } catch (Failure unusable) {
-            return false; // The start checks report it.
+            return MemberTls.read(MemberTls.Source.on(host, member::hostPath).only(isUsed))
+                    .faults(TlsFault.Kind.EXPIRED, Instant.now())
+                    .stream()
+                    .filter(fault -> member.option(fault.side().listenOption())
+                            .orElse("")
+                            .contains("https://"))
+                    .map(fault -> new HostEvidence.ExpiredFile(
+                            fault.path(), fault.isOfCaFile(), fault.side() == TlsSide.PEER))
+                    .toList();
+        } catch (Failure unreadable) {
+            return List.of(); // The start checks report it.
         }
     }
 }

@@ -70,14 +70,8 @@ record EtcdGuardSettings(
             }
             return configured
                     ? access
-                    : new MemberAccess(
-                            HostMembers.withoutSuffix(unit),
-                            access.endpoint().filter(_ -> onlyMember),
-                            access.cacert(),
-                            access.cert(),
-                            access.key(),
-                            access.user(),
-                            access.password());
+                    : access.at(
+                            HostMembers.withoutSuffix(unit), access.endpoint().filter(_ -> onlyMember));
         });
     }
 

@@ -9,6 +9,7 @@ import dev.rappel.modules.etcd.cluster.ClusterState;
 import dev.rappel.modules.etcd.cluster.ClusterSurvey;
 import dev.rappel.modules.etcd.cluster.MemberAccessByHost;
 import dev.rappel.modules.etcd.cluster.MemberConnector;
+import dev.rappel.modules.etcd.cluster.MemberLogins;
 import dev.rappel.modules.etcd.cluster.MemberReport;
 import dev.rappel.modules.etcd.rpc.Endpoint;
 import dev.rappel.modules.etcd.rpc.EtcdClient;
@@ -98,7 +99,7 @@ final class EtcdLease implements ClusterLease {
         return EtcdClient.open(
                 host,
                 new Endpoint(url.host(), url.port(), url.host(), own.tls().filter(_ -> url.tls()), Optional.empty()),
-                connections.of(host).credentials());
+                MemberLogins.atUrl(host, connections.of(host), url));
     }
 
     @Override

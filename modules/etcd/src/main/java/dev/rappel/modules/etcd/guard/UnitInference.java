@@ -91,8 +91,7 @@ record UnitInference(List<HostAccess> hosts, GuardSettings settings) {
     }
 
     private static MemberAccess withUnit(MemberAccess access, String unit) {
-        return new MemberAccess(
-                unit, Optional.empty(), access.cacert(), access.cert(), access.key(), access.user(), access.password());
+        return access.at(unit, Optional.empty());
     }
 
     /** Makes the query with which the first task begins anyway. Returns empty if it fails, or if the member is reached by its URL. */

@@ -2,15 +2,23 @@ package dev.rappel.modules.etcd.membership;
 
 import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.module.Parallel;
-import dev.rappel.engine.platform.PemReader;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.modules.etcd.cluster.ClusterState;
 import dev.rappel.modules.etcd.cluster.MemberReport;
 import dev.rappel.modules.etcd.host.peer.PeerHandshake;
 import dev.rappel.modules.etcd.host.peer.PeerReachability;
+import dev.rappel.modules.etcd.rpc.Endpoint;
 import dev.rappel.modules.etcd.rpc.ListedMember;
+import dev.rappel.modules.etcd.tls.MemberTls;
+import dev.rappel.modules.etcd.tls.TlsFault;
+import dev.rappel.modules.etcd.tls.TlsIdentity;
+import dev.rappel.modules.etcd.tls.TlsRole;
+import dev.rappel.modules.etcd.tls.TlsSide;
+import dev.rappel.modules.tls.CertificateNames;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 
 /**
  * Checks that a new member and its peers could connect to each other, without which it is not promoted.
@@ -18,27 +26,38 @@ import java.util.Optional;
  * @param host the joining host
  */
 record JoinConnections(HostAccess host, JoiningMember identity, ClusterState cluster) {
-    /** Reads the file that an option of the new member will refer to; empty if there is none. */
-    @FunctionalInterface
-    interface PemFiles {
-        Optional<PemReader> of(String option) throws Failure, InterruptedException;
-    }
+    private static final String RENEW = "use a CA that the members trust to issue a new certificate for ";
 
-    /** @throws Failure of kind REFUSED if a certificate would be rejected, or a connection would fail */
-    void check(PemFiles files) throws Failure, InterruptedException {
+    /**
+     * @param files those that the new member will have
+     * @param options its options
+     * @throws Failure of kind REFUSED if a certificate would be rejected, or a connection would fail
+     */
+    void check(MemberTls.Source files, Function<String, Optional<String>> options)
+            throws Failure, InterruptedException {
         List<String> peerUrls = identity.peerUrls();
         List<ListedMember> peers = identity.peers();
-        Optional<PeerCertificateCheck> shown = certificate("peer-", files);
+        // etcd ignores the client side's files without a TLS listener.
+        boolean servesTls =
+                options.apply(TlsSide.CLIENT.listenOption()).orElse("").contains("https://");
+        MemberTls tls = MemberTls.read(
+                files.only(option -> servesTls || TlsSide.PEER.fileOptions().contains(option)));
+        boolean hasTls13 = !options.apply("tls-max-version").equals(Optional.of("TLS1.2"));
+        for (TlsFault fault :
+                tls.faults(Instant.now(), options.apply("cipher-suites").filter(_ -> !hasTls13))) {
+            // The handshakes below show whether the peers mind the others.
+            if (fault.kind() == TlsFault.Kind.UNUSABLE || fault.kind() == TlsFault.Kind.UNSUITED_KEY) {
+                throw fault.toFailure();
+            }
+        }
+        Optional<TlsIdentity> shown = tls.identity(TlsRole.SERVES_PEERS);
         if (shown.isPresent()) {
-            shown.get().checkIncoming(peerUrls);
+            checkIncoming(tls.certificatePath(TlsRole.SERVES_PEERS).orElseThrow(), shown.get());
         }
-        // Since 3.5 a member may use a separate client certificate for outgoing peer connections.
-        Optional<PeerCertificateCheck> own = certificate("peer-client-", files).or(() -> shown);
-        if (own.isPresent()) {
-            own.get().checkOutgoing(peerUrls, peers);
+        Optional<PeerHandshake> handshake = PeerHandshake.of(tls, TlsRole.DIALS_PEERS);
+        if (handshake.isPresent()) {
+            checkOutgoing(tls.certificatePath(TlsRole.DIALS_PEERS).orElseThrow(), handshake.get());
         }
-        Optional<PeerHandshake> handshake =
-                own.isPresent() ? Optional.of(own.get().handshake()) : Optional.empty();
         // Behind NAT or a load balancer, a port without a listener need not answer at all.
         boolean direct = LearnerHosts.isAt(peerUrls, host, Optional.empty());
         List<String> problems = Parallel.all(peers, peer -> problem(peer, handshake, direct)).stream()
@@ -50,14 +69,49 @@ record JoinConnections(HostAccess host, JoiningMember identity, ClusterState clu
         }
     }
 
-    /** @param prefix the prefix of the certificate and key options */
-    private Optional<PeerCertificateCheck> certificate(String prefix, PemFiles files)
-            throws Failure, InterruptedException {
-        Optional<PemReader> shown = files.of(prefix + "cert-file");
-        Optional<PemReader> key = files.of(prefix + "key-file");
-        return shown.isEmpty() || key.isEmpty()
-                ? Optional.empty()
-                : Optional.of(new PeerCertificateCheck(host, shown.get(), key.get(), files.of("peer-trusted-ca-file")));
+    /** Checks the name that the peers verify when they connect. */
+    private void checkIncoming(String path, TlsIdentity shown) throws Failure {
+        CertificateNames names = CertificateNames.of(shown.chain().getFirst());
+        for (String written : identity.peerUrls()) {
+            Endpoint.Url url = Endpoint.Url.parse(written);
+            if (url.tls() && !names.has(url.host())) {
+                throw refused(
+                        path,
+                        "not valid for %s, only for %s"
+                                .formatted(
+                                        url.host(),
+                                        names.names().isEmpty() ? "no address" : String.join(", ", names.names())),
+                        RENEW + url.host());
+            }
+        }
+    }
+
+    /** Checks that the new member and its peers accept each other's certificates when it connects. */
+    private void checkOutgoing(String path, PeerHandshake handshake) throws Failure, InterruptedException {
+        for (ListedMember other : identity.peers()) {
+            Optional<PeerHandshake.Refusal> refusal = handshake.with(host, other);
+            if (refusal.isPresent()) {
+                String why = refusal.get().why();
+                throw switch (refusal.get().who()) {
+                    case THIS_ONE ->
+                        refused(
+                                path,
+                                "rejected by %s: %s".formatted(other.name(), why),
+                                RENEW + String.join(", ", identity.peerUrls())
+                                        + "; if they set peer-cert-allowed-cn, it must have that common name, which etcd-issue-certificates.yml gives it");
+                    case THE_OTHER ->
+                        refused(
+                                path,
+                                "the new member could not verify %s with its peer-trusted-ca-file: %s"
+                                        .formatted(other.name(), why),
+                                "add the CA that the members trust to that file");
+                };
+            }
+        }
+    }
+
+    private static Failure refused(String path, String why, String help) {
+        return Failure.of(Failure.Kind.REFUSED, path + ": " + why).help(help);
     }
 
     private Optional<String> problem(ListedMember peer, Optional<PeerHandshake> handshake, boolean direct)

@@ -164,7 +164,7 @@ record JoinPlanner(
         List<Act> acts = new ArrayList<>(rejoining.configure(identity));
         acts.addAll(0, checkHost(new HostNeeds(), identity, DataDirectories.of(pod)));
         acts.addAll(0, checkStart(MemberStart.ofNewMember(pod, pod.config(minor), minor), host));
-        new JoinConnections(host, identity, cluster).check(option -> rejoining.pem(host, option));
+        new JoinConnections(host, identity, cluster).check(option -> rejoining.pem(host, option), pod::option);
         acts.addAll(membershipActs(identity, JoinStep.Start.ofPod(pod.unit())));
         return acts;
     }
@@ -242,10 +242,13 @@ record JoinPlanner(
         acts.addAll(0, checkStart(MemberStart.ofNewMember(newHost, written.config(), minor), source));
         checkFlags(source, member, written);
         acts.addAll(0, checkHost(copy.needs(), identity, directories));
-        new JoinConnections(host, identity, cluster).check(option -> {
-            Optional<String> path = references.path(option);
-            return path.isEmpty() ? Optional.empty() : copy.pem(path.get());
-        });
+        new JoinConnections(host, identity, cluster)
+                .check(
+                        option -> {
+                            Optional<String> path = references.path(option);
+                            return path.isEmpty() ? Optional.empty() : copy.pem(path.get());
+                        },
+                        references.config()::value);
         acts.addAll(membershipActs(identity, JoinStep.Start.act(member.unit(), copy.paths())));
         return acts;
     }

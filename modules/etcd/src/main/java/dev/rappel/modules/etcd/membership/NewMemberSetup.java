@@ -8,7 +8,6 @@ import dev.rappel.engine.module.Sha256;
 import dev.rappel.engine.module.ShellResource;
 import dev.rappel.engine.module.Step;
 import dev.rappel.engine.module.Upload;
-import dev.rappel.engine.platform.PemReader;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.value.Value;
 import dev.rappel.modules.SafetyQuery;
@@ -20,9 +19,8 @@ import dev.rappel.modules.etcd.host.member.Binary;
 import dev.rappel.modules.etcd.host.member.ConfigFileInstaller;
 import dev.rappel.modules.etcd.host.member.Member;
 import dev.rappel.modules.etcd.host.member.MemberFile;
-import java.io.IOException;
+import dev.rappel.modules.etcd.tls.TlsFile;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -131,20 +129,14 @@ final class NewMemberSetup {
     }
 
     /** Reads the new member's counterpart of a PEM file on the source; empty if there is none. */
-    Optional<PemReader> pem(String like) throws Failure, InterruptedException {
+    Optional<TlsFile> pem(String like) throws Failure, InterruptedException {
         String path = files.containsKey(like) ? like : mapping.path(like);
         NewFile file = files.get(path);
-        try {
-            return switch (file == null ? null : file.content()) {
-                case FileContent.Local(Path local, var _, var _) ->
-                    Optional.of(new PemReader(local.toString(), Files.readAllBytes(local)));
-                case FileContent.Inline(Value.Text(String text), var _, var _) ->
-                    Optional.of(new PemReader(path, text));
-                case null, default -> host.read(path, MAX_FILE_SIZE).map(bytes -> new PemReader(path, bytes));
-            };
-        } catch (IOException e) {
-            throw Failure.of(Failure.Kind.INVALID, "cannot read " + path).why(String.valueOf(e.getMessage()));
-        }
+        return switch (file == null ? null : file.content()) {
+            case FileContent.Local(Path local, var _, var _) -> Optional.of(TlsFile.supplied(local));
+            case FileContent.Inline(Value.Text(String text), var _, var _) -> Optional.of(new TlsFile(path, text));
+            case null, default -> TlsFile.on(host, path);
+        };
     }
 
     /**

@@ -3,7 +3,6 @@ package dev.rappel.modules.etcd.membership;
 import dev.rappel.engine.module.Act;
 import dev.rappel.engine.module.Approval;
 import dev.rappel.engine.module.HostAccess;
-import dev.rappel.engine.platform.PemReader;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.modules.etcd.config.ConfigTranslation;
 import dev.rappel.modules.etcd.config.OptionSetter;
@@ -12,6 +11,7 @@ import dev.rappel.modules.etcd.host.member.HostProblem;
 import dev.rappel.modules.etcd.host.member.Member;
 import dev.rappel.modules.etcd.host.peer.PeerUrlCheck;
 import dev.rappel.modules.etcd.rpc.Endpoint;
+import dev.rappel.modules.etcd.tls.TlsFile;
 import dev.rappel.modules.etcd.version.MinorVersion;
 import java.util.List;
 import java.util.Map;
@@ -22,7 +22,6 @@ import java.util.stream.Stream;
 
 /** A static pod that becomes a new member under its old name, at the address where it listens. */
 record RejoiningPod(Member pod, MinorVersion minor) {
-    private static final long MAX_PEM_SIZE = 1 << 20;
 
     /**
      * @param minor the version that a new member must run
@@ -84,18 +83,16 @@ record RejoiningPod(Member pod, MinorVersion minor) {
     }
 
     /** Reads the file that an option refers to; empty if the option is not set. */
-    Optional<PemReader> pem(HostAccess host, String option) throws Failure, InterruptedException {
+    Optional<TlsFile> pem(HostAccess host, String option) throws Failure, InterruptedException {
         Optional<String> path = pod.hostPath(option);
         if (path.isEmpty()) {
             return Optional.empty();
         }
-        return Optional.of(new PemReader(
-                path.get(),
-                host.read(path.get(), MAX_PEM_SIZE)
-                        .orElseThrow(() -> Failure.of(
-                                        Failure.Kind.REFUSED,
-                                        "the static pod's %s, %s, does not exist".formatted(option, path.get()))
-                                .help("restore the node's certificates"))));
+        return Optional.of(TlsFile.on(host, path.get())
+                .orElseThrow(() -> Failure.of(
+                                Failure.Kind.REFUSED,
+                                "the static pod's %s, %s, does not exist".formatted(option, path.get()))
+                        .help("restore the node's certificates")));
     }
 
     /** Returns the acts that make the pod join the existing cluster. The first node's would bootstrap a new one. */

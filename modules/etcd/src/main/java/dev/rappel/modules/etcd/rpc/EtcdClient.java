@@ -72,12 +72,12 @@ public final class EtcdClient implements AutoCloseable {
     /**
      * Connects to the member on a host.
      *
-     * @param user the credentials; required only if authentication is enabled
+     * @param login required only if authentication is enabled
      */
-    public static EtcdClient open(HostAccess host, Endpoint endpoint, Optional<EtcdCredentials> user)
+    public static EtcdClient open(HostAccess host, Endpoint endpoint, Optional<Login> login)
             throws Failure, InterruptedException {
         RpcFailureExplainer explainer = new RpcFailureExplainer(host.name(), endpoint);
-        GrpcConnection connection = GrpcConnection.open(host, endpoint, explainer, user);
+        GrpcConnection connection = GrpcConnection.open(host, endpoint, explainer, login);
         HttpConnection http = endpoint.web()
                 .map(web -> MemberHttpConnections.separate(host, web))
                 .orElseGet(() -> MemberHttpConnections.shared(connection.bridge(), explainer, endpoint));
@@ -317,11 +317,15 @@ public final class EtcdClient implements AutoCloseable {
         AlarmRequest request = AlarmRequest.newBuilder()
                 .setAction(AlarmRequest.AlarmAction.GET)
                 .build();
+        // The first call renews a token that is no longer valid, which the parallel ones cannot.
+        var _ = alarms();
         List<? extends Future<?>> calls = connection.invoke(
                 "append log entries",
                 MaintenanceGrpc::newFutureStub,
                 FIRST_CALL_TIMEOUT,
-                stub -> Stream.generate(() -> stub.alarm(request)).limit(count).toList());
+                stub -> Stream.generate(() -> stub.alarm(request))
+                        .limit(Math.max(0, count - 1))
+                        .toList());
         for (Future<?> call : calls) {
             try {
                 call.get();

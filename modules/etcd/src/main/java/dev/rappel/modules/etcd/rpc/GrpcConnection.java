@@ -5,8 +5,6 @@ import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.value.Value;
 import dev.rappel.modules.Countdown;
 import dev.rappel.modules.net.NettyBridge;
-import io.etcd.jetcd.api.AuthGrpc;
-import io.etcd.jetcd.api.AuthenticateRequest;
 import io.grpc.CallOptions;
 import io.grpc.Channel;
 import io.grpc.ClientInterceptors;
@@ -60,8 +58,7 @@ final class GrpcConnection implements AutoCloseable {
     private final RpcFailureExplainer explainer;
     private final NettyBridge bridge;
     private final ManagedChannel bare;
-    private final Channel channel;
-    private final Optional<Value.Secret> token;
+    private final Optional<Login> login;
     private final AtomicBoolean disconnected;
     private volatile boolean answered;
     private volatile boolean retries = true;
@@ -70,24 +67,21 @@ final class GrpcConnection implements AutoCloseable {
             RpcFailureExplainer explainer,
             NettyBridge bridge,
             ManagedChannel bare,
-            Channel channel,
             AtomicBoolean disconnected,
-            Optional<Value.Secret> token) {
+            Optional<Login> login) {
         this.disconnected = disconnected;
         this.explainer = explainer;
         this.bridge = bridge;
         this.bare = bare;
-        this.channel = channel;
-        this.token = token;
+        this.login = login;
     }
 
     /**
      * Connects to a member.
      *
-     * @param user the credentials; required only if authentication is enabled
+     * @param login required only if authentication is enabled
      */
-    static GrpcConnection open(
-            HostAccess host, Endpoint endpoint, RpcFailureExplainer explainer, Optional<EtcdCredentials> user)
+    static GrpcConnection open(HostAccess host, Endpoint endpoint, RpcFailureExplainer explainer, Optional<Login> login)
             throws Failure, InterruptedException {
         GrpcLogSilencer.silence();
         NettyBridge.Dial dial = () -> host.connect(endpoint.address(), endpoint.port(), EtcdClient.FIRST_CALL_TIMEOUT);
@@ -113,11 +107,12 @@ final class GrpcConnection implements AutoCloseable {
             ManagedChannel bare = builder.build();
             AtomicBoolean disconnected = new AtomicBoolean();
             closeOnGoAway(bare, bridge, disconnected);
-            GrpcConnection connection =
-                    new GrpcConnection(explainer, bridge, bare, bare, disconnected, Optional.empty());
-            GrpcConnection authenticated = user.isPresent() ? connection.authenticateAs(user.get()) : connection;
+            GrpcConnection connection = new GrpcConnection(explainer, bridge, bare, disconnected, login);
+            if (login.isPresent()) {
+                var _ = login.get().session(connection);
+            }
             opened = true;
-            return authenticated;
+            return connection;
         } finally {
             if (!opened) {
                 bridge.close();
@@ -155,42 +150,32 @@ final class GrpcConnection implements AutoCloseable {
         }
     }
 
-    private GrpcConnection authenticateAs(EtcdCredentials user) throws Failure, InterruptedException {
-        Optional<Value.Secret> given = user.token().isPresent() ? user.token() : token(user);
-        if (given.isEmpty() || !(given.get().reveal() instanceof Value.Text(String text))) {
-            return this;
+    /** Makes a call with the token. etcd checks the token first, so a call that it rejects is safe to repeat. */
+    private <A> A withToken(String action, Function<Channel, A> work) throws Failure, InterruptedException {
+        if (login.isEmpty()) {
+            return call(action, () -> work.apply(bare));
         }
+        TokenCache.Session session = login.get().session(this);
+        try {
+            return call(action, () -> work.apply(channel(session)));
+        } catch (Failure failure) {
+            if (!login.get().tokens().discardAfter(failure, session)) {
+                throw failure;
+            }
+        }
+        TokenCache.Session renewed = login.get().session(this);
+        return call(action, () -> work.apply(channel(renewed)));
+    }
+
+    private Channel channel(TokenCache.Session session) {
         Metadata headers = new Metadata();
-        headers.put(TOKEN, text);
-        Channel authenticated = ClientInterceptors.intercept(bare, MetadataUtils.newAttachHeadersInterceptor(headers));
-        return new GrpcConnection(explainer, bridge, bare, authenticated, disconnected, given);
+        session.token().ifPresent(token -> headers.put(TOKEN, EtcdCredentials.reveal(token)));
+        return ClientInterceptors.intercept(bare, MetadataUtils.newAttachHeadersInterceptor(headers));
     }
 
     /** Returns the auth token, if there is one. */
     Optional<Value.Secret> token() {
-        return token;
-    }
-
-    /** Authenticates the user; returns empty if authentication is disabled. */
-    private Optional<Value.Secret> token(EtcdCredentials user) throws Failure, InterruptedException {
-        String password = EtcdCredentials.reveal(user.password());
-        AuthenticateRequest request = AuthenticateRequest.newBuilder()
-                .setName(user.user())
-                .setPassword(password)
-                .build();
-        try {
-            return Optional.of(askAnonymously(
-                    "authenticate the user " + user.user(),
-                    AuthGrpc::newBlockingStub,
-                    EtcdClient.CALL_TIMEOUT,
-                    stub -> new Value.Secret(
-                            new Value.Text(stub.authenticate(request).getToken()))));
-        } catch (Failure e) {
-            if (e.is(EtcdError.AUTH_NOT_ENABLED)) {
-                return Optional.empty();
-            }
-            throw e.is(EtcdError.AUTH_FAILED) ? e.help(AuthStatus.CREDENTIALS_HELP) : e;
-        }
+        return login.flatMap(own -> own.tokens().token());
     }
 
     /**
@@ -250,7 +235,7 @@ final class GrpcConnection implements AutoCloseable {
     <S extends AbstractStub<S>, A> A invoke(
             String action, Function<Channel, S> stub, Duration deadline, Function<S, A> work)
             throws Failure, InterruptedException {
-        return call(action, () -> work.apply(withDeadline(stub.apply(channel), deadline)));
+        return withToken(action, channel -> work.apply(withDeadline(stub.apply(channel), deadline)));
     }
 
     /** Like {@code ask}, but without the auth token. */
@@ -263,9 +248,9 @@ final class GrpcConnection implements AutoCloseable {
     /** Makes a call for which jetcd has no stub. */
     <Q, A> A invoke(String action, MethodDescriptor<Q, A> method, Duration deadline, Q request)
             throws Failure, InterruptedException {
-        return call(
+        return withToken(
                 action,
-                () -> ClientCalls.blockingUnaryCall(
+                channel -> ClientCalls.blockingUnaryCall(
                         channel,
                         method,
                         CallOptions.DEFAULT.withDeadlineAfter(deadline.toNanos(), TimeUnit.NANOSECONDS),

@@ -16,4 +16,6 @@ public enum RpcReason implements Failure.Reason {
     ACCESS_DENIED,
     /** This version of etcd does not implement the call. */
     UNIMPLEMENTED,
+    /** A member that answers did not finish a login in time. This says nothing about its cluster. */
+    SLOW_LOGIN,
 }

@@ -1,10 +1,10 @@
 package dev.rappel.modules.etcd.status;
 
 import dev.rappel.engine.module.HostAccess;
-import dev.rappel.engine.platform.PemReader;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.modules.etcd.host.member.Member;
 import dev.rappel.modules.etcd.rpc.Endpoint;
+import dev.rappel.modules.etcd.tls.TlsFile;
 import dev.rappel.modules.tls.CertificateNames;
 import java.util.List;
 import java.util.Optional;
@@ -16,12 +16,11 @@ final class ServerNameCheck {
     static Optional<StatusWarning> warning(HostAccess host, Member member) throws InterruptedException {
         Optional<String> path = member.hostPath("cert-file");
         try {
-            Optional<byte[]> text = path.isEmpty() ? Optional.empty() : host.read(path.get(), PemReader.MAX_FILE_BYTES);
-            if (text.isEmpty()) {
+            Optional<TlsFile> file = path.isEmpty() ? Optional.empty() : TlsFile.on(host, path.get());
+            if (file.isEmpty()) {
                 return Optional.empty();
             }
-            CertificateNames names = CertificateNames.of(
-                    new PemReader(path.get(), text.get()).certificates().getFirst());
+            CertificateNames names = CertificateNames.of(file.get().chain().getFirst());
             List<Endpoint.Url> advertised =
                     Endpoint.Url.allIn(member.option("advertise-client-urls").orElse(""));
             List<String> uncovered =

@@ -56,11 +56,18 @@ record StatusCollector(HostAccess host, MemberAccessByHost connections, MemberDi
         Map<String, MemberRow.Live> live = new HashMap<>();
         Map<String, MemberRow.HostFiles> files = new HashMap<>();
         OptionalLong keys;
-        try (var onHosts = Parallel.start(() -> Parallel.all(running, each -> Map.entry(each.name(), files(each))))) {
+
+        try (var onHosts = Parallel.start(() -> Parallel.all(running, each -> Map.entry(each.name(), files(each))));
+                var ofClients =
+                        Parallel.start(() -> ClientWarnings.of(host, connections, discovery, cluster, running))) {
             Parallel.all(cluster.answered(), member -> Map.entry(member.host(), live(cluster, member)))
                     .forEach(entry -> live.put(entry.getKey(), entry.getValue()));
             keys = keys(cluster);
             onHosts.get().forEach(entry -> files.put(entry.getKey(), entry.getValue()));
+            // Each names its client, so it does not matter which row carries them.
+            for (StatusWarning warning : ofClients.get()) {
+                files.computeIfPresent(cluster.answered().getFirst().host(), (_, known) -> withWarning(known, warning));
+            }
         }
         EmptyPasswords passwords = args.checkPasswords() || EmptyPasswords.arePossible(cluster)
                 ? EmptyPasswords.find(running, connections)
@@ -135,11 +142,16 @@ record StatusCollector(HostAccess host, MemberAccessByHost connections, MemberDi
     }
 
     private static MemberRow.HostFiles withUnchecked(MemberRow.HostFiles files, String host, Failure failure) {
-        StatusWarning warning = new StatusWarning(
-                StatusWarning.Kind.UNCHECKED,
-                List.of(host),
-                "its passwords could not be checked: " + failure.getMessage(),
-                failure.help());
+        return withWarning(
+                files,
+                new StatusWarning(
+                        StatusWarning.Kind.UNCHECKED,
+                        List.of(host),
+                        "its passwords could not be checked: " + failure.getMessage(),
+                        failure.help()));
+    }
+
+    private static MemberRow.HostFiles withWarning(MemberRow.HostFiles files, StatusWarning warning) {
         return new MemberRow.HostFiles(
                 files.certificates(),
                 files.disks(),

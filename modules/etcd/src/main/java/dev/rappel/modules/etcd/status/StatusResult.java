@@ -59,7 +59,7 @@ final class StatusResult {
                     "warnings",
                     RECORDS,
                     "For each warning: `kind` (downgrade, mixed_versions, duplicate_name, quota, disk_full, slow_disk, certificate, restart_pending,"
-                            + " restart_unsafe, unchecked, unsupported_version, faulty_release, client_url, not_enabled or slow_start), `members`, `message` and `remedy`."),
+                            + " restart_unsafe, unchecked, unsupported_version, faulty_release, client_url, not_enabled, slow_start or client_rejected), `members`, `message` and `remedy`."),
             Outputs.text("error", "The problems as one message; empty if the cluster is healthy."),
             Outputs.text("help", "What to do next, according to the diagnosis of the whole cluster."),
             new DeclaredOutput(

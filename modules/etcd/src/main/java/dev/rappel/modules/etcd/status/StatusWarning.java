@@ -31,7 +31,8 @@ record StatusWarning(Kind kind, List<String> members, String message, String rem
         FAULTY_RELEASE,
         CLIENT_URL,
         NOT_ENABLED,
-        SLOW_START;
+        SLOW_START,
+        CLIENT_REJECTED;
 
         /** Whether its remedy may have the operator change a member's options. */
         boolean editsOptions() {

@@ -2,17 +2,26 @@ package dev.rappel.modules.etcd.urls;
 
 import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.module.Parallel;
-import dev.rappel.engine.platform.PemReader;
 import dev.rappel.engine.text.Failure;
+import dev.rappel.engine.value.VersionNumber;
 import dev.rappel.modules.etcd.certificates.MemberCertificate;
+import dev.rappel.modules.etcd.clients.ClientCheck;
+import dev.rappel.modules.etcd.clients.ClientFinder;
+import dev.rappel.modules.etcd.clients.ClientSettings;
+import dev.rappel.modules.etcd.clients.DependentClient;
+import dev.rappel.modules.etcd.clients.MemberService;
 import dev.rappel.modules.etcd.cluster.ClusterProblem;
 import dev.rappel.modules.etcd.cluster.ClusterState;
 import dev.rappel.modules.etcd.cluster.HostRoute;
 import dev.rappel.modules.etcd.cluster.MemberAccessByHost;
+import dev.rappel.modules.etcd.cluster.MemberConnector;
 import dev.rappel.modules.etcd.config.EtcdOptions;
 import dev.rappel.modules.etcd.host.peer.PeerReachability;
 import dev.rappel.modules.etcd.host.peer.PeerUrlUpdate;
+import dev.rappel.modules.etcd.rpc.AuthStatus;
 import dev.rappel.modules.etcd.rpc.Endpoint;
+import dev.rappel.modules.etcd.rpc.EtcdClient;
+import dev.rappel.modules.etcd.tls.TlsFile;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -46,15 +55,10 @@ record AddressCheck(
             ofReachability(move).ifPresent(problems::add);
         }
         ofCertificates(move).ifPresent(why -> problems.add(member.problem(why, RENEW)));
-        for (DependentClient client : DependentClient.on(member.host())) {
-            if (losesAllEndpoints(client, member.host())) {
-                problems.add(new ClusterProblem(
-                        client.toString(),
-                        "would lose all its endpoints: " + MemberUrls.written(client.endpoints()),
-                        "add the new addresses to its endpoints first, and restart it"));
-            } else if (!cluster.listed().isEmpty() && moves.stream().anyMatch(AddressMove::movesClients)) {
-                clients.unknownSettings(client).ifPresent(problems::add);
-            }
+        boolean movesClients = !cluster.listed().isEmpty() && moves.stream().anyMatch(AddressMove::movesClients);
+        for (DependentClient client : ClientFinder.on(member.host(), clients)) {
+            ClientCheck check = check(client, member.host());
+            problems.addAll(movesClients ? check.problemsOrUnknownSettings() : check.problems());
         }
         Optional<String> endpoint = connections.of(member.host()).endpoint();
         if (endpoint.isPresent() && move.closedListeners().contains(Endpoint.Url.parse(endpoint.get()))) {
@@ -109,7 +113,7 @@ record AddressCheck(
                 member.certificate(member.has("peer-client-cert-file") ? "peer-client-" : "peer-");
         for (AddressMove other : others(move)) {
             MemberUrls peer = other.member();
-            Optional<PemReader> cas = peer.pem("peer-trusted-ca-file");
+            Optional<TlsFile> cas = peer.pem("peer-trusted-ca-file");
             boolean verifiesSource = cas.isPresent()
                     && other.peerUrls().getFirst().tls()
                     && Stream.of("", "experimental-")
@@ -122,7 +126,7 @@ record AddressCheck(
                                 member.host(),
                                 peer.host(),
                                 other.peerUrls().getFirst().host(),
-                                cas.get().certificates())
+                                cas.get().cas())
                         .map(why -> dialing.get().certificate().name() + " " + why);
             }
         }
@@ -152,13 +156,27 @@ record AddressCheck(
     }
 
     /** An endpoint that leads to no member, such as a proxy's, is taken to stay. */
-    private boolean losesAllEndpoints(DependentClient client, HostAccess from) throws Failure, InterruptedException {
+    private ClientCheck check(DependentClient client, HostAccess from) throws Failure, InterruptedException {
+        // Only a client with a user can be affected by authentication, or fail to start without it.
+        MemberService before = MemberService.OPEN
+                .withVersion(cluster.answered().stream()
+                        .findFirst()
+                        .flatMap(member -> VersionNumber.parse(member.status().version())))
+                .with(MemberService.Feature.AUTHENTICATION, client.login().isPresent() && mayHaveAuthentication(from));
+        List<ClientCheck.Route> routes = new ArrayList<>();
         for (Endpoint.Url endpoint : client.endpoints()) {
-            if (!isLost(endpoint, from)) {
-                return false;
-            }
+            routes.add(new ClientCheck.Route(endpoint, before, isLost(endpoint, from) ? MemberService.GONE : before));
         }
-        return !client.endpoints().isEmpty();
+        return new ClientCheck(client, routes);
+    }
+
+    private boolean mayHaveAuthentication(HostAccess via) throws Failure, InterruptedException {
+        if (cluster.healthyVoters().isEmpty()) {
+            return true;
+        }
+        try (EtcdClient rpc = MemberConnector.open(cluster.voterHost(via), connections)) {
+            return rpc.authStatus() != AuthStatus.OFF;
+        }
     }
 
     private boolean isLost(Endpoint.Url endpoint, HostAccess from) throws Failure, InterruptedException {

@@ -16,6 +16,7 @@ import dev.rappel.engine.value.Value;
 import dev.rappel.modules.Outputs;
 import dev.rappel.modules.ReadOnlyModule;
 import dev.rappel.modules.ResultBuilder;
+import dev.rappel.modules.etcd.clients.ClientSettings;
 import dev.rappel.modules.etcd.cluster.AddressSettings;
 import dev.rappel.modules.etcd.cluster.ClusterHealthCheck;
 import dev.rappel.modules.etcd.cluster.ClusterProblem;
@@ -41,6 +42,7 @@ import java.util.SequencedMap;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import net.schmizz.sshj.common.Message;
 
 /** Computes and checks the options that move a host's member to the addresses that the inventory gives it. */
 public record AddressPlanModule(MemberDiscovery discovery)

@@ -1,11 +1,11 @@
 package dev.rappel.modules.etcd.urls;
 
-import dev.rappel.engine.platform.PemReader;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.modules.Failures;
 import dev.rappel.modules.SafetyQuery;
 import dev.rappel.modules.ScriptFactory;
 import dev.rappel.modules.etcd.rpc.Endpoint;
+import dev.rappel.modules.etcd.tls.TlsFile;
 import dev.rappel.modules.tls.CertificateNames;
 import java.util.ArrayList;
 import java.util.List;
@@ -28,10 +28,10 @@ final class ClosingNotice {
         if (!metrics.isEmpty() && !member.has("trusted-ca-file")) {
             lines.add("the metrics at " + MemberUrls.written(metrics) + " will need a client certificate too");
         }
-        Optional<PemReader> certificate = member.pem("cert-file");
+        Optional<TlsFile> certificate = member.pem("cert-file");
         if (certificate.isPresent()) {
             CertificateNames names =
-                    CertificateNames.of(certificate.get().certificates().getFirst());
+                    CertificateNames.of(certificate.get().chain().getFirst());
             plain.stream()
                     .map(url -> url.host().matches("[0:.]+") ? "127.0.0.1" : url.host())
                     .distinct()

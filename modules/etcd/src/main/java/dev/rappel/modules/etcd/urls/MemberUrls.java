@@ -2,12 +2,12 @@ package dev.rappel.modules.etcd.urls;
 
 import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.module.Parallel;
-import dev.rappel.engine.platform.PemReader;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.value.Value;
 import dev.rappel.modules.CommaSeparated;
 import dev.rappel.modules.ResultBuilder;
 import dev.rappel.modules.etcd.certificates.MemberCertificate;
+import dev.rappel.modules.etcd.clients.MemberListeners;
 import dev.rappel.modules.etcd.cluster.ClusterHealthCheck;
 import dev.rappel.modules.etcd.cluster.ClusterProblem;
 import dev.rappel.modules.etcd.cluster.ClusterState;
@@ -23,6 +23,7 @@ import dev.rappel.modules.etcd.host.peer.PeerUrlCheck;
 import dev.rappel.modules.etcd.host.peer.PeerUrlUpdate;
 import dev.rappel.modules.etcd.rpc.Endpoint;
 import dev.rappel.modules.etcd.rpc.ListedMember;
+import dev.rappel.modules.etcd.tls.TlsFile;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -174,17 +175,17 @@ record MemberUrls(HostAccess host, Member member, Optional<ListedMember> entry) 
     }
 
     /** Reads the file that an option names. */
-    Optional<PemReader> pem(String option) throws Failure, InterruptedException {
+    Optional<TlsFile> pem(String option) throws Failure, InterruptedException {
         return member.option(option).isEmpty() ? Optional.empty() : pemAt(member.locate(value(option)));
     }
 
-    Optional<PemReader> pemAt(String path) throws Failure, InterruptedException {
-        return host.read(path, PemReader.MAX_FILE_BYTES).map(bytes -> new PemReader(path, bytes));
+    Optional<TlsFile> pemAt(String path) throws Failure, InterruptedException {
+        return TlsFile.on(host, path);
     }
 
     /** Returns the certificate that it is configured with, if any. */
     Optional<MemberCertificate> certificate(String prefix) throws Failure, InterruptedException {
-        Optional<PemReader> key = pem(prefix + "key-file");
+        Optional<TlsFile> key = pem(prefix + "key-file");
         return pem(prefix + "cert-file")
                 .flatMap(certificate -> key.map(own -> new MemberCertificate(certificate, own)));
     }
@@ -194,22 +195,8 @@ record MemberUrls(HostAccess host, Member member, Optional<ListedMember> entry) 
         return HostRoute.to(host, peerUrls().getFirst().host()).stream().noneMatch(HostRoute::local);
     }
 
-    /** Whether a client on the given host reaches this member at an endpoint. */
-    boolean isReachedAt(Endpoint.Url endpoint, HostAccess from) throws Failure, InterruptedException {
-        if (clientListeners().stream().noneMatch(url -> url.port() == endpoint.port())) {
-            return false;
-        } else if (urls(ADVERTISE_CLIENTS).stream()
-                .anyMatch(url -> !Endpoint.isLocal(url.host()) && url.host().equals(endpoint.host()))) {
-            return true;
-        }
-        for (HostRoute resolved : HostRoute.to(from, endpoint.host())) {
-            if (Endpoint.isLocal(resolved.address())
-                    ? from.name().equals(name())
-                    : HostRoute.to(host, resolved.address()).stream().anyMatch(HostRoute::local)) {
-                return true;
-            }
-        }
-        return false;
+    MemberListeners listeners() throws Failure {
+        return new MemberListeners(host, clientListeners(), urls(ADVERTISE_CLIENTS));
     }
 
     static boolean serves(List<Endpoint.Url> listeners, List<Endpoint.Url> urls) {

@@ -1,15 +1,16 @@
 package dev.rappel.modules.etcd.urls;
 
-import static dev.rappel.modules.tls.CertificateChainCheck.CLIENT_AUTH;
-
 import dev.rappel.engine.module.Parallel;
-import dev.rappel.engine.platform.PemReader;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.value.VersionNumber;
 import dev.rappel.modules.etcd.certificates.MemberCertificate;
+import dev.rappel.modules.etcd.clients.ClientFinder;
+import dev.rappel.modules.etcd.clients.ClientSettings;
+import dev.rappel.modules.etcd.clients.ClusterChange;
+import dev.rappel.modules.etcd.clients.DependentClient;
+import dev.rappel.modules.etcd.clients.MemberService;
 import dev.rappel.modules.etcd.cluster.ClusterProblem;
 import dev.rappel.modules.etcd.cluster.ClusterState;
-import dev.rappel.modules.etcd.cluster.CommonName;
 import dev.rappel.modules.etcd.cluster.MemberAccessByHost;
 import dev.rappel.modules.etcd.cluster.MemberConnector;
 import dev.rappel.modules.etcd.config.EtcdOptions;
@@ -17,11 +18,14 @@ import dev.rappel.modules.etcd.host.peer.PeerUrlUpdate;
 import dev.rappel.modules.etcd.rpc.AuthStatus;
 import dev.rappel.modules.etcd.rpc.Endpoint;
 import dev.rappel.modules.etcd.rpc.EtcdClient;
+import dev.rappel.modules.etcd.tls.MemberTls;
+import dev.rappel.modules.etcd.tls.TlsFile;
+import dev.rappel.modules.etcd.tls.TlsSide;
 import dev.rappel.modules.etcd.version.EtcdVersions;
-import dev.rappel.modules.tls.CertificateChainCheck;
-import java.security.cert.X509Certificate;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.SequencedMap;
@@ -37,8 +41,7 @@ record TlsCheck(
         boolean closes,
         MemberAccessByHost connections,
         ClientSettings clients) {
-    private static final String RECONFIGURE =
-            "give it https:// endpoints, ca.pem and a client certificate first, and restart it";
+
     private static final String REISSUE = "issue it with etcd-issue-certificates.yml";
 
     /** Returns what rules the member out, whatever its certificates are. */
@@ -83,16 +86,22 @@ record TlsCheck(
                 .filter(_ -> !stepsOf(member).peerUrls().isEmpty())
                 .flatMap(entry -> PeerUrlUpdate.promotion(cluster, entry))
                 .ifPresent(problem -> problems.add(member.problem(problem.what(), problem.help())));
-        for (MemberCertificate.Side side : MemberCertificate.Side.values()) {
+        problems.addAll(ofFiles(member));
+        for (TlsSide side : problems.isEmpty() ? List.of(TlsSide.values()) : List.<TlsSide>of()) {
             ofCertificate(member, side).ifPresent(problems::add);
         }
-        for (DependentClient client : closes ? DependentClient.on(member.host()) : List.<DependentClient>of()) {
-            ofClient(member, client).or(() -> clients.unknownSettings(client)).ifPresent(problems::add);
+        List<DependentClient> local =
+                closes && problems.isEmpty() ? ClientFinder.on(member.host(), clients) : List.of();
+        if (!local.isEmpty()) {
+            ClusterChange closing = closing(member);
+            for (DependentClient client : local) {
+                problems.addAll(closing.check(client, member.host()).problemsOrUnknownSettings());
+            }
         }
         Optional<String> endpoint = connections.of(member.host()).endpoint();
         if (closes && endpoint.isPresent()) {
             Endpoint.Url url = Endpoint.Url.parse(endpoint.get());
-            if (!url.tls() && member.isReachedAt(url, member.host())) {
+            if (!url.tls() && member.listeners().isReachedAt(url, member.host())) {
                 problems.add(member.problem(
                         "its etcd_endpoint uses plain HTTP, so Rappel would be locked out",
                         "change etcd_endpoint to https://, or unset it"));
@@ -101,18 +110,29 @@ record TlsCheck(
         return problems;
     }
 
-    private Optional<ClusterProblem> ofCertificate(MemberUrls member, MemberCertificate.Side side)
+    /** {@link #ofCertificate} reports the dates, with the playbooks that apply. */
+    private List<ClusterProblem> ofFiles(MemberUrls member) throws Failure, InterruptedException {
+        return stepsOf(member).tls(member).faults(Instant.now(), member.member().option("cipher-suites")).stream()
+                .filter(fault -> switch (fault.kind()) {
+                    case UNUSABLE, NEGATIVE_SERIAL -> true;
+                    case UNSUITED_KEY -> !member.has(fault.option());
+                    case PARTLY_SKIPPED, EXPIRED, NOT_YET_VALID -> false;
+                })
+                .map(fault -> member.problem(fault.what(), fault.help()))
+                .toList();
+    }
+
+    private Optional<ClusterProblem> ofCertificate(MemberUrls member, TlsSide side)
             throws Failure, InterruptedException {
         TlsSteps own = stepsOf(member);
-        Optional<PemReader> file = own.pem(member, side.option("cert-file"));
-        Optional<PemReader> key = own.pem(member, side.option("key-file"));
+        Optional<TlsFile> file = own.pem(member, side.option("cert-file"));
+        Optional<TlsFile> key = own.pem(member, side.option("key-file"));
         if (file.isEmpty() || key.isEmpty()) {
             return Optional.of(member.problem(
                     "its %s or its key does not exist".formatted(side.option("cert-file")), "restore the files"));
         }
         MemberCertificate certificate = new MemberCertificate(file.get(), key.get());
-        Optional<String> problem =
-                side == MemberCertificate.Side.PEER ? asPeer(member, certificate) : asServer(member, certificate);
+        Optional<String> problem = side == TlsSide.PEER ? asPeer(member, certificate) : asServer(member, certificate);
         return problem.map(why -> member.problem(
                 file.get().name() + " " + why,
                 member.has(side.option("cert-file"))
@@ -151,60 +171,29 @@ record TlsCheck(
         return problem;
     }
 
-    private Optional<ClusterProblem> ofClient(MemberUrls on, DependentClient client)
-            throws Failure, InterruptedException {
-        for (Endpoint.Url endpoint : client.endpoints()) {
-            for (MemberUrls member : steps.keySet()) {
-                if (stepsOf(member).requireTls().isEmpty() || !member.isReachedAt(endpoint, on.host())) {
-                    continue;
-                }
-                Optional<ClusterProblem> problem = atEndpoint(on, client, endpoint, member);
-                if (problem.isPresent()) {
-                    return problem;
-                }
-            }
+    private ClusterChange closing(MemberUrls via) throws Failure, InterruptedException {
+        boolean authenticates = hasAuthentication(via);
+        List<ClusterChange.MemberChange> members = new ArrayList<>();
+        for (MemberUrls member : steps.keySet()) {
+            Map<String, String> options = stepsOf(member).requireTls();
+            Optional<VersionNumber> version = member.member().installed();
+            MemberService before = MemberService.of(version, member.member()::option, MemberTls.read(member::pem));
+            MemberService after = MemberService.of(
+                    version,
+                    name -> Optional.ofNullable(options.get(name))
+                            .or(() -> member.member().option(name)),
+                    stepsOf(member).tls(member));
+            members.add(new ClusterChange.MemberChange(
+                    member.listeners(),
+                    before.with(MemberService.Feature.AUTHENTICATION, authenticates),
+                    after.with(MemberService.Feature.AUTHENTICATION, authenticates)));
         }
-        return Optional.empty();
-    }
-
-    private Optional<ClusterProblem> atEndpoint(
-            MemberUrls on, DependentClient client, Endpoint.Url endpoint, MemberUrls member)
-            throws Failure, InterruptedException {
-        if (!endpoint.tls()) {
-            return lockedOut(client, "it uses " + endpoint.written(), RECONFIGURE);
-        } else if (client.certificate().isEmpty()) {
-            return lockedOut(client, "it has no client certificate", RECONFIGURE);
-        }
-        Optional<PemReader> file = on.pemAt(client.certificate().get());
-        if (file.isEmpty()) {
-            return Optional.empty(); // It may exist only in the client's container.
-        }
-        List<X509Certificate> chain = file.get().certificates();
-        if (!CertificateChainCheck.of(chain, stepsOf(member).cas(member, "trusted-ca-file"), CLIENT_AUTH)) {
-            return lockedOut(
-                    client,
-                    file.get().name() + " is signed by another CA, has expired, or is not valid for clients",
-                    RECONFIGURE);
-        }
-        return !client.usage().grpc()
-                        && !CommonName.of(chain.getFirst().getSubjectX500Principal())
-                                .isEmpty()
-                        && hasAuthentication(member)
-                ? lockedOut(
-                        client,
-                        file.get().name()
-                                + " has a common name, which etcd's HTTP gateway rejects while authentication is enabled",
-                        "give it a client certificate without a common name")
-                : Optional.empty();
+        return new ClusterChange(members);
     }
 
     private boolean hasAuthentication(MemberUrls member) throws Failure, InterruptedException {
         try (EtcdClient rpc = MemberConnector.open(cluster.voterHost(member.host()), connections)) {
             return rpc.authStatus() == AuthStatus.ON;
         }
-    }
-
-    private static Optional<ClusterProblem> lockedOut(DependentClient client, String why, String help) {
-        return Optional.of(new ClusterProblem(client.toString(), "would be locked out: " + why, help));
     }
 }

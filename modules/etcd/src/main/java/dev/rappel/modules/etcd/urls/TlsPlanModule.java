@@ -17,6 +17,7 @@ import dev.rappel.engine.value.ValueType;
 import dev.rappel.modules.Outputs;
 import dev.rappel.modules.ReadOnlyModule;
 import dev.rappel.modules.ResultBuilder;
+import dev.rappel.modules.etcd.clients.ClientSettings;
 import dev.rappel.modules.etcd.cluster.ClusterHealthCheck;
 import dev.rappel.modules.etcd.cluster.ClusterProblem;
 import dev.rappel.modules.etcd.cluster.ClusterState;
@@ -39,6 +40,7 @@ import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.Set;
 import java.util.stream.Collectors;
+import net.schmizz.sshj.common.Message;
 
 /** Computes and checks the steps that give a host's member TLS. */
 public record TlsPlanModule(MemberDiscovery discovery)

@@ -1,12 +1,14 @@
 package dev.rappel.modules.etcd.urls;
 
-import dev.rappel.engine.platform.PemReader;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.text.LocalPaths;
 import dev.rappel.modules.etcd.certificates.CaWarnings;
 import dev.rappel.modules.etcd.certificates.LocalCertificateDirectory;
 import dev.rappel.modules.etcd.certificates.MemberCertificate;
 import dev.rappel.modules.etcd.rpc.Endpoint;
+import dev.rappel.modules.etcd.tls.MemberTls;
+import dev.rappel.modules.etcd.tls.TlsFile;
+import dev.rappel.modules.etcd.tls.TlsSide;
 import java.nio.file.Path;
 import java.security.cert.X509Certificate;
 import java.util.HashMap;
@@ -70,7 +72,7 @@ record TlsSteps(
     }
 
     private void addOffer(MemberUrls member, LocalCertificateDirectory local) throws Failure, InterruptedException {
-        for (MemberCertificate.Side side : MemberCertificate.Side.values()) {
+        for (TlsSide side : TlsSide.values()) {
             if (!member.has(side.option("cert-file"))) {
                 offer.put(
                         side.option("cert-file"),
@@ -128,7 +130,7 @@ record TlsSteps(
     /** The usual name may be taken by the CA of the other side. */
     private String installCa(MemberUrls member, LocalCertificateDirectory local, String otherName)
             throws Failure, InterruptedException {
-        PemReader wanted = PemReader.read(local.require(member.name(), MemberCertificate.CA));
+        TlsFile wanted = TlsFile.supplied(local.require(member.name(), MemberCertificate.CA));
         boolean isTaken = member.pemAt(MemberCertificate.DIRECTORY + MemberCertificate.CA)
                 .filter(present -> !present.text().equals(wanted.text()))
                 .isPresent();
@@ -143,14 +145,19 @@ record TlsSteps(
     }
 
     /** Reads the file that an option will name after all steps. */
-    Optional<PemReader> pem(MemberUrls member, String option) throws Failure, InterruptedException {
+    Optional<TlsFile> pem(MemberUrls member, String option) throws Failure, InterruptedException {
         String local = files.get(offer.getOrDefault(option, requireTls.getOrDefault(option, "")));
-        return local == null ? member.pem(option) : Optional.of(PemReader.read(LocalPaths.of(local)));
+        return local == null ? member.pem(option) : Optional.of(TlsFile.supplied(LocalPaths.of(local)));
+    }
+
+    /** Reads the files that the member will have after all steps. */
+    MemberTls tls(MemberUrls member) throws Failure, InterruptedException {
+        return MemberTls.read(option -> pem(member, option));
     }
 
     List<X509Certificate> cas(MemberUrls member, String option) throws Failure, InterruptedException {
-        Optional<PemReader> file = pem(member, option);
-        return file.isEmpty() ? List.of() : file.get().certificates();
+        Optional<TlsFile> file = pem(member, option);
+        return file.isEmpty() ? List.of() : file.get().cas();
     }
 
     /** Warns if the CA that these steps install for the peers makes etcd trust too much. */
@@ -159,13 +166,13 @@ record TlsSteps(
         if (local == null) {
             return Optional.empty();
         }
-        Optional<PemReader> certificate = pem(member, "peer-cert-file");
+        Optional<TlsFile> certificate = pem(member, "peer-cert-file");
         return certificate.isEmpty()
                 ? Optional.empty()
                 : CaWarnings.ofTrustedRoot(
                         LocalPaths.of(local),
                         cas(member, "peer-trusted-ca-file"),
-                        certificate.get().certificates());
+                        certificate.get().chain());
     }
 
     boolean encrypts() {

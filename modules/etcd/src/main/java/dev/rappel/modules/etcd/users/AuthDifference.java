@@ -17,6 +17,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -24,8 +25,18 @@ import java.util.stream.Stream;
  * Compares the declared users and roles with the stored ones. Has no side effects.
  *
  * @param members what each member stores; only the passwords may differ
+ * @param comparedPasswords the results of {@link #accepts} so far, because bcrypt is slow
  */
-record AuthDifference(List<StoredAuth> members, AuthArguments args) {
+record AuthDifference(List<StoredAuth> members, AuthArguments args, Map<List<String>, Boolean> comparedPasswords) {
+    AuthDifference(List<StoredAuth> members, AuthArguments args) {
+        this(members, args, new ConcurrentHashMap<>());
+    }
+
+    /** Omits the passwords. */
+    @Override
+    public String toString() {
+        return members.toString();
+    }
 
     AccessRules before() {
         return members.getFirst().rules();
@@ -59,10 +70,12 @@ record AuthDifference(List<StoredAuth> members, AuthArguments args) {
 
     /** Whether every member accepts a password now. */
     boolean accepts(String user, String password) {
-        return members.stream()
-                .map(member -> member.hash(user))
-                .distinct()
-                .allMatch(hash -> StoredAuth.matches(hash, password));
+        return comparedPasswords.computeIfAbsent(
+                List.of(user, password),
+                _ -> members.stream()
+                        .map(member -> member.hash(user))
+                        .distinct()
+                        .allMatch(hash -> StoredAuth.matches(hash, password)));
     }
 
     boolean willAccept(String user, String password) {

@@ -15,30 +15,34 @@ import dev.rappel.modules.Outputs;
 import dev.rappel.modules.ResultBuilder;
 import dev.rappel.modules.etcd.auth.PasswordLog;
 import dev.rappel.modules.etcd.auth.StoredAuth;
+import dev.rappel.modules.etcd.clients.ClientCheck;
+import dev.rappel.modules.etcd.clients.ClientFinder;
+import dev.rappel.modules.etcd.clients.DependentClient;
+import dev.rappel.modules.etcd.clients.MemberService;
 import dev.rappel.modules.etcd.cluster.ClusterHealthCheck;
 import dev.rappel.modules.etcd.cluster.ClusterProblem;
 import dev.rappel.modules.etcd.cluster.ClusterQuery;
 import dev.rappel.modules.etcd.cluster.ClusterState;
-import dev.rappel.modules.etcd.cluster.MemberAccess;
 import dev.rappel.modules.etcd.cluster.MemberAccessByHost;
 import dev.rappel.modules.etcd.cluster.MemberConnector;
 import dev.rappel.modules.etcd.cluster.MemberReason;
-import dev.rappel.modules.etcd.host.member.Member;
-import dev.rappel.modules.etcd.host.member.MemberDiscovery;
 import dev.rappel.modules.etcd.rpc.EtcdClient;
-import dev.rappel.modules.etcd.urls.DependentClient;
 import dev.rappel.modules.etcd.version.MinorVersion;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** Brings the users and roles into their declared state, with one request for each act. */
-public record AuthModule(MemberDiscovery discovery) implements Module<AuthArguments, AuthModule.State> {
+public final class AuthModule implements Module<AuthArguments, AuthModule.State> {
 
-    /** @param has34 whether a member runs 3.4 */
-    record State(List<AuthStep> steps, List<ClusterProblem> problems, boolean has34) {}
+    /**
+     * @param warnings those about turning authentication on or off
+     * @param has34 whether a member runs 3.4
+     */
+    record State(List<AuthStep> steps, List<ClusterProblem> problems, List<String> warnings, boolean has34) {}
 
-    private record MemberAuth(StoredAuth stored, List<KnownLogin> logins, List<DependentClient> clients) {}
+    private record MemberAuth(StoredAuth stored, MemberService service, List<DependentClient> clients) {}
 
     public static final ModuleSpec<AuthArguments> SPEC = ModuleSpec.of("etcd.auth", AuthArguments.class, """
             Ensures that a healthy cluster has the declared users and roles, and that authentication is on or off. \
@@ -85,16 +89,20 @@ public record AuthModule(MemberDiscovery discovery) implements Module<AuthArgume
                 new AuthDifference(members.stream().map(MemberAuth::stored).toList(), args);
         List<AuthStep> steps = change.steps();
         List<ClusterProblem> problems = new ArrayList<>(change.problems());
-        members.stream()
-                .flatMap(member -> member.logins().stream())
-                .distinct()
-                .forEach(login -> login.lockOut(change).ifPresent(problems::add));
         // A new password is exempt: the client's file must have it first, and the client can restart only afterwards.
+        boolean needsKnownSettings = change.after().enabled()
+                && steps.stream().anyMatch(step -> step.deletes() || step.operation() == AuthStep.Operation.ENABLE);
+        List<String> warnings = new ArrayList<>();
+        for (ClientCheck check : clientChecks(members, change)) {
+            (needsKnownSettings ? check.problemsOrUnknownSettings() : check.problems())
+                    .stream()
+                            .map(problem -> withOverride(problem, check.client()))
+                            .forEach(problems::add);
+            warnings.addAll(check.warnings());
+        }
         if (change.after().enabled()
-                && steps.stream().anyMatch(step -> step.deletes() || step.operation() == AuthStep.Operation.ENABLE)) {
-            members.stream()
-                    .flatMap(member -> member.clients().stream())
-                    .forEach(client -> args.clients().unknownSettings(client).ifPresent(problems::add));
+                && members.stream().anyMatch(member -> member.service().has(MemberService.Feature.V2_API))) {
+            warnings.add("the v2 API has users of its own, so its keys stay open to any client");
         }
         boolean has34 = PasswordLog.isAppliedBy34(cluster);
         boolean mixed = cluster.answered().stream()
@@ -109,24 +117,57 @@ public record AuthModule(MemberDiscovery discovery) implements Module<AuthArgume
                     "finish the version change first"));
         }
 
-        return new State(steps, problems, has34);
+        return new State(
+                steps,
+                problems.stream().distinct().toList(),
+                warnings.stream().distinct().toList(),
+                has34);
     }
 
-    private MemberAuth member(HostAccess host, ModuleCall<AuthArguments> call) throws Failure, InterruptedException {
-        MemberAccess access = connections(call).of(host);
-        Member member = discovery.on(host, access.unit());
-        boolean certificatesName = member.runningMinor()
-                .flatMap(minor -> member.config(minor).value("client-cert-auth"))
-                .filter(value -> value.matches("(?i)true|t|1"))
-                .isPresent();
-        List<DependentClient> clients = call.args().ignoreClients() ? List.of() : DependentClient.on(host);
-        List<KnownLogin> logins = new ArrayList<>(KnownLogin.ofClients(host, clients, certificatesName));
-        try (EtcdClient rpc = MemberConnector.open(host, connections(call))) {
-            logins.add(KnownLogin.own(access, rpc.endpoint(), certificatesName));
+    /** A client on a member's host is taken to use this cluster, even through a proxy. */
+    private static List<ClientCheck> clientChecks(List<MemberAuth> members, AuthDifference change) {
+        MemberService.Users before = new MemberService.Users(change.before(), change::accepts);
+        MemberService.Users after = new MemberService.Users(change.after(), change::willAccept);
+        List<ClientCheck> checks = new ArrayList<>();
+        for (MemberAuth local : members) {
+            for (DependentClient client : local.clients()) {
+                // Patroni reads the member list, and then turns to any member.
+                List<MemberService> used = (client.usesGrpc() ? Stream.of(local) : members.stream())
+                        .map(MemberAuth::service)
+                        .toList();
+                checks.add(new ClientCheck(
+                        client,
+                        client.endpoints().stream()
+                                .flatMap(endpoint -> used.stream()
+                                        .map(service -> new ClientCheck.Route(
+                                                endpoint, service.withUsers(before), service.withUsers(after))))
+                                .toList()));
+            }
+        }
+        return checks;
+    }
+
+    private static ClusterProblem withOverride(ClusterProblem problem, DependentClient client) {
+        return client.kind() == DependentClient.Kind.RAPPEL
+                ? problem
+                : new ClusterProblem(
+                        problem.who(),
+                        problem.seen(),
+                        problem.help() + "; if it uses another cluster, set etcd_auth_ignore_clients=true");
+    }
+
+    private static MemberAuth member(HostAccess host, ModuleCall<AuthArguments> call)
+            throws Failure, InterruptedException {
+        MemberAccessByHost connections = connections(call);
+        List<DependentClient> clients = new ArrayList<>();
+        try (EtcdClient rpc = MemberConnector.open(host, connections)) {
+            clients.add(DependentClient.rappel(connections.of(host), rpc.endpoint()));
+            if (!call.args().ignoreClients()) {
+                clients.addAll(ClientFinder.on(host, call.args().clients()));
+            }
             return new MemberAuth(
-                    CommittedAuth.await(
-                            host, rpc, connections(call), call.args().timeout()),
-                    logins,
+                    CommittedAuth.await(host, rpc, connections, call.args().timeout()),
+                    MemberService.running(host, connections, rpc.status().version()),
                     clients);
         }
     }
@@ -139,15 +180,23 @@ public record AuthModule(MemberDiscovery discovery) implements Module<AuthArgume
         } else if (!state.problems.isEmpty()) {
             return new Change.Blocked<>(ClusterProblem.seen(state.problems), ClusterProblem.help(state.problems));
         }
-        List<Act> acts = state.steps.stream()
-                .map(step -> state.has34 && step.setsPassword(args)
-                        ? step.toAct(args)
-                                .withNote("etcd 3.4 writes the password into every member's WAL in clear text")
-                        : step.toAct(args))
-                .toList();
+        List<Act> acts =
+                state.steps.stream().map(step -> toAct(step, state, args)).toList();
         return acts.isEmpty()
                 ? new Change.None<>()
-                : new Change.Some<>(acts, new State(List.of(), List.of(), state.has34), Set.of());
+                : new Change.Some<>(acts, new State(List.of(), List.of(), List.of(), state.has34), Set.of());
+    }
+
+    private static Act toAct(AuthStep step, State state, AuthArguments args) {
+        Act act = step.toAct(args);
+        boolean switches =
+                step.operation() == AuthStep.Operation.ENABLE || step.operation() == AuthStep.Operation.DISABLE;
+        if (switches && !state.warnings.isEmpty()) {
+            return act.withNote("warning: " + String.join("; ", state.warnings));
+        }
+        return state.has34 && step.setsPassword(args)
+                ? act.withNote("etcd 3.4 writes the password into every member's WAL in clear text")
+                : act;
     }
 
     @Override

@@ -72,6 +72,23 @@ public final class EtcdVersions {
     /** A start may hand the plain connections of a shared port to the TLS server (etcd-io/etcd#15517). */
     public static final ReleaseSet SHARED_PORT_RACE = between("3.4.0", "3.4.24").or(between("3.5.0", "3.5.7"));
 
+    /** Is built with Go 1.23 or later, which cannot parse a certificate with a negative serial number. */
+    public static final ReleaseSet REJECTS_NEGATIVE_SERIAL =
+            restOfMinor("3.4.36").or(since("3.5.19"));
+
+    /** Speaks only TLS 1.2, so that {@code cipher-suites} applies to every connection. */
+    public static final ReleaseSet NO_TLS_13 = between("3.4.0", "3.4.24").or(between("3.5.0", "3.5.7"));
+
+    /** With authentication, requires a token to list the members and to keep a lease alive. */
+    public static final ReleaseSet TOKEN_FOR_MEMBER_LIST =
+            restOfMinor("3.4.42").or(restOfMinor("3.5.28")).or(since("3.6.9"));
+
+    /** Its HTTP gateway reports an error in the field {@code message} only (grpc-gateway v2). */
+    public static final ReleaseSet GATEWAY_V2_ERRORS = since("3.6");
+
+    /** Can serve the v2 API. */
+    public static final ReleaseSet V2_API = through("3.5");
+
     /** Uses x509.ParseRevocationList, which takes only v2 CRLs in DER. */
     public static final ReleaseSet DER_ONLY_CRL = since("3.6");
 

@@ -213,7 +213,7 @@ final class RenewalPlanTest {
                                 replaced.files(),
                                 Map.of(
                                         "peer-trusted-ca-file",
-                                        file("", old.expiredCertificate()).certificates()),
+                                        file("", old.expiredCertificate()).parsed()),
                                 KubernetesClients.NONE)
                         .expiredCaOptions())
                 .containsExactly("peer-trusted-ca-file");

@@ -2,7 +2,8 @@ package dev.rappel.modules.etcd.certificates;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.rappel.engine.platform.PemReader;
+import dev.rappel.modules.etcd.tls.KeyType;
+import dev.rappel.modules.etcd.tls.TlsFile;
 import dev.rappel.testkit.TestCa;
 import java.nio.file.Path;
 import java.security.cert.X509Certificate;
@@ -20,7 +21,7 @@ final class SigningCaTest {
     private static MemberCertificate issue(SigningCa ca, String... names) throws Exception {
         SigningCa.Issued issued =
                 ca.issue(new X500Principal("CN=a"), List.of(names), KeyType.ECDSA, Instant.now(), Duration.ofDays(1));
-        return new MemberCertificate(new PemReader("", issued.certificate()), new PemReader("", issued.key()));
+        return new MemberCertificate(new TlsFile("", issued.certificate()), new TlsFile("", issued.key()));
     }
 
     @Test
@@ -76,8 +77,8 @@ final class SigningCaTest {
         TestCa root = new TestCa("root");
         assertThat(CaWarnings.ofTrustedRoot(
                         Path.of("ca.pem"),
-                        new PemReader("", root.certificate()).certificates(),
-                        new PemReader("", root.issue("a", Duration.ofDays(1)).certificate()).certificates()))
+                        new TlsFile("", root.certificate()).cas(),
+                        new TlsFile("", root.issue("a", Duration.ofDays(1)).certificate()).chain()))
                 .hasValueSatisfying(warning -> assertThat(warning).contains("under the root CN=root"));
     }
 
@@ -91,6 +92,6 @@ final class SigningCaTest {
     }
 
     private static SigningCa signer(TestCa ca, String chain) throws Exception {
-        return new SigningCa(new PemReader("ca.pem", chain).certificates(), ca.key());
+        return new SigningCa(new TlsFile("ca.pem", chain).chain(), ca.key());
     }
 }

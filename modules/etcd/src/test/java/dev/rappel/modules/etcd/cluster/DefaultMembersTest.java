@@ -22,8 +22,7 @@ final class DefaultMembersTest {
     @Test
     void one_that_was_written_to_stays_another_cluster() {
         ClusterState state = ignoringEmpty(REAL, single("h2", 2, "http://localhost:2380", 2));
-        assertThat(ClusterProblem.help(ClusterHealthCheck.findings(state)))
-                .contains("systemctl stop", "etcd_remove=h2");
+        assertThat(ClusterProblem.help(ClusterHealthCheck.findings(state))).contains("stop that one", "etcd_remove=h2");
     }
 
     @Test

@@ -22,7 +22,7 @@ import dev.rappel.modules.etcd.rpc.ListedMember;
 import dev.rappel.modules.etcd.rpc.MemberAlarm;
 import dev.rappel.modules.etcd.rpc.MemberStatus;
 import dev.rappel.modules.etcd.status.StatusWarning.Kind;
-import dev.rappel.modules.tls.ExpiringCertificate;
+import dev.rappel.modules.etcd.tls.ExpiringCertificate;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;

@@ -10,6 +10,7 @@ import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.value.Value;
 import dev.rappel.modules.SafetyQuery;
 import dev.rappel.modules.ScriptFactory;
+import dev.rappel.modules.etcd.clients.ClientSettings;
 import dev.rappel.modules.etcd.cluster.AddressSettings;
 import dev.rappel.modules.etcd.cluster.ClusterProblem;
 import dev.rappel.modules.etcd.cluster.ClusterState;
@@ -58,7 +59,7 @@ final class AddressCheckTest {
     void a_client_that_knows_only_the_old_address_stops_the_move(String listener) throws Exception {
         clientsOnB = "apiserver etcd-servers=http://10.0.0.1:2379";
         assertThat(problems(TestUrls.NEW, OTHER, "--listen-client-urls=http://" + listener + ":2379"))
-                .contains("the API server on b", "would lose all its endpoints");
+                .contains("the API server on b", "would be locked out: no member listens at");
     }
 
     @ParameterizedTest
@@ -74,7 +75,7 @@ final class AddressCheckTest {
                         new ClusterState(List.of(), Map.of()),
                         moves,
                         _ -> MemberAccess.DEFAULTS,
-                        new ClientSettings(false))
+                        ClientSettings.DEFAULTS)
                 .problems());
     }
 

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.rappel.modules.etcd.auth.AccessRules;
 import dev.rappel.modules.etcd.auth.Grant;
 import dev.rappel.modules.etcd.auth.StoredAuth;
+import dev.rappel.modules.etcd.clients.ClientSettings;
 import dev.rappel.modules.etcd.cluster.MemberAccess;
-import dev.rappel.modules.etcd.urls.ClientSettings;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -85,7 +85,7 @@ final class AuthDifferenceTest {
                 false,
                 false,
                 Duration.ZERO,
-                new ClientSettings(false),
+                ClientSettings.DEFAULTS,
                 MemberAccess.DEFAULTS);
     }
 

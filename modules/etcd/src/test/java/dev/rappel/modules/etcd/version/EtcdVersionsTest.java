@@ -30,6 +30,11 @@ class EtcdVersionsTest {
             ACCESS_CONTROL_TRANSITION   -3.5.99
             MATCHING_PERMISSION_CHECKS  3.4.44-3.4.45 3.5.32-3.5.37
             SHARED_PORT_RACE            3.4.0-3.4.24 3.5.0-3.5.7
+            REJECTS_NEGATIVE_SERIAL     3.4.36-3.4.99 3.5.19-
+            NO_TLS_13                   3.4.0-3.4.24 3.5.0-3.5.7
+            TOKEN_FOR_MEMBER_LIST       3.4.42-3.4.99 3.5.28-3.5.99 3.6.9-
+            GATEWAY_V2_ERRORS           3.6.0-
+            V2_API                      -3.5.99
             DER_ONLY_CRL                3.6.0-
             STORAGE_VERSION             3.6.0-
             V2_STORE                    -3.5.99

@@ -3,7 +3,6 @@ package dev.rappel.modules.etcd.host.peer;
 import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.module.Parallel;
 import dev.rappel.engine.module.PortReason;
-import dev.rappel.engine.platform.PemReader;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.modules.Countdown;
 import dev.rappel.modules.etcd.cluster.ClusterProblem;
@@ -13,12 +12,16 @@ import dev.rappel.modules.etcd.cluster.ClusterSurvey;
 import dev.rappel.modules.etcd.cluster.MemberAccessByHost;
 import dev.rappel.modules.etcd.cluster.MemberConnector;
 import dev.rappel.modules.etcd.cluster.MemberReport;
-import dev.rappel.modules.etcd.cluster.PeerTlsFiles;
+import dev.rappel.modules.etcd.cluster.RunningTls;
 import dev.rappel.modules.etcd.rpc.Endpoint;
 import dev.rappel.modules.etcd.rpc.ListedMember;
 import dev.rappel.modules.etcd.rpc.MemberStatus;
+import dev.rappel.modules.etcd.tls.MemberTls;
+import dev.rappel.modules.etcd.tls.TlsFault;
+import dev.rappel.modules.etcd.tls.TlsRole;
 import dev.rappel.modules.tls.TlsSettings;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -126,7 +129,7 @@ public final class PeerConnections {
                 .filter(link -> link.from() != link.to())
                 .toList();
         if (!ownCertificate.isEmpty()
-                && PeerTlsFiles.isCertificateNewerThanProcess(
+                && RunningTls.isPeerCertificateNewerThanProcess(
                         host, connections.of(host).unit())) {
             links.addAll(ownCertificate);
         }
@@ -345,24 +348,18 @@ public final class PeerConnections {
 
     /** Returns the settings with which the unit's member connects to its peers. */
     static TlsSettings tlsSettings(HostAccess host, String unit, boolean usesTls) throws Failure, InterruptedException {
-        Optional<PeerTlsFiles> files = usesTls ? PeerTlsFiles.of(host, unit) : Optional.empty();
-        return files.isPresent()
-                ? load(host, files.get())
-                : TlsSettings.of(List.of(), List.of(), Optional.empty(), false);
+        return PeerHandshake.tlsSettings(usesTls ? dialing(host, unit) : Optional.empty());
     }
 
-    private static TlsSettings load(HostAccess host, PeerTlsFiles files) throws Failure, InterruptedException {
-        return new PeerHandshake(
-                        read(host, files.certificate()).certificates(),
-                        read(host, files.key()).privateKey(),
-                        files.trustedCa().isPresent()
-                                ? read(host, files.trustedCa().get()).certificates()
-                                : List.of())
-                .tlsSettings();
-    }
-
-    private static PemReader read(HostAccess host, String path) throws Failure, InterruptedException {
-        return new PemReader(path, host.read(path, PemReader.MAX_FILE_BYTES).orElseGet(() -> new byte[0]));
+    /** A CA file that is unusable now is not the one that the member has loaded, so the probe verifies nothing then. */
+    private static Optional<PeerHandshake> dialing(HostAccess host, String unit) throws Failure, InterruptedException {
+        MemberTls tls = RunningTls.forDialingPeers(host, unit);
+        for (TlsFault fault : tls.faults(TlsFault.Kind.UNUSABLE, Instant.now())) {
+            if (!fault.isOfCaFile()) {
+                throw fault.toFailure();
+            }
+        }
+        return PeerHandshake.of(tls, TlsRole.DIALS_PEERS);
     }
 
     private static List<Outcome> broken(List<Outcome> outcomes) {

@@ -4,6 +4,8 @@ import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.modules.etcd.rpc.Endpoint;
 import dev.rappel.modules.etcd.rpc.ListedMember;
+import dev.rappel.modules.etcd.tls.MemberTls;
+import dev.rappel.modules.etcd.tls.TlsRole;
 import dev.rappel.modules.tls.TlsSettings;
 import java.security.PrivateKey;
 import java.security.cert.CertPathBuilderException;
@@ -59,6 +61,11 @@ public record PeerHandshake(List<X509Certificate> chain, PrivateKey key, List<X5
     public PeerHandshake {
         chain = List.copyOf(chain);
         trusted = List.copyOf(trusted);
+    }
+
+    /** Returns the handshake of a member in a role; empty if it has no usable certificate and key for it. */
+    public static Optional<PeerHandshake> of(MemberTls tls, TlsRole role) {
+        return tls.identity(role).map(own -> new PeerHandshake(own.chain(), own.key(), tls.cas(role.side())));
     }
 
     /** Returns a copy that trusts these CAs. */

@@ -11,6 +11,8 @@ import dev.rappel.modules.etcd.host.member.Member;
 import dev.rappel.modules.etcd.host.member.MemberDiscovery;
 import dev.rappel.modules.etcd.host.member.MemberScripts;
 import dev.rappel.modules.etcd.probe.Deployment;
+import dev.rappel.modules.etcd.tls.TlsFault;
+import dev.rappel.modules.etcd.tls.TlsSide;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -176,18 +178,24 @@ final class FilesRule implements StartRule {
                             + " is in none of the member's mounts, so etcd would fail to start unless its image has the file",
                     "put the file into a mounted directory, or add a mount")));
         }
-        for (TlsFiles.Unusable file : probe.tlsFiles().unusable()) {
-            // Go reads some formats that Java does not.
-            faults.add(Fault.harmIf(isNeeded(start, file.path()) && !TlsFiles.areLoaded(start, probe), file.problem()));
+        for (TlsFault file : probe.tlsFiles().unusable()) {
+            // That this very binary runs with the file outranks Rappel's reading of it.
+            boolean isProven = isNeeded(start, file.path())
+                    && (start.has(MemberStart.Trait.NEW_BINARY) || !TlsFiles.areLoaded(start, probe));
+            faults.add(Fault.harmIf(
+                    isProven, new HostProblem(file.what() + "; etcd would not serve with this file", file.help())));
         }
-        return faults;
+        for (TlsFault file : probe.tlsFiles().drawbacks()) {
+            faults.add(Fault.advice(new HostProblem(file.what(), file.help())));
+        }
+        return faults.stream().distinct().toList();
     }
 
     /** Whether etcd will find a file as it is now, and load it. It ignores the certificate of a plain listener. */
     private static boolean isNeeded(MemberStart start, String path) {
         boolean ignored = !start.usesTls("listen-client-urls")
-                && TlsFiles.paths(start, "").contains(path)
-                && !TlsFiles.paths(start, TlsFiles.PEER).contains(path);
+                && TlsFiles.paths(start, TlsSide.CLIENT).contains(path)
+                && !TlsFiles.paths(start, TlsSide.PEER).contains(path);
         return !ignored && !isPrepared(start);
     }
 

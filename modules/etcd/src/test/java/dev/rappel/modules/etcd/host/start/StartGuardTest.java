@@ -120,9 +120,12 @@ final class StartGuardTest {
                         edit(DROP_IN, "", healthy().definition()),
                         RESTART),
                 row(
-                        "an unknown flag in a pod",
+                        "an unknown flag in a pod that is down",
                         "warning",
-                        healthy().option("max-walz", "7").with(host -> host.style = FakeMemberHost.Style.POD),
+                        healthy()
+                                .option("max-walz", "7")
+                                .with(host -> host.style = FakeMemberHost.Style.POD)
+                                .with(host -> host.stopped = true),
                         RESTART),
                 row("invalid YAML", "options", withFile("name: [m1\n"), RESTART),
                 row(

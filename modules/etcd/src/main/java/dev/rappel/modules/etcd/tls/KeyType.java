@@ -1,4 +1,4 @@
-package dev.rappel.modules.etcd.certificates;
+package dev.rappel.modules.etcd.tls;
 
 import java.security.GeneralSecurityException;
 import java.security.KeyPair;
@@ -10,11 +10,11 @@ import java.util.Optional;
 
 /** The algorithm and size of a certificate's key. */
 public record KeyType(boolean isRsa, int bits) {
-    static final KeyType ECDSA = new KeyType(false, 256);
-    static final KeyType RSA = new KeyType(true, 2048);
+    public static final KeyType ECDSA = new KeyType(false, 256);
+    public static final KeyType RSA = new KeyType(true, 2048);
 
     /** Returns the type for this certificate's successor. Its clients may support no other. */
-    static KeyType of(X509Certificate certificate) {
+    public static KeyType of(X509Certificate certificate) {
         return switch (certificate.getPublicKey()) {
             case RSAPublicKey key ->
                 new KeyType(true, Math.max(RSA.bits, key.getModulus().bitLength()));
@@ -29,7 +29,7 @@ public record KeyType(boolean isRsa, int bits) {
     }
 
     /** Returns this type, or the other algorithm if the TLS 1.2 suites in {@code cipher-suites} all need that. */
-    KeyType suitedTo(Optional<String> cipherSuites) {
+    public KeyType suitedTo(Optional<String> cipherSuites) {
         boolean allowsRsa = cipherSuites.orElse("").contains("_RSA_");
         boolean allowsEcdsa = cipherSuites.orElse("").contains("_ECDSA_");
         if (allowsRsa == allowsEcdsa || allowsRsa == isRsa) {
@@ -47,7 +47,7 @@ public record KeyType(boolean isRsa, int bits) {
                         .formatted(needed.isRsa ? "RSA" : "ECDSA"));
     }
 
-    KeyPair generate() throws GeneralSecurityException {
+    public KeyPair generate() throws GeneralSecurityException {
         KeyPairGenerator generator = KeyPairGenerator.getInstance(isRsa ? "RSA" : "EC");
         generator.initialize(bits);
         return generator.generateKeyPair();

@@ -1,4 +1,4 @@
-package dev.rappel.modules.etcd.cluster;
+package dev.rappel.modules.etcd.tls;
 
 import java.util.Arrays;
 import javax.security.auth.x500.X500Principal;
