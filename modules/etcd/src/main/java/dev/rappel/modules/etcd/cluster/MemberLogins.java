@@ -36,12 +36,8 @@ public final class MemberLogins {
         }
         EtcdCredentials user = access.credentials().get();
         TokenCache tokens = host.connectionCache()
-                .get(
-                        List.of(TokenCache.class, access, url),
-                        process,
-                        TokenCache.class,
-                        _ -> true,
-                        () -> new TokenCache(!process.isEmpty()));
+                .get(List.of(TokenCache.class, access, url), url, TokenCache.class, _ -> true, TokenCache::new);
+        tokens.useWith(process);
         return Optional.of(new Login(
                 user, access.loginTimeout(), tokens, Optional.of(() -> newTokenOfVoter(host, connections, user))));
     }
@@ -53,7 +49,7 @@ public final class MemberLogins {
         for (HostAccess other : learner.partitionHosts()) {
             MemberAccess access = connections.of(other);
             try (EtcdClient rpc = MemberConnector.connect(
-                    other, access, new Login(user, access.loginTimeout(), new TokenCache(false), Optional.empty()))) {
+                    other, access, new Login(user, access.loginTimeout(), new TokenCache(), Optional.empty()))) {
                 return rpc.token();
             } catch (Failure ignored) {
                 // Try the next member.

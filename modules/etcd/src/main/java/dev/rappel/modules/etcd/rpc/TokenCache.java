@@ -27,14 +27,23 @@ public final class TokenCache implements AutoCloseable {
         }
     }
 
-    private final boolean isOfOneProcess;
     private final ReentrantLock loginLock = new ReentrantLock();
     private final AtomicReference<@Nullable Session> session = new AtomicReference<>();
     private final AtomicReference<@Nullable Failure> lastFailure = new AtomicReference<>();
 
-    /** @param isOfOneProcess whether the caller replaces this cache when the member restarts */
-    public TokenCache(boolean isOfOneProcess) {
-        this.isOfOneProcess = isOfOneProcess;
+    /** The process that has issued the token; empty if it is unknown. */
+    private volatile String issuer = "";
+
+    /**
+     * Forgets the token of an earlier process.
+     *
+     * @param process identifies the member's present one; empty if it is unknown
+     */
+    public synchronized void useWith(String process) {
+        if (!issuer.isEmpty() && !issuer.equals(process)) {
+            session.set(null);
+        }
+        issuer = process;
     }
 
     /** Returns the session, logging in if there is none. Callers that wait for a login share its outcome. */
@@ -71,9 +80,10 @@ public final class TokenCache implements AutoCloseable {
                 : failure.is(EtcdError.INVALID_AUTH_TOKEN) || failure.is(EtcdError.AUTH_OLD_REVISION);
         // A restored member does not reject a token of the former cluster, but waits for its log index
         // (auth/simple_token.go).
-        boolean mayBeForeign = !isOfOneProcess && used.token().isPresent() && failure.is(RpcReason.TIMEOUT);
-        if (isRejected || mayBeForeign) {
-            session.compareAndSet(used, null);
+        boolean mayBeForeign = issuer.isEmpty() && used.token().isPresent() && failure.is(RpcReason.TIMEOUT);
+        if ((isRejected || mayBeForeign) && session.compareAndSet(used, null)) {
+            // A connection that has outlived a restart gets its next token from a process that it does not know.
+            issuer = "";
         }
         return isRejected;
     }
