@@ -62,7 +62,11 @@ public record TestPatroni(TestRoll roll, List<LabHost> hosts) {
     }
 
     public LabHost primary() throws Exception {
-        await("a primary", () -> sqlEverywhere("select pg_is_in_recovery()").contains("f"));
+        try {
+            await("a primary", () -> sqlEverywhere("select pg_is_in_recovery()").contains("f"));
+        } catch (AssertionError late) {
+            throw new AssertionError(exec(hosts.getFirst(), "journalctl -u patroni -n 40 -o cat"), late);
+        }
         return hosts.get(sqlEverywhere("select pg_is_in_recovery()").indexOf("f"));
     }
 

@@ -1,6 +1,7 @@
 package dev.rappel.engine.event;
 
 import java.util.List;
+import java.util.Optional;
 
 /**
  * What a run that has not succeeded, or an undo, leaves behind. It covers the runs that it continues.
@@ -17,8 +18,26 @@ public record EndState(List<Service> services, List<Work> reverted, List<Work> r
         remaining = List.copyOf(remaining);
     }
 
-    /** @param name that of a guarded service, or of a unit */
-    public record Service(String host, String name, Condition condition) {}
+    /**
+     * @param name that of a guarded service, or of a unit
+     * @param version that of a member which is up, if its guard knows it
+     */
+    public record Service(String host, String name, Condition condition, Optional<String> version, boolean leader) {
+        public Service(String host, String name, Condition condition) {
+            this(host, name, condition, Optional.empty(), false);
+        }
+
+        /** Returns a line such as {@code db serves, 3.6.14, leader}. */
+        public String describe() {
+            String state = switch (condition) {
+                case SERVING -> "serves";
+                case RUNNING -> "is running";
+                case DOWN -> "is DOWN";
+                case UNKNOWN -> "could not be checked";
+            };
+            return name + " " + state + version.map(", "::concat).orElse("") + (leader ? ", leader" : "");
+        }
+    }
 
     /** What was observed of a service. */
     public enum Condition {

@@ -90,7 +90,7 @@ public final class EventJson {
         SCHEMA.record(NextCommand.class, "purpose", "arguments", line, "inputs", omitEmpty("without"));
         StoredField well =
                 derived("well", Codec.BOOLEAN, (Event.RunEnded e) -> e.failure().isEmpty());
-        SCHEMA.record(EndState.Service.class, "host", "name", "condition");
+        SCHEMA.record(EndState.Service.class, "host", "name", "condition", "version", omitEmpty("leader"));
         SCHEMA.record(EndState.Work.class, "host", "task", "act", "certain");
         SCHEMA.record(EndState.class, omitEmpty("services"), omitEmpty("reverted"), omitEmpty("remaining"));
         event("run_ended", Event.RunEnded.class, "run", well, "hosts", "failure", "next", "took", inline("state"));

@@ -10,6 +10,8 @@ import dev.rappel.engine.run.state.RunLog;
 import dev.rappel.engine.run.state.RunPlaybook;
 import dev.rappel.engine.run.task.StartedServicesCheck;
 import dev.rappel.engine.run.task.StateRecorder;
+import dev.rappel.engine.run.turn.Ending;
+import dev.rappel.engine.run.turn.Turns;
 import dev.rappel.engine.text.Failure;
 import java.util.ArrayList;
 import java.util.List;
@@ -32,36 +34,44 @@ record BatchRunner(
         BatchTaskRunner.Factory runners,
         RecoveryRunner recovery,
         StartedServicesCheck services,
-        StateRecorder recorder) {
+        StateRecorder recorder,
+        Turns turns) {
 
-    /** Returns the hosts that have failed. */
-    List<HostFailure> run(int play, List<String> batch, WavePace pace, EarlyUpload uploads)
-            throws InterruptedException {
+    Ending run(int play, List<String> batch, EarlyUpload uploads) throws InterruptedException {
         control.beginBatch(batch);
         Set<String> crashed = crashedBeforeResume(play, batch);
         BatchTaskRunner runner = runners.create(play, batch);
-        Optional<BatchTaskRunner.Failures> failures;
+        Ending ending;
         try {
-            failures = new BatchSchedule(log, playbook, runner, pace).run(uploads);
+            ending = new BatchSchedule(log, playbook, runner, turns, services).run(uploads);
         } catch (InterruptedException stopped) {
-            StoppedBatch remainder = new StoppedBatch(log, control, runner, recovery);
-            failures = remainder.bringMembersBack();
-            if (failures.isEmpty()) {
-                return remainder.rollBack().orElseThrow(() -> stopped);
-            }
+            return afterStop(runner, crashed).orElseThrow(() -> stopped);
         }
-        return finish(runner, failures, crashed);
+        return switch (ending) {
+            case Ending.Next _ -> finish(runner, Optional.empty(), crashed);
+            case Ending.Failed failed -> finish(runner, Optional.of(failed), crashed);
+            // A stop request may have come at the same time.
+            case Ending.Halted _ -> afterStop(runner, crashed).orElse(ending);
+        };
     }
 
-    private List<HostFailure> finish(
-            BatchTaskRunner runner, Optional<BatchTaskRunner.Failures> failures, Set<String> crashed)
+    /** Returns empty if no host has failed or was rolled back in order to bring its member back. */
+    private Optional<Ending> afterStop(BatchTaskRunner runner, Set<String> crashed) throws InterruptedException {
+        StoppedBatch remainder = new StoppedBatch(log, control, runner, recovery);
+        return remainder.bringMembersBack() instanceof Ending.Failed failed
+                ? Optional.of(finish(runner, Optional.of(failed), crashed))
+                : remainder.rollBack().map(Ending::of);
+    }
+
+    private Ending finish(BatchTaskRunner runner, Optional<Ending.Failed> failures, Set<String> crashed)
             throws InterruptedException {
         int play = runner.queue().play();
         List<String> batch = runner.queue().hosts();
+        Map<String, Failure> byHost = failures.map(Ending.Failed::byHost).orElse(Map.of());
         List<String> unfinished = batch.stream()
                 .filter(host -> failures.isPresent()
                         && !(runner.isDone(host)
-                                && !failures.get().byHost().containsKey(host)
+                                && !byHost.containsKey(host)
                                 && log.ledger().awaited(host).isEmpty()))
                 .toList();
         List<Entry> open = open(unfinished);
@@ -80,14 +90,13 @@ record BatchRunner(
         finished.forEach(host -> log.emit(new Event.HostDone(log.now(), play, host)));
         if (failures.isEmpty()) {
             services.settle(batch);
-            return List.of();
+            return Ending.NEXT;
         }
         Set<Long> stillOpen = open(unfinished).stream().map(Entry::id).collect(Collectors.toSet());
         open.stream()
                 .filter(entry -> !stillOpen.contains(entry.id()))
                 .forEach(entry -> log.reportKept(entry, "is needed by other hosts"));
-        Map<String, Failure> byHost = failures.get().byHost();
-        return recovery.fail(
+        return Ending.of(recovery.fail(
                 play,
                 failures.get().task(),
                 unfinished.stream()
@@ -95,7 +104,7 @@ record BatchRunner(
                                 host,
                                 Optional.ofNullable(byHost.get(host)),
                                 crashed.contains(host) && byHost.containsKey(host),
-                                runner.openBlocks(host, byHost.containsKey(host)))));
+                                runner.openBlocks(host, byHost.containsKey(host))))));
     }
 
     /**
@@ -103,7 +112,7 @@ record BatchRunner(
      * task that starts it again. If that fails, the host is rolled back as it would have been without the kill.
      */
     private Set<String> crashedBeforeResume(int play, List<String> batch) throws InterruptedException {
-        return playbook.plan().resumed().isResumed() && !new ResumedPlay(log, playbook, play).isBehind()
+        return playbook.plan().resumed().isResumed() && !turns.rules().isBehind(play)
                 ? services.hostsWithCrash(
                         play,
                         batch.stream()
@@ -117,13 +126,13 @@ record BatchRunner(
     }
 
     /** Rolls back the hosts on which a service has crashed after they had finished the play. */
-    List<HostFailure> rollBackCrashed(int play, List<String> hosts) throws InterruptedException {
+    Ending rollBackCrashed(int play, List<String> hosts) throws InterruptedException {
         Map<String, Failure> failures = services.findCrashed(hosts);
         List<BatchFailure.HostState> crashed = failures.entrySet().stream()
                 .filter(host -> host.getValue().kind() != Failure.Kind.UNREACHABLE)
                 .map(host -> new BatchFailure.HostState(host.getKey(), Optional.of(host.getValue()), true, List.of()))
                 .toList();
-        return crashed.isEmpty() ? report(failures) : recovery.fail(play, Place.REMOVED, crashed.stream());
+        return Ending.of(crashed.isEmpty() ? report(failures) : recovery.fail(play, Place.REMOVED, crashed.stream()));
     }
 
     /** Checks the services before the verdict of a run. The last play has just done so for its own hosts. */

@@ -4,16 +4,16 @@ import dev.rappel.engine.ledger.Place;
 import dev.rappel.engine.ledger.TaskIndex;
 import dev.rappel.engine.plan.PlayPlan;
 import dev.rappel.engine.playbook.model.Play;
-import dev.rappel.engine.run.BatchTaskRunner.Failures;
 import dev.rappel.engine.run.guard.BatchQueue;
 import dev.rappel.engine.run.state.RunLog;
 import dev.rappel.engine.run.state.RunPlaybook;
-import dev.rappel.engine.text.Failure;
+import dev.rappel.engine.run.task.StartedServicesCheck;
+import dev.rappel.engine.run.turn.Ending;
+import dev.rappel.engine.run.turn.Group;
+import dev.rappel.engine.run.turn.Turns;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -35,15 +35,18 @@ final class BatchSchedule {
     private final RunLog log;
     private final RunPlaybook playbook;
     private final BatchTaskRunner runner;
-    private final WavePace pace;
+    private final Turns turns;
+    private final StartedServicesCheck services;
     private final BatchQueue queue;
     private final Play play;
     private final PlayPlan plan;
     private final List<String> hosts;
     private final Set<String> ranAhead = new HashSet<>();
 
-    BatchSchedule(RunLog log, RunPlaybook playbook, BatchTaskRunner runner, WavePace pace) {
-        this.pace = pace;
+    BatchSchedule(
+            RunLog log, RunPlaybook playbook, BatchTaskRunner runner, Turns turns, StartedServicesCheck services) {
+        this.turns = turns;
+        this.services = services;
         this.log = log;
         this.playbook = playbook;
         this.runner = runner;
@@ -53,48 +56,68 @@ final class BatchSchedule {
         this.hosts = queue.hosts();
     }
 
-    Optional<Failures> run(EarlyUpload uploads) throws InterruptedException {
+    Ending run(EarlyUpload uploads) throws InterruptedException {
         for (int task = 0; task < play.body().size(); task++) {
             uploads.beforeTask(at(task, hosts), task);
-            Optional<Failures> failures = advance(hosts, task);
-            while (failures.isEmpty() && !heldBack().isEmpty() && !hasInterruptionAfter(task)) {
-                failures = catchUp(nextWave(heldBack()), task);
+            Ending ending = advance(hosts, task);
+            while (ending.goesOn() && !heldBack().isEmpty() && !hasInterruptionAfter(task)) {
+                ending = catchUp(nextWave(heldBack()), task);
             }
-            if (failures.isPresent()) {
-                return failures;
+            if (!ending.goesOn()) {
+                return ending;
             }
         }
-        return plan.rolls() ? Optional.empty() : failuresAt(Place.REMOVED, pace.catchUp(plan.number(), hosts));
+        return plan.rolls()
+                ? Ending.NEXT
+                : turns.catchUp(Group.wave(plan.number(), hosts), new Wave(List.of(), Place.REMOVED));
     }
 
     /** Runs a task on those of the hosts that have reached it: together, and then in waves where it interrupts a member. */
-    private Optional<Failures> advance(List<String> group, int task) throws InterruptedException {
+    private Ending advance(List<String> group, int task) throws InterruptedException {
         List<String> due = at(task, group);
         queue.admit(List.of());
         // With a pace, even the only host that is left at a task must be deferred, to take its turn as a wave.
-        boolean paced = pace.isSet() && hosts.size() > 1;
-        Optional<Failures> failures = due.size() == 1 && !paced ? runWave(due, task) : runInLockstep(due, task);
-        if (failures.isEmpty() && !queuedAt(task).isEmpty()) {
-            failures = startStoppedMembers();
+        boolean paced = turns.rules().pace().isSet() && hosts.size() > 1;
+        Ending ending = due.size() == 1 && !paced ? runWave(due, task) : runInLockstep(due, task);
+        if (ending.goesOn() && !queuedAt(task).isEmpty()) {
+            ending = startStoppedMembers();
         }
-        while (failures.isEmpty() && !queuedAt(task).isEmpty()) {
-            failures = paced ? runPacedWave(task) : runWave(nextWave(queuedAt(task)), task);
+        while (ending.goesOn() && !queuedAt(task).isEmpty()) {
+            ending = paced ? runPacedWave(task) : runWave(nextWave(queuedAt(task)), task);
         }
-        return failures;
+        return ending;
     }
 
-    private Optional<Failures> runPacedWave(int task) throws InterruptedException {
-        Optional<Failures> failures = failuresAt(task, pace.catchUp(plan.number(), hosts));
-        if (failures.isPresent()) {
-            return failures;
+    private Ending runPacedWave(int task) throws InterruptedException {
+        Ending ending = turns.catchUp(Group.wave(plan.number(), hosts), new Wave(List.of(), task));
+        if (ending.goesOn()) {
+            List<String> wave = turns.limit(Group.Kind.WAVE, plan.number(), nextWave(queuedAt(task)));
+            ending = turns.take(Group.wave(plan.number(), wave), new Wave(wave, task));
         }
-        List<String> wave = pace.begin(plan.number(), nextWave(queuedAt(task)));
-        failures = runWave(wave, task);
-        return failures.isPresent() ? failures : failuresAt(task, pace.end(plan.number(), wave));
+        // The wave's hosts are in the middle of the play, so a failure in their soak counts as that of their task.
+        return ending instanceof Ending.Failed failed && failed.task() == Place.REMOVED
+                ? new Ending.Failed(task, failed.hosts())
+                : ending;
     }
 
-    private static Optional<Failures> failuresAt(int task, Map<String, Failure> byHost) {
-        return byHost.isEmpty() ? Optional.empty() : Optional.of(new Failures(task, byHost));
+    private final class Wave implements Turns.Work {
+        private final List<String> members;
+        private final int task;
+
+        Wave(List<String> members, int task) {
+            this.members = members;
+            this.task = task;
+        }
+
+        @Override
+        public Ending run() throws InterruptedException {
+            return runWave(members, task);
+        }
+
+        @Override
+        public Ending checkCrashes(List<String> watched) throws InterruptedException {
+            return Ending.at(task, services.findCrashed(watched));
+        }
     }
 
     private List<String> at(int task, List<String> group) {
@@ -133,17 +156,17 @@ final class BatchSchedule {
     }
 
     /** Releases the hosts of leaders, and runs their tasks up to and including the given one. */
-    private Optional<Failures> catchUp(List<String> leaders, int lastTask) throws InterruptedException {
-        Optional<Failures> failures = startStoppedMembers();
+    private Ending catchUp(List<String> leaders, int lastTask) throws InterruptedException {
+        Ending ending = startStoppedMembers();
         queue.release(leaders);
-        for (int task = 0; task <= lastTask && failures.isEmpty(); task++) {
-            failures = advance(leaders, task);
+        for (int task = 0; task <= lastTask && ending.goesOn(); task++) {
+            ending = advance(leaders, task);
         }
-        return failures;
+        return ending;
     }
 
-    private Optional<Failures> runInLockstep(List<String> due, int task) throws InterruptedException {
-        Optional<Failures> failures = runner.run(due, task);
+    private Ending runInLockstep(List<String> due, int task) throws InterruptedException {
+        Ending ending = runner.run(due, task);
         // A host that has a member down runs ahead until the member is back. In lockstep, the next task could stop a
         // second member first. Only a change of a killed run or a command can have taken a member down here, because
         // any other interruption was deferred.
@@ -152,13 +175,13 @@ final class BatchSchedule {
                 .sorted(Comparator.comparing(this::isStillDown))
                 .toList();
         for (String host : ahead) {
-            if (failures.isEmpty() || !isStillDown(host)) {
+            if (ending.goesOn() || !isStillDown(host)) {
                 ranAhead.add(host);
-                Optional<Failures> own = runWave(List.of(host), runner.nextTask(host));
-                failures = failures.or(() -> own);
+                Ending own = runWave(List.of(host), runner.nextTask(host));
+                ending = ending.goesOn() ? own : ending;
             }
         }
-        return failures;
+        return ending;
     }
 
     private boolean isStillDown(String host) {
@@ -170,42 +193,42 @@ final class BatchSchedule {
      * interrupted. If one of three members is down and a later task starts it, the guard would refuse to restart a
      * second member until then.
      */
-    private Optional<Failures> startStoppedMembers() throws InterruptedException {
+    private Ending startStoppedMembers() throws InterruptedException {
         for (String host : hosts) {
             while (!ranAhead.contains(host)
                     && !runner.isDeferred(host)
                     && runner.nextTask(host)
                             <= playbook.interruptions(plan.number()).lastStart(host)) {
-                Optional<Failures> failures = runWave(List.of(host), runner.nextTask(host));
-                if (failures.isPresent()) {
-                    return failures;
+                Ending ending = runWave(List.of(host), runner.nextTask(host));
+                if (!ending.goesOn()) {
+                    return ending;
                 }
             }
         }
-        return Optional.empty();
+        return Ending.NEXT;
     }
 
     private List<String> nextWave(List<String> queued) throws InterruptedException {
         return queue.nextWave(queued, play.strategy().keepsOrder());
     }
 
-    private Optional<Failures> runWave(List<String> wave, int firstTask) throws InterruptedException {
+    private Ending runWave(List<String> wave, int firstTask) throws InterruptedException {
         queue.admit(wave);
         List<String> running = wave;
         for (int task = firstTask; task < play.body().size() && !running.isEmpty(); task++) {
             int number = task;
-            Optional<Failures> failures = runner.run(
+            Ending ending = runner.run(
                     running.stream()
                             .filter(host -> runner.nextTask(host) == number)
                             .toList(),
                     task);
-            if (failures.isPresent()) {
-                return failures;
+            if (!ending.goesOn()) {
+                return ending;
             }
             running =
                     running.stream().filter(host -> hasMemberDown(host, number)).toList();
         }
-        return Optional.empty();
+        return Ending.NEXT;
     }
 
     private boolean hasMemberDown(String host, int task) {

@@ -16,10 +16,12 @@ import dev.rappel.engine.playbook.model.Play;
 import dev.rappel.engine.playbook.model.Task;
 import dev.rappel.engine.run.control.RunControl;
 import dev.rappel.engine.run.guard.BatchQueue;
+import dev.rappel.engine.run.guard.Wait;
 import dev.rappel.engine.run.state.RunLog;
 import dev.rappel.engine.run.state.RunPlaybook;
 import dev.rappel.engine.run.task.HostTaskRun;
 import dev.rappel.engine.run.task.TaskResult;
+import dev.rappel.engine.run.turn.Ending;
 import dev.rappel.engine.text.Failure;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -37,8 +39,8 @@ import java.util.function.Function;
  * run_once}, {@code throttle}, {@code rescue} and {@code always}; the {@link BatchSchedule} decides the order.
  */
 final class BatchTaskRunner {
-    /** Hosts that failed at a task; the batch stops there. */
-    record Failures(int task, Map<String, Failure> byHost) {}
+
+    private record Waiting(HostTaskRun run, Wait reason) {}
 
     private record Ended(HostTaskRun run, TaskResult result) {
         boolean isRescuable() {
@@ -63,7 +65,7 @@ final class BatchTaskRunner {
     private final Map<String, BlockFlow> flows = new HashMap<>();
     private boolean inHook;
     private final Set<Integer> doneOnce = new HashSet<>();
-    private final Map<String, HostTaskRun> deferred = new ConcurrentHashMap<>();
+    private final Map<String, Waiting> deferred = new ConcurrentHashMap<>();
 
     BatchTaskRunner(
             RunLog log,
@@ -141,30 +143,28 @@ final class BatchTaskRunner {
         flows.put(host, new BlockFlow(play.tasks(), from));
         queue.admit(alone);
         while (flow(host).next() < end) {
-            Optional<Failures> failures = run(alone, flow(host).next());
-            if (failures.isPresent()) {
-                return Optional.ofNullable(failures.get().byHost().get(host));
+            if (run(alone, flow(host).next()) instanceof Ending.Failed failed) {
+                return Optional.ofNullable(failed.byHost().get(host));
             }
         }
         return Optional.empty();
     }
 
     /** Runs a task on hosts that have reached it. A host that is deferred stays at the task. */
-    Optional<Failures> run(List<String> due, int number) throws InterruptedException {
-        Optional<Failures> failures = runTask(due, number);
+    Ending run(List<String> due, int number) throws InterruptedException {
+        Ending ending = runTask(due, number);
         // A play with hooks has one host in each batch.
-        if (failures.isPresent() || due.isEmpty() || !queue.takeHookRequest(due.getFirst())) {
-            return failures;
+        Waiting waiting = due.isEmpty() ? null : deferred.get(due.getFirst());
+        if (!ending.goesOn() || waiting == null || !(waiting.reason() instanceof Wait.ForBeforeHook)) {
+            return ending;
         }
         String host = due.getFirst();
         BatchTaskRunner own = new BatchTaskRunner(log, control, playbook, tasks, handover, queue);
         Optional<Failure> unprepared = new HookRun(log, control, playbook, own, host).before();
-        return unprepared.isPresent()
-                ? Optional.of(new Failures(number, Map.of(host, unprepared.get())))
-                : runTask(due, number);
+        return unprepared.isPresent() ? Ending.at(number, Map.of(host, unprepared.get())) : runTask(due, number);
     }
 
-    private Optional<Failures> runTask(List<String> due, int number) throws InterruptedException {
+    private Ending runTask(List<String> due, int number) throws InterruptedException {
         control.checkStop(due);
         Task task = play.tasks().get(number);
         due.stream()
@@ -205,7 +205,7 @@ final class BatchTaskRunner {
         if (failed.isEmpty() && completed.contains(false)) {
             throw new InterruptedException();
         }
-        return failed.isEmpty() ? Optional.empty() : Optional.of(new Failures(number, failed));
+        return Ending.at(number, failed);
     }
 
     /** Journals which {@code always} tasks are due, for an {@code undo} after a stop. */
@@ -282,20 +282,20 @@ final class BatchTaskRunner {
      * @return false after a stop request, which is not thrown so that it cannot abort the other hosts' acts
      */
     private boolean runOn(String host, int number, Map<String, Ended> ended) {
-        HostTaskRun run = Objects.requireNonNullElseGet(
-                deferred.remove(host), () -> tasks.apply(new Place(plan.number(), number, 0, host, "")));
+        Waiting waiting = deferred.remove(host);
+        HostTaskRun run = waiting != null ? waiting.run() : tasks.apply(new Place(plan.number(), number, 0, host, ""));
         try {
             TaskResult result = run.run(queue);
-            while (queue.mayHandOver(host)) {
+            while (result instanceof TaskResult.Deferred(Wait.ForHandover(var handovers))) {
                 try {
-                    handover.perform(queue.takeHandovers(host));
+                    handover.perform(handovers);
                     result = run.run(queue);
                 } catch (Failure failure) {
                     result = run.fail(failure);
                 }
             }
-            if (result instanceof TaskResult.Deferred) {
-                deferred.put(host, run);
+            if (result instanceof TaskResult.Deferred(Wait reason)) {
+                deferred.put(host, new Waiting(run, reason));
                 return true;
             }
             boolean once = play.tasks().get(number).runOnce();

@@ -52,6 +52,9 @@ import dev.rappel.engine.run.task.StartedServicesCheck;
 import dev.rappel.engine.run.task.StateRecorder;
 import dev.rappel.engine.run.task.StoppedUnitCheck;
 import dev.rappel.engine.run.task.Verification;
+import dev.rappel.engine.run.turn.Ending;
+import dev.rappel.engine.run.turn.ServiceStates;
+import dev.rappel.engine.run.turn.Turns;
 import dev.rappel.engine.text.DiagnosticCollector;
 import dev.rappel.engine.text.Failure;
 import java.nio.file.Path;
@@ -183,11 +186,11 @@ public final class PlanRunner {
         private final BatchRunner batches;
         private final RecoveryRunner recovery;
         private final TurnHooks hooks;
-        private final Pacer pacer;
+        private final Turns turns;
         private final PlayRunner playRunner;
         private final HostLocks locks;
         private final BackupRetention retention;
-        private final FinalServiceCheck finalCheck;
+        private final ServiceStates states;
         private Optional<Play> current = Optional.empty();
 
         Execution(Plan approved, List<Playbook> playbooks) {
@@ -237,20 +240,12 @@ public final class PlanRunner {
             EarlyHandover handover = new EarlyHandover(gate, precheck, edits);
             BatchTaskRunner.Factory runners = (play, batch) -> new BatchTaskRunner(
                     log, control, playbook, tasks, handover, new BatchQueue(log, guards, playbook.plan(play), batch));
-            MemberStates members = new MemberStates(log, control, plan, hosts, guards);
-            hooks = new TurnHooks(log, control, playbook, runners, members, services);
-            pacer = new Pacer(log, control, playbook, members);
-            BetweenTurns between = new BetweenTurns(
-                    log,
-                    control,
-                    playbook,
-                    hosts,
-                    hooks,
-                    pacer,
-                    new WavePace(log, control, playbook, hosts, pacer, services));
+            states = new ServiceStates(log, control, plan, hosts, guards);
+            hooks = new TurnHooks(log, control, playbook, runners, states, services);
+            turns = new Turns(log, control, playbook, hosts, states, hooks);
             recovery = new RecoveryRunner(
                     log, control, playbook, runners, new HostRollback(log, control, hosts, guards, gate), recorder);
-            batches = new BatchRunner(log, control, playbook, runners, recovery, services, recorder);
+            batches = new BatchRunner(log, control, playbook, runners, recovery, services, recorder, turns);
             playRunner = new PlayRunner(
                     log,
                     control,
@@ -258,9 +253,10 @@ public final class PlanRunner {
                     hosts,
                     new LiveOrder(log, control, playbook, hosts, guards),
                     batches,
-                    between);
+                    hooks,
+                    turns);
             locks = new HostLocks(log, control, connections, machines, hosts, reservations);
-            finalCheck = new FinalServiceCheck(log, control, plan, hosts, guards);
+
             retention = new BackupRetention(log, control, playbook, hosts);
         }
 
@@ -280,7 +276,7 @@ public final class PlanRunner {
                     && log.ledger().hasBegunPlay()
                     && !log.ledger().all().isEmpty();
             EndState state = leavesWork
-                    ? events.state().endState(finalCheck.observe(events.state().lostHosts()))
+                    ? events.state().endState(states.atEnd(events.state().lostHosts()))
                     : EndState.NONE;
             Event.RunEnded ended = new Event.RunEnded(
                     log.now(), settings.run(), events.state().hosts(), failure, next, watch.elapsed(), state);
@@ -297,14 +293,17 @@ public final class PlanRunner {
                 new PaceRules(plan, plays)
                         .check(settings.pace(), settings.prompt().isInteractive());
                 retention.validate();
-                pacer.record();
+                turns.recordPace();
                 lock();
-                List<HostFailure> failures = plan.resumed().isReverting() ? revert(plan.resumed()) : runPlays();
-                failure = failures.isEmpty() ? Optional.empty() : Optional.of(verdict.of(failures));
+                failure = switch (plan.resumed().isReverting() ? Ending.of(revert(plan.resumed())) : runPlays()) {
+                    case Ending.Next _ -> Optional.empty();
+                    case Ending.Failed failed -> Optional.of(verdict.of(failed.hosts()));
+                    case Ending.Halted(Failure why) -> Optional.of(why);
+                };
             } catch (Failure refused) {
                 failure = Optional.of(log.secrets().mask(refused));
             } catch (InterruptedException stopped) {
-                failure = pacer.halt().or(() -> Optional.of(verdict.stopped()));
+                failure = Optional.of(verdict.stopped());
             } finally {
                 try {
                     hooks.atEnd();
@@ -347,25 +346,27 @@ public final class PlanRunner {
                     optional);
         }
 
-        private List<HostFailure> runPlays() throws Failure, InterruptedException {
+        private Ending runPlays() throws Failure, InterruptedException {
             for (PlayPlan planned : plan.plays()) {
                 control.checkStop();
                 int number = planned.number();
-                pacer.beforePlay(number);
+                if (turns.beforePlay(number) instanceof Ending.Halted pause) {
+                    return pause;
+                }
                 Play play = playbook.enter(number);
                 Preconditions.requirePlanned(play, planned);
                 current = Optional.of(play);
                 recordRollback(number);
                 log.emit(new Event.PlayStarted(log.now(), number, planned.title(), play.hosts(), planned.rolls()));
                 precheck.beforePlay(number);
-                List<HostFailure> failures = playRunner.run(number);
-                failures = failures.isEmpty() ? HostFailure.of(edits.afterPlay(number)) : failures;
-                if (!failures.isEmpty()) {
-                    return failures;
+                Ending ending = playRunner.run(number);
+                ending = ending.goesOn() ? Ending.at(Place.REMOVED, edits.afterPlay(number)) : ending;
+                if (!ending.goesOn()) {
+                    return ending;
                 }
                 playbook.leave(number);
             }
-            return batches.checkAtEnd();
+            return Ending.of(batches.checkAtEnd());
         }
 
         /** Finishes a rollback that was killed, or runs an {@code undo}, which stops at the first host that fails. */
@@ -390,7 +391,7 @@ public final class PlanRunner {
                         "Undo " + ledger.origin(),
                         playbook.plan(0).hosts(),
                         true));
-                recovery.undo(ledger, hooks);
+                recovery.undo(ledger, turns);
             }
             return failures;
         }

@@ -13,6 +13,9 @@ import dev.rappel.engine.run.control.TimeSource;
 import dev.rappel.engine.run.rollback.HostFailure;
 import dev.rappel.engine.run.state.RunLog;
 import dev.rappel.engine.run.state.RunPlaybook;
+import dev.rappel.engine.run.turn.Ending;
+import dev.rappel.engine.run.turn.Group;
+import dev.rappel.engine.run.turn.Turns;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.value.Value;
 import java.util.ArrayList;
@@ -22,6 +25,7 @@ import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * Runs a play: partitions in parallel, and the batches of each partition in sequence. When one partition fails, the
@@ -34,7 +38,8 @@ record PlayRunner(
         RunHosts hosts,
         LiveOrder order,
         BatchRunner batches,
-        BetweenTurns between) {
+        TurnHooks hooks,
+        Turns turns) {
     /**
      * How many recently finished hosts have their services checked before the next batch. Most crashes happen soon
      * after a start; all hosts are checked at the end of the play.
@@ -45,42 +50,46 @@ record PlayRunner(
     private record Roll(
             int play, Strategy strategy, AtomicInteger batches, AtomicBoolean failed, AtomicBoolean stopped) {}
 
-    /** Returns the hosts that have failed. */
-    List<HostFailure> run(int number) throws InterruptedException {
+    Ending run(int number) throws InterruptedException {
         Play play = playbook.play(number);
-        List<HostFailure> unfinished = between.hooks().beforePlay(number);
-        if (!unfinished.isEmpty()) {
+        Ending unfinished = Ending.of(hooks.beforePlay(number));
+        if (!unfinished.goesOn()) {
             return unfinished;
         }
         Roll roll = new Roll(number, play.strategy(), new AtomicInteger(), new AtomicBoolean(), new AtomicBoolean());
-        List<HostFailure> failures = new Parallel(play.strategy().parallel())
-                .each(playbook.partitions(number).names(), partition -> runPartition(roll, partition)).stream()
-                        .flatMap(List::stream)
-                        .toList();
-        if (failures.isEmpty() && roll.stopped().get()) {
+        List<Ending> endings = new Parallel(play.strategy().parallel())
+                .each(playbook.partitions(number).names(), partition -> runPartition(roll, partition));
+        if (roll.failed().get()) {
+            return Ending.of(endings.stream()
+                    .flatMap(
+                            ending -> ending instanceof Ending.Failed failed ? failed.hosts().stream() : Stream.empty())
+                    .toList());
+        }
+        Optional<Ending> halted =
+                endings.stream().filter(ending -> !ending.goesOn()).findFirst();
+        if (halted.isPresent()) {
+            return halted.get();
+        } else if (roll.stopped().get()) {
             throw new InterruptedException();
         }
-        return failures.isEmpty() && !new ResumedPlay(log, playbook, number).isBehind()
-                ? batches.rollBackCrashed(number, play.hosts())
-                : failures;
+        return turns.rules().isBehind(number) ? Ending.NEXT : batches.rollBackCrashed(number, play.hosts());
     }
 
-    private List<HostFailure> runPartition(Roll roll, String partition) {
-        List<HostFailure> failures = List.of();
+    private Ending runPartition(Roll roll, String partition) {
+        Ending ending = Ending.NEXT;
         try (EarlyUpload uploads = new EarlyUpload(log, control, playbook, hosts, roll.play())) {
-            failures = runBatches(roll, partition, uploads);
+            ending = runBatches(roll, partition, uploads);
         } catch (Failure undecided) {
             String name = partition.isEmpty() ? playbook.plan(roll.play()).title() : partition;
-            failures = List.of(new HostFailure(name, log.secrets().mask(undecided)));
+            ending = Ending.of(List.of(new HostFailure(name, log.secrets().mask(undecided))));
         } catch (InterruptedException stopped) {
             roll.stopped().set(true);
         }
-        roll.failed().compareAndSet(false, !failures.isEmpty());
-        return failures;
+        roll.failed().compareAndSet(false, ending instanceof Ending.Failed);
+        return ending;
     }
 
-    private List<HostFailure> runBatches(Roll roll, String partition, EarlyUpload uploads)
-            throws Failure, InterruptedException {
+    private Ending runBatches(Roll roll, String partition, EarlyUpload uploads) throws Failure, InterruptedException {
         int play = roll.play();
         Optional<String> name = Optional.of(partition).filter(Predicate.not(String::isEmpty));
         List<String> all = playbook.partitions(play).hosts(partition);
@@ -91,54 +100,70 @@ record PlayRunner(
                 rules.with(Set.of(), playbook.interruptions(play).leaders())
                         .sort(new StrategyHostSorter.Decided(all, List.of())));
         List<String> done = new ArrayList<>();
-        List<HostFailure> failures = List.of();
-        ResumedPlay resumed = new ResumedPlay(log, playbook, play);
-        boolean rechecked = resumed.isBehind();
+        Predicate<String> isSettled = host -> turns.rules().isSettled(play, host);
+        boolean rechecked = turns.rules().isBehind(play);
+        Ending ending = Ending.NEXT;
         for (int number = 0;
-                !remaining.isEmpty() && failures.isEmpty() && !roll.failed().get();
+                !remaining.isEmpty() && ending.goesOn() && !roll.failed().get();
                 number++) {
             control.checkStop();
             int size = rules.batchSize(number, all.size(), remaining.size());
-            List<String> next = roll.strategy().rolls() ? order.next(play, name, rules, remaining, size) : remaining;
-            boolean paced = roll.strategy().rolls() && number >= rules.resumed().size();
+            List<String> next =
+                    roll.strategy().rolls() ? order.next(play, name, rules, remaining, size) : List.copyOf(remaining);
+            boolean isPinned = number < rules.resumed().size();
             List<String> batch = List.copyOf(
-                    paced ? between.pacer().limitBatch(play, next.subList(0, size)) : next.subList(0, size));
-            size = batch.size();
+                    roll.strategy().rolls() && !isPinned
+                            ? turns.limit(Group.Kind.BATCH, play, next.subList(0, size))
+                            : next.subList(0, size));
             // A resumed run passes through the batches that the killed run had finished. If a service there has crashed
             // since, a `state: started` task would need an act that the plan does not have, and be refused. So crashes
             // are looked for first, once, and roll their hosts back.
-            if (!rechecked && number < rules.resumed().size() && batch.stream().allMatch(resumed::isSettled)) {
+            if (!rechecked && isPinned && batch.stream().allMatch(isSettled)) {
                 rechecked = true;
-                failures = batches.rollBackCrashed(
+                ending = batches.rollBackCrashed(
                         play,
                         rules.resumed().stream()
                                 .flatMap(List::stream)
-                                .filter(resumed::isSettled)
+                                .filter(isSettled)
                                 .toList());
-                if (!failures.isEmpty()) {
+                if (!ending.goesOn()) {
                     break;
                 }
             }
-            between.begin(play, batch, number > 0);
-            uploads.await(batch);
-            uploads.begin(next.subList(size, size + rules.batchSize(number + 1, all.size(), next.size() - size)));
-            failures = runBatch(roll, name, batch, uploads);
             remaining.removeAll(Set.copyOf(batch));
             done.addAll(batch);
-            if (failures.isEmpty()) {
-                failures = between.end(play, all, batch);
-            }
+            List<String> following = next.subList(
+                    batch.size(), batch.size() + rules.batchSize(number + 1, all.size(), remaining.size()));
             // A resumed run first gets to where the killed one was, and then checks the same hosts.
-            boolean caughtUp = number + 1 >= rules.resumed().size() && !resumed.isBehind();
-            if (failures.isEmpty() && !remaining.isEmpty() && caughtUp) {
-                int from = Math.max(0, done.size() - Math.max(size, RECENT_HOSTS));
-                failures = batches.rollBackCrashed(play, done.subList(from, done.size()));
-            }
+            boolean checks =
+                    !remaining.isEmpty() && number + 1 >= rules.resumed().size();
+            List<String> recent = checks
+                    ? List.copyOf(done.subList(
+                            Math.max(0, done.size() - Math.max(batch.size(), RECENT_HOSTS)), done.size()))
+                    : List.of();
+            ending = turns.take(new Group(Group.Kind.BATCH, play, batch, all, number == 0), new Turns.Work() {
+                @Override
+                public Ending run() throws InterruptedException {
+                    uploads.await(batch);
+                    uploads.begin(following);
+                    return runBatch(roll, name, batch, uploads);
+                }
+
+                @Override
+                public Ending checkCrashes(List<String> watched) throws InterruptedException {
+                    return turns.rules().isBehind(play) ? Ending.NEXT : batches.rollBackCrashed(play, watched);
+                }
+
+                @Override
+                public List<String> recentHosts() {
+                    return recent;
+                }
+            });
         }
-        return failures;
+        return ending;
     }
 
-    private List<HostFailure> runBatch(Roll roll, Optional<String> partition, List<String> batch, EarlyUpload uploads)
+    private Ending runBatch(Roll roll, Optional<String> partition, List<String> batch, EarlyUpload uploads)
             throws InterruptedException {
         int number = roll.batches().getAndIncrement();
         TimeSource.Stopwatch watch = control.stopwatch();
@@ -148,9 +173,9 @@ record PlayRunner(
         log.emit(new Event.BatchStarted(log.now(), roll.play(), partition, number, batch));
         boolean succeeded = false;
         try {
-            List<HostFailure> failures = batches.run(roll.play(), batch, between.waves(), uploads);
-            succeeded = failures.isEmpty();
-            return failures;
+            Ending ending = batches.run(roll.play(), batch, uploads);
+            succeeded = ending.goesOn();
+            return ending;
         } finally {
             log.emit(new Event.BatchEnded(log.now(), roll.play(), number, batch, watch.elapsed(), succeeded));
         }

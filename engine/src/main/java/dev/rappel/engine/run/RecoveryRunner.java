@@ -5,8 +5,8 @@ import dev.rappel.engine.ledger.BatchFailure;
 import dev.rappel.engine.ledger.Entry;
 import dev.rappel.engine.ledger.Ledger;
 import dev.rappel.engine.ledger.Place;
+import dev.rappel.engine.ledger.UndoOptions;
 import dev.rappel.engine.module.Act;
-import dev.rappel.engine.plan.PlayPlan;
 import dev.rappel.engine.plan.TaskPlan;
 import dev.rappel.engine.run.control.RunControl;
 import dev.rappel.engine.run.rollback.HostFailure;
@@ -14,6 +14,9 @@ import dev.rappel.engine.run.rollback.HostRollback;
 import dev.rappel.engine.run.state.RunLog;
 import dev.rappel.engine.run.state.RunPlaybook;
 import dev.rappel.engine.run.task.StateRecorder;
+import dev.rappel.engine.run.turn.Ending;
+import dev.rappel.engine.run.turn.Group;
+import dev.rappel.engine.run.turn.Turns;
 import dev.rappel.engine.text.Failure;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -97,43 +100,40 @@ record RecoveryRunner(
     }
 
     /** Undoes one host after the other, and stops at the first that fails. */
-    void undo(Ledger ledger, TurnHooks hooks) throws Failure, InterruptedException {
+    void undo(Ledger ledger, Turns turns) throws Failure, InterruptedException {
         Map<String, List<Entry>> undoable = ledger.toUndo();
-        PlayPlan plan = playbook.plan(0);
-        for (String host : plan.hosts()) {
+        List<String> hosts = playbook.plan(0).hosts();
+        for (String host : hosts) {
             control.checkStop();
             rollback.requireStillRestored(PlayRunner.RECENT_HOSTS);
-            Optional<Ledger.DueBlocks> due =
-                    log.ledger().due(host).filter(_ -> ledger.undoOptions().runsAlways());
-            int play = due.map(Ledger.DueBlocks::play).orElse(0);
-            List<BatchFailure.OpenBlock> blocks =
-                    due.map(Ledger.DueBlocks::blocks).orElse(List.of());
-            List<Act> approved = plan.tasks().stream()
-                    .flatMap(task -> task.on(host).stream())
-                    .flatMap(TaskPlan.HostPlan::changingActs)
-                    .toList();
-            requireSuccess(hooks.beforeUndo(host));
-            rollback.undo(
-                    host,
-                    undoable.getOrDefault(host, List.of()),
-                    ledger.undoOptions(),
-                    approved,
-                    namedBy(play, host, blocks));
-            Optional<Failure> always =
-                    blocks.isEmpty() ? Optional.empty() : runAlways(runners.create(play, List.of(host)), host, blocks);
-            if (always.isPresent()) {
-                throw HostFailure.combine(
-                        List.of(new HostFailure(host, always.get()).withFailedAlways(always.get())), true);
+            Ending ending = turns.take(
+                    Group.undo(host), () -> undo(host, undoable.getOrDefault(host, List.of()), ledger.undoOptions()));
+            if (ending instanceof Ending.Failed failed) {
+                throw HostFailure.combine(failed.hosts(), true);
+            } else if (ending instanceof Ending.Halted(Failure why)) {
+                throw why;
             }
-            requireSuccess(hooks.afterUndo(host));
         }
-        rollback.requireStillRestored(plan.hosts().size());
+        rollback.requireStillRestored(hosts.size());
     }
 
-    private static void requireSuccess(List<HostFailure> failures) throws Failure {
-        if (!failures.isEmpty()) {
-            throw HostFailure.combine(failures, true);
+    private Ending undo(String host, List<Entry> changes, UndoOptions options) throws InterruptedException {
+        Optional<Ledger.DueBlocks> due = log.ledger().due(host).filter(_ -> options.runsAlways());
+        int play = due.map(Ledger.DueBlocks::play).orElse(0);
+        List<BatchFailure.OpenBlock> blocks = due.map(Ledger.DueBlocks::blocks).orElse(List.of());
+        List<Act> approved = playbook.plan(0).tasks().stream()
+                .flatMap(task -> task.on(host).stream())
+                .flatMap(TaskPlan.HostPlan::changingActs)
+                .toList();
+        try {
+            rollback.undo(host, changes, options, approved, namedBy(play, host, blocks));
+        } catch (Failure stuck) {
+            return new Ending.Halted(stuck);
         }
+        Optional<Failure> always =
+                blocks.isEmpty() ? Optional.empty() : runAlways(runners.create(play, List.of(host)), host, blocks);
+        return Ending.of(always.map(why -> new HostFailure(host, why).withFailedAlways(why)).stream()
+                .toList());
     }
 
     /** Selects the paths whose file names occur in the arguments of the {@code always} tasks of some blocks. */

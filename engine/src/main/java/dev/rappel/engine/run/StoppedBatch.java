@@ -5,6 +5,7 @@ import dev.rappel.engine.run.control.RunControl;
 import dev.rappel.engine.run.control.StopCause;
 import dev.rappel.engine.run.rollback.HostFailure;
 import dev.rappel.engine.run.state.RunLog;
+import dev.rappel.engine.run.turn.Ending;
 import java.util.List;
 import java.util.Optional;
 
@@ -12,31 +13,31 @@ import java.util.Optional;
 record StoppedBatch(RunLog log, RunControl control, BatchTaskRunner runner, RecoveryRunner recovery) {
 
     /** After a hang-up, runs the tasks of each such host until its member is back. */
-    Optional<BatchTaskRunner.Failures> bringMembersBack() {
+    Ending bringMembersBack() {
         if (!control.stopCause().equals(Optional.of(StopCause.HANG_UP))) {
-            return Optional.empty();
+            return Ending.NEXT;
         }
         for (String host : runner.queue().hosts()) {
-            Optional<BatchTaskRunner.Failures> failures = advance(host);
-            if (failures.isPresent()) {
-                return failures;
+            Ending ending = advance(host);
+            if (!ending.goesOn()) {
+                return ending;
             }
         }
-        return Optional.empty();
+        return Ending.NEXT;
     }
 
-    private Optional<BatchTaskRunner.Failures> advance(String host) {
+    private Ending advance(String host) {
         List<String> alone = List.of(host);
         runner.queue().admit(alone);
-        Optional<BatchTaskRunner.Failures> failures = Optional.empty();
+        Ending ending = Ending.NEXT;
         try {
-            while (failures.isEmpty() && hasMemberDown(host) && !control.isUnanswered(host)) {
-                failures = runner.run(alone, runner.nextTask(host));
+            while (ending.goesOn() && hasMemberDown(host) && !control.isUnanswered(host)) {
+                ending = runner.run(alone, runner.nextTask(host));
             }
         } catch (InterruptedException stopped) {
             // The member has come back in the middle of a task, or the task has asked a question.
         }
-        return failures;
+        return ending;
     }
 
     /** Rolls back the hosts whose members are still down, as after a failure. Returns empty if none is rolled back. */

@@ -9,6 +9,9 @@ import dev.rappel.engine.run.rollback.HostFailure;
 import dev.rappel.engine.run.state.RunLog;
 import dev.rappel.engine.run.state.RunPlaybook;
 import dev.rappel.engine.run.task.StartedServicesCheck;
+import dev.rappel.engine.run.turn.Group;
+import dev.rappel.engine.run.turn.ServiceStates;
+import dev.rappel.engine.run.turn.Turns;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -25,12 +28,12 @@ import java.util.function.Predicate;
  *   <li>A resumed run catches up on it before it interrupts another host.
  * </ol>
  */
-final class TurnHooks {
+final class TurnHooks implements Turns.Hooks {
     private final RunLog log;
     private final RunControl control;
     private final RunPlaybook playbook;
     private final BatchTaskRunner.Factory runners;
-    private final MemberStates members;
+    private final ServiceStates members;
     private final StartedServicesCheck services;
 
     /** A hook that has failed is not tried again by the same run. */
@@ -41,7 +44,7 @@ final class TurnHooks {
             RunControl control,
             RunPlaybook playbook,
             BatchTaskRunner.Factory runners,
-            MemberStates members,
+            ServiceStates members,
             StartedServicesCheck services) {
         this.services = services;
         this.log = log;
@@ -52,7 +55,8 @@ final class TurnHooks {
     }
 
     /** Runs the first hook of the play whose interruption an {@code undo} is about to repeat on a host. */
-    List<HostFailure> beforeUndo(String host) throws InterruptedException {
+    @Override
+    public List<HostFailure> beforeUndo(String host) throws InterruptedException {
         for (PlayPlan play : playbook.plan().plays().reversed()) {
             if (play.runsHooksOn(host)) {
                 return of(play.number(), host).before().map(failure -> new HostFailure(host, failure)).stream()
@@ -60,10 +64,6 @@ final class TurnHooks {
             }
         }
         return List.of();
-    }
-
-    List<HostFailure> afterUndo(String host) throws InterruptedException {
-        return close(open -> open.host().equals(host));
     }
 
     /** Finishes the hooks that an earlier run has left open, except on hosts that are yet to be interrupted. */
@@ -74,8 +74,10 @@ final class TurnHooks {
                                 && !playbook.plan(play).mayChangeInTurn(open.host()))));
     }
 
-    List<HostFailure> afterTurn(int play, List<String> hosts) throws InterruptedException {
-        return close(open -> open.play() == play && hosts.contains(open.host()));
+    @Override
+    public List<HostFailure> after(Group group) throws InterruptedException {
+        return close(open -> (group.kind() == Group.Kind.UNDO || open.play() == group.play())
+                && group.hosts().contains(open.host()));
     }
 
     /** The run ends as it would have otherwise, and its result names the hooks that are still open. */

@@ -18,7 +18,6 @@ import dev.rappel.engine.text.Failure;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -39,13 +38,9 @@ public final class BatchQueue {
     private final Set<String> heldBack = ConcurrentHashMap.newKeySet();
 
     private final Set<String> released = ConcurrentHashMap.newKeySet();
-    private final Map<String, List<Request.ForAct>> handovers = new ConcurrentHashMap<>();
 
     /** The members that have handed over, or were found to follow. */
     private final Set<Interruption.Member> followers = ConcurrentHashMap.newKeySet();
-
-    /** The hosts whose call waits for their {@code before} hook. */
-    private final Set<String> hookRequests = ConcurrentHashMap.newKeySet();
 
     public BatchQueue(RunLog log, Guards guards, PlayPlan plan, List<String> hosts) {
         this.log = log;
@@ -116,12 +111,12 @@ public final class BatchQueue {
     }
 
     /**
-     * Returns whether a call must be deferred, because a {@link RewritingMember} of its host leads and has to hand over
+     * Returns what a call waits for if a {@link RewritingMember} of its host leads and has to hand over
      * first. The host is held back for that, unless it has left another member down and must go on to start it.
      *
      * @param acts those that the call needs; empty before it is observed
      */
-    public boolean needsHandover(Attempt<?, ?> attempt, List<Act> acts) throws Failure, InterruptedException {
+    public Optional<Wait> handoverWait(Attempt<?, ?> attempt, List<Act> acts) throws Failure, InterruptedException {
         Place place = attempt.place();
         String host = place.host();
         // Other hosts need the result of a run_once task, so it cannot wait.
@@ -129,7 +124,7 @@ public final class BatchQueue {
                 || !attempt.on().equals(host)
                 || attempt.task().runOnce()
                 || log.ledger().isHandlingFailure(host)) {
-            return false;
+            return Optional.empty();
         }
         boolean waits = !released.contains(host) && log.ledger().awaited(host).isEmpty();
         List<AffectedMember> leaders = new ArrayList<>();
@@ -143,15 +138,15 @@ public final class BatchQueue {
                 }
             }
         }
-        if (!leaders.isEmpty() && waits) {
+        if (leaders.isEmpty()) {
+            return Optional.empty();
+        } else if (waits) {
             heldBack.add(host);
             waiting.put(host, leaders);
-        } else if (!leaders.isEmpty()) {
-            handovers.put(
-                    host,
-                    leaders.stream().map(leader -> handover(attempt, leader)).toList());
+            return Optional.of(new Wait.HeldBack());
         }
-        return !leaders.isEmpty();
+        return Optional.of(new Wait.ForHandover(
+                leaders.stream().map(leader -> handover(attempt, leader)).toList()));
     }
 
     /**
@@ -202,7 +197,7 @@ public final class BatchQueue {
     public boolean needsHook(Attempt<?, ?> attempt, List<Act> acts) {
         Place place = attempt.place();
         String host = place.host();
-        boolean due = plan.runsHooksOn(host)
+        return plan.runsHooksOn(host)
                 && attempt.task().hook().isEmpty()
                 && !log.ledger().isHandlingFailure(host)
                 && log.ledger()
@@ -212,29 +207,6 @@ public final class BatchQueue {
                 && (acts.stream().anyMatch(ExpectedInterruption::needsHooks)
                         || (acts.stream().anyMatch(act -> act.kind().changes())
                                 && plan.interruptsFrom(place.task(), host)));
-        if (due) {
-            hookRequests.add(host);
-        }
-        return due;
-    }
-
-    /** Returns whether a host's call waits for its hook, which the caller must then run. */
-    public boolean takeHookRequest(String host) {
-        return hookRequests.remove(host);
-    }
-
-    /** Whether a deferred host waits for other hosts, as opposed to its own handover or hook. */
-    public boolean waitsForOthers(String host) {
-        return !mayHandOver(host) && !hookRequests.contains(host);
-    }
-
-    /** Whether a deferred host can go on as soon as it has handed over. */
-    public boolean mayHandOver(String host) {
-        return handovers.containsKey(host);
-    }
-
-    public List<Request.ForAct> takeHandovers(String host) {
-        return Objects.requireNonNull(handovers.remove(host));
     }
 
     public boolean isHeldBack(String host) {

@@ -14,6 +14,7 @@ import dev.rappel.engine.run.guard.BatchQueue;
 import dev.rappel.engine.run.guard.CommandTurn;
 import dev.rappel.engine.run.guard.Gate;
 import dev.rappel.engine.run.guard.Request;
+import dev.rappel.engine.run.guard.Wait;
 import dev.rappel.engine.run.state.Attempt;
 import dev.rappel.engine.run.state.HostAliases;
 import dev.rappel.engine.run.task.TaskResult.Recourse;
@@ -63,8 +64,9 @@ public final class ChangePipeline {
         // Asked before the host is observed, and again once the acts are known. Even a task with nothing to do may have
         // to follow the handover: its edit from an earlier run may be waiting for a restart, and a later handover would
         // overwrite that edit after the task has passed.
-        if (queue.needsHandover(attempt, List.of())) {
-            return new TaskResult.Deferred();
+        Optional<Wait> handover = queue.handoverWait(attempt, List.of());
+        if (handover.isPresent()) {
+            return new TaskResult.Deferred(handover.get());
         }
         ResumeDecision<S> decision = reading(() -> hosts.decide(attempt));
         if (decision instanceof ResumeDecision.Replay<S> replay) {
@@ -79,14 +81,16 @@ public final class ChangePipeline {
         Change<S> difference = reading(() -> hosts.diff(attempt, before));
         if (!(difference instanceof Change.Some<S> needed)) {
             return verification.withoutActs(attempt, before, difference);
-        } else if (queue.needsHandover(attempt, needed.acts())) {
-            return new TaskResult.Deferred();
+        }
+        handover = queue.handoverWait(attempt, needed.acts());
+        if (handover.isPresent()) {
+            return new TaskResult.Deferred(handover.get());
         } else if (lockSubject(attempt, needed.acts(), locks)) {
             return apply(attempt, queue, locks);
         }
         approvals.require(attempt.place(), attempt.ready(), needed.acts());
         if (queue.needsHook(attempt, needed.acts())) {
-            return new TaskResult.Deferred();
+            return new TaskResult.Deferred(new Wait.ForBeforeHook());
         }
 
         try (CommandTurn turn = gate.newCommandTurn(attempt, queue);
@@ -94,7 +98,7 @@ public final class ChangePipeline {
             Optional<List<Request.ForAct>> admitted =
                     runner.prepare(() -> gate.admit(attempt, needed.acts(), turn, queue));
             if (admitted.isEmpty()) {
-                return new TaskResult.Deferred();
+                return new TaskResult.Deferred(new Wait.ForWave());
             }
             journal.changeStarted(attempt, before, needed, admitted.get());
             for (Request.ForAct act : admitted.get()) {

@@ -26,6 +26,7 @@ import dev.rappel.engine.run.approval.HostPrecheck;
 import dev.rappel.engine.run.control.RunControl;
 import dev.rappel.engine.run.control.TimeSource;
 import dev.rappel.engine.run.guard.BatchQueue;
+import dev.rappel.engine.run.guard.Wait;
 import dev.rappel.engine.run.state.Attempt;
 import dev.rappel.engine.run.state.RunLog;
 import dev.rappel.engine.run.state.RunPlaybook;
@@ -114,7 +115,7 @@ public final class HostTaskRun {
             control.checkStop();
             TaskResult result = runIteration(pending.element(), queue);
             deferred = result instanceof TaskResult.Deferred;
-            waited = deferred && queue.waitsForOthers(place.host());
+            waited = result instanceof TaskResult.Deferred(Wait reason) && reason.isForOtherHosts();
             if (!(result instanceof TaskResult.Succeeded)) {
                 return result;
             }
@@ -192,8 +193,8 @@ public final class HostTaskRun {
                 AttemptJudge judge = AttemptJudge.of(evaluation, ready, log.secrets());
                 TaskResult done = attempt(evaluation, ready, queue);
                 TaskResult result = judge(judge, ready, done, number);
-                if (result instanceof TaskResult.Deferred) {
-                    return defer(queue);
+                if (result instanceof TaskResult.Deferred(Wait reason)) {
+                    return defer(reason);
                 }
                 if (judge.maxAttempts() > 1) {
                     control.expireObservations(); // a task with `until` is a wait, even if its first attempt passes
@@ -257,16 +258,16 @@ public final class HostTaskRun {
         return result;
     }
 
-    private TaskResult defer(BatchQueue queue) throws InterruptedException {
-        if (queue.waitsForOthers(place.host())) {
+    private TaskResult defer(Wait reason) throws InterruptedException {
+        if (reason.isForOtherHosts()) {
             log.progress(
                     place,
-                    queue.isHeldBack(place.host())
+                    reason instanceof Wait.HeldBack
                             ? "queued: the leader hands over before its first change, once the other members are done"
                             : "queued: the members of a cluster are interrupted one at a time");
             precheck.beforeWait(place);
         }
-        return new TaskResult.Deferred();
+        return new TaskResult.Deferred(reason);
     }
 
     /** A deferred iteration has paused before, and a finished one does nothing now. */

@@ -3,6 +3,7 @@ package dev.rappel.engine.run.task;
 import dev.rappel.engine.ledger.Entry;
 import dev.rappel.engine.ledger.TaskOutcome;
 import dev.rappel.engine.module.Module;
+import dev.rappel.engine.run.guard.Wait;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.value.Value;
 import java.util.Optional;
@@ -43,8 +44,8 @@ public sealed interface TaskResult {
     /** No attempt is made: the iteration ends as the ledger has recorded. */
     record Replayed(TaskOutcome outcome) implements TaskResult {}
 
-    /** The host is unchanged. The schedule runs the task again after a handover, or when it may interrupt a member. */
-    record Deferred() implements TaskResult {}
+    /** The host is unchanged. The schedule runs the task again when the wait is over. */
+    record Deferred(Wait reason) implements TaskResult {}
 
     /** What the keywords of a task may do about a failed attempt. */
     enum Recourse {

@@ -1,7 +1,8 @@
-package dev.rappel.engine.run;
+package dev.rappel.engine.run.turn;
 
 import dev.rappel.engine.event.Event;
 import dev.rappel.engine.host.RunAs;
+import dev.rappel.engine.ledger.Place;
 import dev.rappel.engine.module.Script;
 import dev.rappel.engine.module.ScriptResult;
 import dev.rappel.engine.run.access.RunHosts;
@@ -19,7 +20,7 @@ import java.util.function.Function;
  * and the run stops if one becomes unreachable. The first probe also opens a new connection, because an existing
  * connection would survive a change that breaks logins.
  */
-record SoakTime(RunLog log, RunControl control, RunHosts hosts, int play) {
+record Soak(RunLog log, RunControl control, RunHosts hosts) {
     private static final Duration PROBE_TIMEOUT = Duration.ofSeconds(15);
 
     /**
@@ -29,8 +30,8 @@ record SoakTime(RunLog log, RunControl control, RunHosts hosts, int play) {
     private static final String LOGIN_HELP =
             "login succeeded before the change; check the sshd and PAM logs on the host from an open session or the console";
 
-    /** Returns the hosts that became unreachable. The last batch is monitored too, because it may be the only one. */
-    Map<String, Failure> watch(List<String> batch, Duration time) throws InterruptedException {
+    /** The last batch is monitored too, because it may be the only one. */
+    Ending watch(int play, List<String> batch, Duration time, Turns.Work work) throws InterruptedException {
         SoakTimer timer = new SoakTimer(log, control, play, time);
         for (int checks = 0; timer.awaitCheck(); checks++) {
             boolean first = checks == 0;
@@ -42,10 +43,10 @@ record SoakTime(RunLog log, RunControl control, RunHosts hosts, int play) {
             });
             if (!lost.isEmpty()) {
                 lost.forEach((host, failure) -> log.emit(new Event.HostLost(log.now(), host, failure)));
-                return lost;
+                return Ending.at(Place.REMOVED, lost);
             }
         }
-        return Map.of();
+        return Ending.NEXT;
     }
 
     private static void probe(String host, RunControl.HostCheck probe, String symptom, Function<Failure, String> help)
