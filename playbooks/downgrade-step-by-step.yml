@@ -7,12 +7,14 @@
 # After an interruption, use `rappel resume`. To go back to 3.7: etcd-back-to-3.7.yml.
 #
 # In production prefer etcd-downgrade-3.7-to-3.6.yml, which checks much more beforehand and also handles static pods.
+#
+# Manual: guides/own-playbook.md
 
 - name: Prepare
   hosts: etcd
   become: true
   vars: &rollback
-    etcd_way_back: etcd-downgrade-cancel.yml # offered when a run stops in this play
+    etcd_way_back: etcd-back-to-3.7.yml # offered when a run stops in this play
   tasks:
     - name: Look for a member that an interrupted run left stopped
       etcd.start: {read_only: true}

@@ -17,5 +17,10 @@
 #
 # Connection settings are read from each member's configuration. The example inventory documents variables such as
 # etcd_unit or etcd_start_deadline: rappel playbooks --copy etcd-tls.yml
+#
+# Manual: guides/downgrade.md
 
-- import_playbook: etcd-downgrade-cancel.yml
+- import_playbook: etcd/put-back.yml
+  vars:
+    etcd_from: "3.6"
+    etcd_to: "3.7"

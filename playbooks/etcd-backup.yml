@@ -8,6 +8,8 @@
 #
 # Connection settings are read from each member's configuration. The example inventory documents variables such as
 # etcd_unit or etcd_snapshot_timeout: rappel playbooks --copy etcd-tls.yml
+#
+# Manual: guides/backup.md
 
 - name: Backup
   hosts: etcd

@@ -6,6 +6,8 @@
 #
 # Connection settings are read from each member's configuration. The example inventory documents variables such as
 # etcd_unit: rappel playbooks --copy etcd-tls.yml
+#
+# Manual: reference/files.md
 
 - name: Clean up
   hosts: etcd

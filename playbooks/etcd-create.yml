@@ -8,6 +8,8 @@
 #
 # It never bootstraps over or beside a cluster. After an interruption, use `rappel resume`; nothing is rolled back.
 # If it fails before any write, correct the cause and run it again: the members' data is set aside.
+#
+# Manual: guides/etcd-create.md
 
 - name: Create
   hosts: etcd

@@ -9,6 +9,8 @@
 #
 # Connection settings are read from each member's configuration. The example inventory documents variables such as
 # etcd_unit or etcd_defrag_timeout: rappel playbooks --copy etcd-tls.yml
+#
+# Manual: guides/defrag.md
 
 - name: Before
   hosts: etcd

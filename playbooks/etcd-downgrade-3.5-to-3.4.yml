@@ -19,6 +19,8 @@
 # etcd 3.4 starts on 3.5 data only with the option next-cluster-version-compatible, which is added to the unit as a
 # drop-in. DO NOT REMOVE IT: without it a member cannot restart until it has written its own raft snapshot, which can
 # take weeks.
+#
+# Manual: guides/downgrade.md
 
 - name: Before
   hosts: etcd
@@ -78,8 +80,6 @@
     after: "{{etcd_after_member}}"
   if_stopped: |-
     the cluster can run with mixed versions in the meantime
-    a member whose binary has been replaced runs the previous version until it is restarted
-    {{etcd_way_back}} rolls the change back
   tasks:
     - import_tasks: etcd/check-passwords.yml
       when: auth.users

@@ -12,11 +12,13 @@
 #   3, 4.  Validate and enable the downgrade    Enable the downgrade
 #   5, 6.  Stop a member, restart it with 3.6   Translate the configuration, Replace the binary, Restart the member
 #   7.     Repeat for the others, and check     serial: 1, Finish the downgrade, Verify the cluster
+#
+# Manual: guides/downgrade.md
 
 - name: Before
   hosts: etcd
   become: true
-  vars: &versions {etcd_from: "3.7", etcd_to: "3.6", etcd_way_back: etcd-downgrade-cancel.yml}
+  vars: &versions {etcd_from: "3.7", etcd_to: "3.6", etcd_way_back: etcd-back-to-3.7.yml}
   defaults: &defaults # the inventory or -e can override these
     etcd_target: "{{etcd_to}}"
     etcd_step_version: "{{etcd_target}}"
@@ -67,8 +69,6 @@
     after: "{{etcd_after_member}}"
   if_stopped: |-
     the cluster can run with mixed versions in the meantime, and a downgrade stays enabled
-    a member whose binary has been replaced runs the previous version until it is restarted
-    {{etcd_way_back}} rolls the change back
   tasks:
     - name: Translate the configuration
       etcd.config: {from: "{{etcd_from}}", to: "{{etcd_step_version}}"}

@@ -12,6 +12,8 @@
 #
 # Connection settings are read from each member's configuration. The example inventory documents variables such as
 # etcd_unit or etcd_start_deadline: rappel playbooks --copy etcd-tls.yml
+#
+# Manual: guides/enable-tls.md
 
 - name: Before
   hosts: etcd

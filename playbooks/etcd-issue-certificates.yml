@@ -9,6 +9,8 @@
 #
 # Members that use TLS must trust the CA. To replace theirs, add -e etcd_rotate_ca=true, then run
 # etcd-renew-certificates.yml. For a new CA in `certificates-ca`, rename that directory first, unless its CA has expired.
+#
+# Manual: guides/etcd-create.md
 
 - name: Issue
   hosts: etcd

@@ -19,6 +19,8 @@
 #
 # Connection settings are read from each member's configuration. The example inventory documents variables such as
 # etcd_unit or etcd_start_deadline: rappel playbooks --copy etcd-tls.yml
+#
+# Manual: guides/certificates.md
 
 - name: Before
   hosts: etcd

@@ -20,6 +20,8 @@
 #
 # Connection settings are read from each member's configuration. The example inventory documents variables such as
 # etcd_unit or etcd_address: rappel playbooks --copy etcd-tls.yml
+#
+# Manual: guides/replace-member.md
 
 - name: Before
   hosts: etcd

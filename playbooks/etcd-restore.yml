@@ -19,13 +19,15 @@
 #
 # Connection settings are read from each member's configuration. The example inventory documents variables such as
 # etcd_unit or etcd_start_deadline: rappel playbooks --copy etcd-tls.yml
+#
+# Manual: guides/restore.md
 
 - name: Before
   hosts: etcd
   become: true
   defaults: &defaults # the inventory or -e can override these
     etcd_restore_while_serving: false # true: restore a serving cluster too, to return to older data
-    etcd_restore_binaries: false # true: also put back the binaries and options that a version change has kept
+    etcd_restore_binaries: false # true: also put back the binaries and options that a version change has kept or staged
   tasks:
     - name: Check the snapshot and the hosts
       etcd.restore_preflight:
@@ -40,6 +42,7 @@
         snapshot: "{{etcd_snapshot}}"
         members: "{{restore.members}}"
         token: "{{restore.token}}"
+        minor: "{{restore.minor}}"
         bump_revision: "{{restore.bump_revision}}"
         while_serving: "{{etcd_restore_while_serving}}"
         stage: true
@@ -88,6 +91,7 @@
         snapshot: "{{etcd_snapshot}}"
         members: "{{restore.members}}"
         token: "{{restore.token}}"
+        minor: "{{restore.minor}}"
         bump_revision: "{{restore.bump_revision}}"
         while_serving: "{{etcd_restore_while_serving}}"
         no_block: "{{restore.shared_machine}}"

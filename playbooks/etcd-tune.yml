@@ -16,6 +16,8 @@
 #
 # Connection settings are read from each member's configuration. The example inventory documents variables such as
 # etcd_unit or etcd_measure_for: rappel playbooks --copy etcd-tls.yml
+#
+# Manual: guides/tune.md
 
 - name: Before
   hosts: etcd

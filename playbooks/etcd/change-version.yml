@@ -75,8 +75,6 @@
     etcd_after_member: ""
   if_stopped: |-
     the cluster can run with mixed versions in the meantime, and any downgrade stays enabled
-    a member whose binary has been replaced runs the previous version until it is restarted
-    {{etcd_way_back}} rolls the change back
   tasks:
     - import_tasks: check-passwords.yml
       when: "!auth.skipped && auth.users"

@@ -62,6 +62,8 @@
   defaults: # the inventory or -e can override these
     etcd_old_archive: ""
     etcd_any_patch: false # true: accept patch releases with known bugs in this step
+    etcd_backups: backups
+    etcd_snapshot_first: true # false: go back without a snapshot
   tasks:
     - name: Record the auth revision
       etcd.password_watch:
@@ -98,6 +100,18 @@
         every: 200ms
       run_once: true
       when: way_back.left > 0
+
+    - name: Take a snapshot
+      etcd.snapshot: {folder: "{{etcd_backups}}", keep: 5, compare: false}
+      run_once: true
+      when: [etcd_snapshot_first, way_back.left > 0]
+      ignore_errors: true # a rollback must work on a degraded cluster
+      register: snapshot
+
+    - name: Go on without a snapshot
+      debug: {msg: "warning: no snapshot was taken before the rollback"}
+      run_once: true
+      when: snapshot.failed
 
     - name: Cancel the downgrade
       etcd.downgrade:

@@ -54,7 +54,7 @@ import picocli.CommandLine.Spec;
         mixinStandardHelpOptions = true,
         addMethodSubcommands = false,
         description = {
-            "Plans and applies playbooks over SSH.",
+            "Plans and applies playbooks over SSH. The shipped ones downgrade, upgrade, tune and repair etcd clusters: see `rappel playbooks`.",
             "Guards check recognized interruptions of etcd, Kubernetes API servers and Patroni, and interrupt one member at a time. Other services need a guard file: see `rappel guards`."
         },
         footer = {

@@ -87,7 +87,7 @@ public final class FactsCommand implements Callable<Integer> {
                             .filter(h -> !blocked.containsKey(h))
                             .forEach(h -> show(h, facts(h, made.learnedValues(), loaded), output));
                     if (!blocked.isEmpty()) {
-                        output.unreachable(blocked, made.session().hosts().size(), false);
+                        output.unreachable(blocked, false);
                     }
                     yield (made.coversAllHosts() && blocked.isEmpty() ? ExitCode.DONE : ExitCode.UNREACHABLE).number();
                 }

@@ -29,9 +29,7 @@ import dev.rappel.engine.ledger.Ledger;
 import dev.rappel.engine.ledger.Place;
 import dev.rappel.engine.plan.Plan;
 import dev.rappel.engine.plan.planner.ObservedResult;
-import dev.rappel.engine.report.AdHocEnds;
 import dev.rappel.engine.report.BlockedPlanText;
-import dev.rappel.engine.report.LocalWriters;
 import dev.rappel.engine.report.NextCommandText;
 import dev.rappel.engine.report.OutputSanitizer;
 import dev.rappel.engine.report.PlanText;
@@ -80,6 +78,7 @@ final class PlanAndRun {
     private Optional<Instant> lockedAt = Optional.empty();
 
     private Pace requestedPace = Pace.NONE;
+    private boolean dryRun;
 
     /** The saved plan that the command runs. */
     private Optional<Plan> savedPlan = Optional.empty();
@@ -123,6 +122,10 @@ final class PlanAndRun {
         next = List.copyOf(commands);
     }
 
+    void setDryRun(boolean onlyShows) {
+        dryRun = onlyShows;
+    }
+
     void setPace(Pace pace) {
         requestedPace = pace;
     }
@@ -133,13 +136,16 @@ final class PlanAndRun {
 
     /** Ends a run of which no host remains, so that it is no longer listed as unfinished. */
     void endWithoutHosts(RunHistory.Entry previous, Ledger ledger) throws Failure {
+        if (dryRun) {
+            output.warnings(List.of("none of its hosts remains, so a resume would only end the run"));
+            return;
+        }
         Event.RunEnded ended = EmptyRun.record(StateDirectory.ofThisUser(), previous, ledger, secrets());
         if (output.json()) {
             output.line(new EventJson(secrets()).write(ended));
         } else {
             output.text(List.of("None of its hosts remains, so nothing was touched."));
-            output.text(new RunSummaryText(
-                            OutputCapabilities.out(secrets()), ledger.isUndo(), new LocalWriters(), new AdHocEnds())
+            output.text(RunSummaryText.of(OutputCapabilities.out(secrets()), ledger.isUndo(), List.of(), work.verbose())
                     .lines(ended));
         }
     }
@@ -239,7 +245,10 @@ final class PlanAndRun {
                     if (!made.plan().blocked()) {
                         condition.check(made.plan());
                     }
-                    yield run(made.approvedBy(savedPlan), resumed, reconnect);
+                    yield dryRun
+                            ? new RunPreview(output, work)
+                                    .endDryRun(new PlanReport(output, work).print(made, Optional.empty(), false))
+                            : run(made.approvedBy(savedPlan), resumed, reconnect);
                 }
             };
         }

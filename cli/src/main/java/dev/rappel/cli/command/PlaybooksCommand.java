@@ -1,11 +1,13 @@
 package dev.rappel.cli.command;
 
 import dev.rappel.cli.help.Examples;
+import dev.rappel.cli.session.PlaybookDescription;
 import dev.rappel.cli.session.ShippedFiles;
 import dev.rappel.cli.terminal.ExitCode;
 import dev.rappel.engine.platform.DurableFiles;
 import dev.rappel.engine.text.DidYouMean;
 import dev.rappel.engine.text.Failure;
+import dev.rappel.engine.text.LocalPaths;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
@@ -26,6 +28,7 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
 /** Lists and copies the shipped playbooks and examples. */
@@ -33,13 +36,14 @@ import picocli.CommandLine.Spec;
         name = "playbooks",
         mixinStandardHelpOptions = true,
         description = {
-            "Lists the shipped playbooks and examples.",
+            "Lists the shipped playbooks and examples, or describes a playbook.",
             "Commands accept these playbooks by name: `rappel plan etcd-health -i INVENTORY`. A file of the same name"
                     + " in the current directory takes precedence."
         },
         exitCodeList = {"0:success", "4:the copy failed or would overwrite a file", "64:unknown name"})
 @Examples("""
     rappel playbooks
+    rappel playbooks etcd-downgrade-3.7-to-3.6
     # Start from an example inventory
     rappel playbooks --copy etcd-tls.yml
     """)
@@ -49,6 +53,12 @@ public final class PlaybooksCommand implements Callable<Integer> {
 
     @Spec
     private CommandSpec spec = CommandSpec.create();
+
+    @Parameters(
+            paramLabel = "NAME",
+            arity = "0..1",
+            description = "Show what this playbook does, an example, and its variables.")
+    private @Nullable String name;
 
     @Option(
             names = "--copy",
@@ -60,14 +70,22 @@ public final class PlaybooksCommand implements Callable<Integer> {
     public Integer call() throws Failure, IOException {
         ShippedFiles shipped = ShippedFiles.installed();
         PrintWriter out = spec.commandLine().getOut();
-        if (copy == null) {
-            out.println("Playbooks (run by name): rappel plan NAME -i INVENTORY");
+        if (name != null && copy != null) {
+            throw Failure.of(Failure.Kind.USAGE, "--copy takes one name");
+        } else if (name != null) {
+            ShippedFiles.Item item = find(shipped, name);
+            (shipped.playbooks().contains(item)
+                            ? PlaybookDescription.of(item).lines()
+                            : List.of(item.summary() + ".", "Copy it with: rappel playbooks --copy " + item.name()))
+                    .forEach(out::println);
+        } else if (copy == null) {
+            out.println("Playbooks (run by name): rappel plan NAME -i INVENTORY; for details: rappel playbooks NAME");
             list(shipped.playbooks(), out);
             out.println();
             out.println("Examples (copy and edit): rappel playbooks --copy NAME");
             list(shipped.examples(), out);
         } else {
-            copy(find(shipped, copy), Path.of("")).forEach(c -> out.println("copied " + c));
+            copy(find(shipped, copy), LocalPaths.of("")).forEach(c -> out.println("copied " + c));
         }
         out.flush();
         return ExitCode.DONE.number();

@@ -8,16 +8,13 @@ import dev.rappel.engine.event.NextCommand;
 import dev.rappel.engine.fleet.RecordedFleet;
 import dev.rappel.engine.journal.RecordedRun;
 import dev.rappel.engine.plan.PlanDirectory;
-import dev.rappel.engine.report.AdHocEnds;
 import dev.rappel.engine.report.FleetText;
-import dev.rappel.engine.report.LocalWriters;
 import dev.rappel.engine.report.OutputSanitizer;
 import dev.rappel.engine.report.RunSummaryText;
 import dev.rappel.engine.secret.KnownSecrets;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.text.LocalPaths;
 import dev.rappel.engine.text.TerminalCapabilities.TextStyle;
-import java.nio.file.Path;
 import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.List;
@@ -35,33 +32,26 @@ record RecordedRunText(OutputSanitizer style, ZoneId zone) {
         return new RecordedRunText(OutputCapabilities.out(secrets), ZoneId.systemDefault());
     }
 
-    List<String> lines(History.Run run, History history) throws Failure {
+    List<String> lines(History.Run run, History history, boolean verbose) throws Failure {
         FleetText fleetText = new FleetText(style);
         return switch (run) {
-            case History.Single(RunHistory.Entry entry) -> lines(entry, history.next(entry));
+            case History.Single(RunHistory.Entry entry) ->
+                lines(entry, history.continuedBy(entry), history.next(entry), verbose);
             case History.OfFleet(RecordedFleet fleet) ->
                 Stream.concat(fleetText.head(fleet, zone).stream(), fleetText.summary(fleet, fleet.clusters()).stream())
                         .toList();
         };
     }
 
-    private List<String> lines(RunHistory.Entry entry, List<NextCommand> next) {
+    /** @param earlier the runs that it has resumed, with which it is one change */
+    private List<String> lines(
+            RunHistory.Entry entry, List<RecordedRun> earlier, List<NextCommand> next, boolean verbose) {
         RecordedRun run = entry.run();
-        List<String> lines = new ArrayList<>();
-        lines.addAll(style.wrap(
+        List<String> lines = new ArrayList<>(style.wrap(
                 0,
                 style.paint(TextStyle.BOLD, "run") + "  ",
-                style.line(run.name() + "   journal " + entry.journal())));
-        lines.addAll(style.wrap(0, "  ", style.line(run.plan().line())));
-        PlanDirectory.original(run.plan())
-                .ifPresent(directory -> lines.add("  " + style.line("directory " + directory)));
-        lines.addAll(style.wrap(
-                0,
-                "  ",
-                style.line("started " + RecordedRun.time(run.began(), zone) + " by "
-                        + run.start().by())));
-        RunSummaryText summary =
-                new RunSummaryText(style, run.isUndo(), LocalWriters.of(run.events()), AdHocEnds.of(run.events()));
+                style.line(run.name() + "   " + run.plan().line() + "   as of " + RecordedRun.time(run.last(), zone))));
+        RunSummaryText summary = RunSummaryText.of(style, run.isUndo(), run.events(), verbose);
         if (run.state() instanceof RecordedRun.State.Running) {
             lines.add("");
             lines.addAll(summary.hosts(run.hosts()));
@@ -78,6 +68,22 @@ record RecordedRunText(OutputSanitizer style, ZoneId zone) {
             }
             lines.addAll(summary.lines(run.summary(zone, next)));
         }
+        lines.add("");
+        List<RecordedRun> parts =
+                Stream.concat(earlier.stream(), Stream.of(run)).toList();
+        for (RecordedRun part : parts) {
+            String verb = part.name().equals(parts.getFirst().name())
+                    ? "started "
+                    : part.isUndo() && !parts.get(parts.indexOf(part) - 1).isUndo() ? "undo began " : "resumed ";
+            lines.addAll(style.wrap(
+                    0,
+                    "  ",
+                    style.line(verb + RecordedRun.time(part.began(), zone) + " by "
+                            + part.start().by())));
+        }
+        PlanDirectory.original(run.plan())
+                .ifPresent(directory -> lines.add("  " + style.line("directory " + directory)));
+        lines.add("  " + style.line("journal " + entry.journal()));
         return lines;
     }
 
@@ -122,7 +128,7 @@ record RecordedRunText(OutputSanitizer style, ZoneId zone) {
     String title(RecordedRun run) {
         return style.line(run.name() + "  " + run.plan().line()
                 + PlanDirectory.existing(run.plan())
-                        .filter(directory -> !directory.equals(Path.of("").toAbsolutePath()))
+                        .filter(directory -> !directory.equals(LocalPaths.ofProcess()))
                         .map(directory -> "   in " + directory)
                         .or(() -> PlanDirectory.original(run.plan())
                                 .filter(_ -> PlanDirectory.existing(run.plan()).isEmpty())

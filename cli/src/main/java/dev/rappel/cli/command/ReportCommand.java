@@ -5,7 +5,6 @@ import dev.rappel.cli.session.History;
 import dev.rappel.cli.session.RunHistory;
 import dev.rappel.cli.terminal.ExitCode;
 import dev.rappel.engine.fleet.RecordedFleet;
-import dev.rappel.engine.journal.RecordedRun;
 import dev.rappel.engine.platform.AtomicFile;
 import dev.rappel.engine.platform.OutputFile;
 import dev.rappel.engine.report.FleetReport;
@@ -57,7 +56,7 @@ public final class ReportCommand implements Callable<Integer> {
             case History.Single(RunHistory.Entry entry) ->
                 write(
                         entry.run().name(),
-                        HtmlReport.of(continuedBy(history, entry), entry.run(), ZoneId.systemDefault()));
+                        HtmlReport.of(history.continuedBy(entry), entry.run(), ZoneId.systemDefault()));
             case History.OfFleet(RecordedFleet fleet) ->
                 write(
                         fleet.name(),
@@ -89,17 +88,5 @@ public final class ReportCommand implements Callable<Integer> {
                     .why("no journals found in " + history.runs().directory());
         }
         return recent.getFirst();
-    }
-
-    /** Returns the unfinished runs that this one continues, oldest first. */
-    private static List<RecordedRun> continuedBy(History history, RunHistory.Entry entry) throws Failure {
-        List<RecordedRun> earlier = history.chainOf(entry).stream()
-                .takeWhile(link -> !link.journal().equals(entry.journal()))
-                .map(RunHistory.Entry::run)
-                .toList();
-        return earlier.reversed().stream()
-                .takeWhile(run -> !run.isDone())
-                .toList()
-                .reversed();
     }
 }

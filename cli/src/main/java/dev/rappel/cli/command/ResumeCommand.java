@@ -28,6 +28,7 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
@@ -56,6 +57,17 @@ public final class ResumeCommand implements Callable<Integer> {
             arity = "0..1",
             description = "A run name, or its last three characters; see rappel status.")
     private @Nullable String name;
+
+    @Option(
+            names = "--done",
+            paramLabel = "TASK",
+            description = "The command of this task need not run again on the hosts where it has run. Repeatable.")
+    private List<String> done = List.of();
+
+    @Option(
+            names = {"-C", "--check", "--dry-run"},
+            description = "Show what remains and change nothing, even with --yes.")
+    private boolean dryRun;
 
     @Mixin
     private ContinuationOptions inputs = new ContinuationOptions();
@@ -97,8 +109,9 @@ public final class ResumeCommand implements Callable<Integer> {
             case History.Single(RunHistory.Entry entry) -> resume(run, history, entry, extraOptions);
             case History.OfFleet(RecordedFleet fleet) -> {
                 conflicts.requireAbsent();
-                if (inputs.selectsHosts()) {
-                    throw Failure.of(Failure.Kind.USAGE, "-l and -i do not apply to the run of a fleet")
+                if (inputs.selectsHosts() || dryRun || !done.isEmpty()) {
+                    throw Failure.of(
+                                    Failure.Kind.USAGE, "--check, --done, -l and -i do not apply to the run of a fleet")
                             .help(
                                     "resume the run of one cluster, which `rappel status` names; or delete a lost host from the inventory");
                 }
@@ -112,6 +125,7 @@ public final class ResumeCommand implements Callable<Integer> {
             throws Failure, InterruptedException {
         rolloutOptions.requireAbsent();
         run.setPace(paceOptions.pace());
+        run.setDryRun(dryRun);
         // A run that has been resumed before is continued from where its latest successor stopped.
         List<RunHistory.Entry> chain = history.chainOf(named);
         RunHistory.Entry previous = chain.getLast();
@@ -124,6 +138,9 @@ public final class ResumeCommand implements Callable<Integer> {
         run.suggest(history.next(previous));
         if (previous.run().isUndo() && !previous.run().isDone()) {
             paceOptions.requireAbsent("an undo", "undo one host at a time with -l");
+            if (!done.isEmpty()) {
+                throw Failure.of(Failure.Kind.USAGE, "--done does not apply to an undo, which repeats no command");
+            }
             return new RunReversal(run, history, previous).resume(extraOptions, remaining, conflicts.choices());
         }
         conflicts.requireAbsent();
@@ -144,7 +161,7 @@ public final class ResumeCommand implements Callable<Integer> {
                 .map(saved::withLimit)
                 .orElse(saved);
         boolean limited = chain.getFirst().run().plan().request().limit().isPresent();
-        PlanCreation.Continuation continuation = PlanCreation.Continuation.after(previous.run(), hosts);
+        PlanCreation.Continuation continuation = PlanCreation.Continuation.after(previous.run(), hosts, done);
         PlanAndRun.Planning step = planning -> {
             LoadedPlaybooks loaded = planning.load(plan.playbooks(), options);
             if (remaining.isNoneLeft(hosts, loaded, previous)) {

@@ -49,6 +49,11 @@ public final class RunStatusCommand implements Callable<Integer> {
     @Option(names = "--json", description = "Print one JSON object per run: that run, then the others, newest first.")
     private boolean json;
 
+    @Option(
+            names = {"-v", "--verbose"},
+            description = "List every change that was reverted or stays.")
+    private boolean verbose;
+
     @Override
     public Integer call() throws Failure, InterruptedException {
         if (json) {
@@ -110,7 +115,7 @@ public final class RunStatusCommand implements Callable<Integer> {
             out.println("No runs found in " + history.runs().directory() + ".");
             return ExitCode.DONE.number();
         }
-        text.lines(recent.getFirst(), history).forEach(out::println);
+        text.lines(recent.getFirst(), history, verbose).forEach(out::println);
         Optional<History.Run> successor = successor(history, recent.getFirst());
         boolean undone = successor
                 .filter(run -> run instanceof History.Single(RunHistory.Entry entry)
@@ -130,10 +135,12 @@ public final class RunStatusCommand implements Callable<Integer> {
         }
         List<History.Run> unfinished =
                 name == null ? history.otherUnfinishedRuns(Optional.of(recent.getFirst())) : List.of();
-        List<History.Run> others = recent.stream()
-                .skip(1)
-                .filter(run -> unfinished.stream().noneMatch(run::isSame))
-                .toList();
+        List<History.Run> others = new ArrayList<>();
+        for (History.Run run : recent.subList(1, recent.size())) {
+            if (unfinished.stream().noneMatch(run::isSame) && !history.isResumed(run)) {
+                others.add(run);
+            }
+        }
         if (!unfinished.isEmpty()) {
             out.println();
             text.list("other unfinished runs:", unfinished, history).forEach(out::println);

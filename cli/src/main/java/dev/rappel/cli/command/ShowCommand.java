@@ -12,6 +12,7 @@ import dev.rappel.engine.report.OutputSanitizer;
 import dev.rappel.engine.report.PlanText;
 import dev.rappel.engine.secret.KnownSecrets;
 import dev.rappel.engine.text.Failure;
+import dev.rappel.engine.text.LocalPaths;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.ZoneId;
@@ -41,7 +42,7 @@ public final class ShowCommand implements Callable<Integer> {
     private CommandSpec spec = CommandSpec.create();
 
     @Parameters(paramLabel = "PLAN", description = "A file that `rappel plan` has saved.")
-    private Path file = Path.of("");
+    private Path file = LocalPaths.of("");
 
     @Option(names = "--json", description = "Print the plan as JSON; that of a fleet as one line for each cluster.")
     private boolean json;

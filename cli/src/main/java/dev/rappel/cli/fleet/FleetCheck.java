@@ -62,7 +62,7 @@ public final class FleetCheck {
         Map<String, T> summaries = new LinkedHashMap<>();
         DiagnosticCollector problems = new DiagnosticCollector();
         for (String cluster :
-                inventory.share(saved.isPresent() ? saved.get() : input.toRequest(inventory.names()), shard)) {
+                inventory.share(saved.isPresent() ? saved.get() : input.toRequest(inventory.names(), options), shard)) {
             LoadedPlaybooks loaded = OfflineChecks.read(
                     input.playbooks(), inventory.options(cluster), input.become(), options, output.secrets());
             problems = loaded.problems();

@@ -1,5 +1,6 @@
 package dev.rappel.cli.fleet;
 
+import dev.rappel.cli.session.ConnectingCommandOptions;
 import dev.rappel.cli.session.InstalledModules;
 import dev.rappel.cli.session.PlanCreation;
 import dev.rappel.cli.session.PlaybookOptions;
@@ -51,8 +52,8 @@ public record FleetInput(List<Path> playbooks, PlaybookOptions options, String e
     }
 
     /** Returns the request with absolute paths, since it may be continued from another directory. */
-    FleetRequest toRequest(List<String> clusters) throws Failure {
-        PlanRequest given = request();
+    FleetRequest toRequest(List<String> clusters, ConnectingCommandOptions connection) throws Failure {
+        PlanRequest given = connection.withPrompts(request());
         PlanRequest absolute = new PlanRequest(
                 given.playbooks().stream().map(LocalPaths::absoluteIfFile).toList(),
                 given.inventories().stream().map(LocalPaths::absoluteIfFile).toList(),

@@ -78,7 +78,8 @@ public record FleetPlanCommand(CommandOutput output, ConnectingCommandOptions co
                 inventory.get().requireLabels(survey.get().plays());
             }
             FleetRequest request = input.toRequest(
-                    job.saved().map(saved -> saved.request().clusters()).orElseGet(inventory.get()::names));
+                    job.saved().map(saved -> saved.request().clusters()).orElseGet(inventory.get()::names),
+                    connectionOptions);
             List<ClusterRecord> own = inventory.get().share(request, job.shard()).stream()
                     .map(ClusterRecord::waiting)
                     .toList();

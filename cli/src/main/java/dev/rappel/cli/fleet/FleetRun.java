@@ -134,7 +134,8 @@ public final class FleetRun {
             }
             signals.trackUnfinished(runner::unfinishedChanges);
             FleetRequest request = input.toRequest(
-                    job.saved().map(saved -> saved.request().clusters()).orElseGet(inventory.get()::names));
+                    job.saved().map(saved -> saved.request().clusters()).orElseGet(inventory.get()::names),
+                    connectionOptions);
             output.secrets().addPublicNames(PublicNames.of(request.plan().request()));
             return attempt.run(
                     new FleetEntry.Started(

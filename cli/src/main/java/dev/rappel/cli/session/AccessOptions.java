@@ -34,6 +34,8 @@ public final class AccessOptions {
     @Mixin
     private InputOptions inputs = new InputOptions();
 
+    private AccessSettings inherited = AccessSettings.NONE;
+
     InputOptions inputs() {
         return inputs;
     }
@@ -49,6 +51,7 @@ public final class AccessOptions {
         user = Optional.ofNullable(user).or(earlier::user).orElse(null);
         privateKey = Optional.ofNullable(privateKey).or(earlier::privateKey).orElse(null);
         inputs.inherit(earlier);
+        inherited = earlier;
     }
 
     /** Takes the options that were not given from Ansible's configuration. */
@@ -70,7 +73,9 @@ public final class AccessOptions {
                         .map(VaultId::repeatableArgument)
                         .toList(),
                 inputs.givenScriptTimeout(),
-                inputs.forbidsAnsibleCore());
+                inputs.forbidsAnsibleCore(),
+                inherited.askPass(),
+                inherited.askBecomePass());
     }
 
     /** Returns the login options as variables. Each uses the alias that the variable's other aliases override. */

@@ -5,6 +5,8 @@ import dev.rappel.cli.help.OptionGroup.Heading;
 import dev.rappel.cli.terminal.TerminalQuestions;
 import dev.rappel.engine.inventory.config.AnsibleConfig;
 import dev.rappel.engine.inventory.config.AnsibleSetting;
+import dev.rappel.engine.plan.AccessSettings;
+import dev.rappel.engine.plan.PlanRequest;
 import dev.rappel.engine.report.OutputSanitizer;
 import dev.rappel.engine.report.PlanText;
 import dev.rappel.engine.ssh.HostConnections;
@@ -122,6 +124,14 @@ public final class ConnectingCommandOptions {
 
     public boolean json() {
         return json;
+    }
+
+    /** Returns the request with the prompts of this command. It repeats those of an earlier one if it has a terminal. */
+    public PlanRequest withPrompts(PlanRequest request) {
+        AccessSettings earlier = request.access();
+        askPassword |= earlier.askPass() && TerminalQuestions.canAsk();
+        askBecomePassword |= earlier.askBecomePass() && TerminalQuestions.canAsk();
+        return request.with(earlier.asking(askPassword, askBecomePassword));
     }
 
     /** Prompts for the passwords requested with {@code -k} and {@code -K}, or by Ansible's configuration. */

@@ -163,6 +163,28 @@ public record History(StateDirectory state) {
         return chain;
     }
 
+    /** Returns the unfinished runs that this one continues, oldest first. */
+    public List<RecordedRun> continuedBy(RunHistory.Entry entry) throws Failure {
+        List<RecordedRun> earlier = chainOf(entry).stream()
+                .takeWhile(link -> !link.journal().equals(entry.journal()))
+                .map(RunHistory.Entry::run)
+                .toList();
+        return earlier.reversed().stream()
+                .takeWhile(run -> !run.isDone())
+                .toList()
+                .reversed();
+    }
+
+    /** Whether a later run has resumed this one, and so stands for both. */
+    public boolean isResumed(Run run) throws Failure {
+        return run instanceof Single(RunHistory.Entry entry)
+                && !run.isDone()
+                && runs().withSuccessors(entry).stream()
+                        .skip(1)
+                        .limit(1)
+                        .anyMatch(next -> next.run().isUndo() == entry.run().isUndo());
+    }
+
     /** Returns the commands that a run offers now, given what later runs have done. */
     public List<NextCommand> next(RunHistory.Entry entry) throws Failure {
         RecordedRun latest = runs().withSuccessors(entry).getLast().run();

@@ -25,6 +25,7 @@ import dev.rappel.engine.secret.KnownSecrets;
 import dev.rappel.engine.ssh.HostConnections;
 import dev.rappel.engine.text.Diagnostic;
 import dev.rappel.engine.text.DiagnosticCollector;
+import dev.rappel.engine.text.DidYouMean;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.text.QuantityText;
 import java.nio.file.Path;
@@ -95,6 +96,11 @@ public final class PlanCreation implements AutoCloseable {
          * @param earlierHosts those of the run; any that the playbooks no longer select are left out
          */
         static Continuation after(RecordedRun run, List<String> earlierHosts) {
+            return after(run, earlierHosts, List.of());
+        }
+
+        /** @param done the titles of the commands that need not run again */
+        static Continuation after(RecordedRun run, List<String> earlierHosts, List<String> done) {
             return new Continuation() {
                 @Override
                 public RunMachines machines() {
@@ -114,7 +120,16 @@ public final class PlanCreation implements AutoCloseable {
                                     .filter(host -> !selected.contains(host))
                                     .toList(),
                             secrets);
-                    return run.isUndo() ? ledger.undoing(List.of(), UndoOptions.NONE) : ledger;
+                    for (String title : done) {
+                        if (!ledger.commands().contains(title)) {
+                            throw Failure.of(
+                                            Failure.Kind.USAGE,
+                                            "--done: the journal shows no command named \"" + title + "\"")
+                                    .help(DidYouMean.question(title, ledger.commands())
+                                            .orElse("name a task that the plan marks with `runs again`"));
+                        }
+                    }
+                    return (run.isUndo() ? ledger.undoing(List.of(), UndoOptions.NONE) : ledger).declaringDone(done);
                 }
             };
         }
@@ -333,8 +348,9 @@ public final class PlanCreation implements AutoCloseable {
         return scope.isPresent() ? Optional.of(scope.get().restrict(opened)) : site;
     }
 
-    private Result plan(LoadedPlaybooks loaded, PlanRequest request, boolean allowPartial)
+    private Result plan(LoadedPlaybooks loaded, PlanRequest given, boolean allowPartial)
             throws Failure, InterruptedException {
+        PlanRequest request = connectionOptions.withPrompts(given);
         Map<String, Map<String, String>> inferred =
                 continuation.map(Continuation::inferred).orElse(Map.of());
 
@@ -358,7 +374,7 @@ public final class PlanCreation implements AutoCloseable {
         }
         if (!unreachable.isEmpty()) {
             boolean continues = new SessionConnector(opened).canContinueWithout(unreachable.keySet());
-            output.unreachable(unreachable, opened.hosts().size(), continues);
+            output.unreachable(unreachable, continues);
             if (!continues
                     && (!allowPartial || unreachable.size() == opened.hosts().size())) {
                 return new Result.Failed(unreachable);

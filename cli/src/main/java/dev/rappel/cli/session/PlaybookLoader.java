@@ -124,9 +124,7 @@ final class PlaybookLoader {
                 InstalledModules.get(),
                 inventory,
                 options.hosts().limit().flatMap(l -> HostLimit.parse(l, problems)),
-                options.hosts().extra().stream()
-                        .flatMap(e -> ExtraVariables.parse(e, problems).stream())
-                        .toList(),
+                ExtraVariables.parseAll(options.hosts().extra(), problems),
                 options.selection(),
                 ansible);
         LoadedPlaybooks loaded = readPlaybooks(request, kinds, problems);

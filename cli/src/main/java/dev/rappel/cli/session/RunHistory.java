@@ -411,7 +411,11 @@ public record RunHistory(Path directory, Optional<Path> former) {
                 && later.request().limit().equals(stopped.plan().request().limit())
                 && stopped.next().stream()
                         .filter(command -> command.purpose() == NextCommand.Purpose.ROLLBACK)
-                        .map(command -> playbookName(command.arguments().get(1)))
+                        .flatMap(command ->
+                                ShippedFiles.installed()
+                                        .namesOf(
+                                                playbookName(command.arguments().get(1)))
+                                        .stream())
                         .anyMatch(offered -> later.files().stream()
                                 .anyMatch(file -> playbookName(file.path()).equals(offered)));
     }

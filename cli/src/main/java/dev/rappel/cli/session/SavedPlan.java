@@ -180,8 +180,7 @@ public record SavedPlan(Path file, Plan plan) {
     }
 
     private static List<String> variableNames(List<String> extra) {
-        return extra.stream()
-                .flatMap(argument -> ExtraVariables.parse(argument, new DiagnosticCollector()).stream())
+        return ExtraVariables.parseAll(extra, new DiagnosticCollector()).stream()
                 .map(InventoryVariable::name)
                 .toList();
     }

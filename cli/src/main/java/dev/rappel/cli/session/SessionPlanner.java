@@ -1,6 +1,7 @@
 package dev.rappel.cli.session;
 
 import dev.rappel.engine.Session;
+import dev.rappel.engine.inventory.InventoryVariable;
 import dev.rappel.engine.plan.ClientImpact;
 import dev.rappel.engine.plan.Plan;
 import dev.rappel.engine.plan.PlanBinding;
@@ -58,7 +59,12 @@ record SessionPlanner(PlaybookSession session, RunMachines ofEarlierRuns, Map<St
                         session.calls().modules().pluginGuards(),
                         session.loaded().request().ansible().core().version(),
                         true,
-                        PlanBinding.here(machines.ids()).withInferred(inferred),
+                        PlanBinding.here(machines.ids())
+                                .withInferred(inferred)
+                                .withExtraNames(session.loaded().request().extra().stream()
+                                        .map(InventoryVariable::name)
+                                        .distinct()
+                                        .toList()),
                         new ClientImpact(true, planned.forecasts())),
                 planned.values(),
                 planned.speaks(),

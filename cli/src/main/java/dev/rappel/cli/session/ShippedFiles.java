@@ -19,6 +19,7 @@ import java.util.stream.Stream;
  */
 public record ShippedFiles(Optional<Path> home) {
     private static final String PLAYBOOK_SUFFIX = ".yml";
+    private static final Pattern OTHER_NAME = Pattern.compile("(?m)^- import_playbook: ([^/\\s]+)\\.yml$");
     private static final Pattern COMMENT = Pattern.compile("^[#;] ?(.*)$");
     private static final Pattern CLAUSE_END = Pattern.compile("[.,:;](\\s|$)");
 
@@ -78,6 +79,19 @@ public record ShippedFiles(Optional<Path> home) {
     public Optional<Path> playbook(String name) {
         String file = name.endsWith(PLAYBOOK_SUFFIX) ? name : name + PLAYBOOK_SUFFIX;
         return home.map(h -> h.resolve("playbooks").resolve(file)).filter(Files::isRegularFile);
+    }
+
+    /** Returns a name, and those of the shipped playbooks that it imports, for which it may be another name. */
+    List<String> namesOf(String name) {
+        try {
+            Optional<Path> file = playbook(name);
+            String text = file.isPresent() ? Files.readString(file.get()) : "";
+            return Stream.concat(
+                            Stream.of(name), OTHER_NAME.matcher(text).results().map(match -> match.group(1)))
+                    .toList();
+        } catch (IOException unreadable) {
+            return List.of(name);
+        }
     }
 
     /** Whether the file is a shipped playbook, or one that they import. */

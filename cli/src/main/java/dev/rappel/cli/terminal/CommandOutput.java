@@ -59,7 +59,7 @@ public record CommandOutput(PrintWriter out, PrintWriter err, boolean json, Know
      *
      * @param continues whether the command continues without them
      */
-    public void unreachable(SequencedMap<String, Failure> failures, int hosts, boolean continues) {
+    public void unreachable(SequencedMap<String, Failure> failures, boolean continues) {
         if (json) {
             EventJson events = new EventJson(secrets);
             failures.forEach((host, failure) -> line(events.write(new Event.HostLost(Instant.now(), host, failure))));
@@ -67,9 +67,7 @@ public record CommandOutput(PrintWriter out, PrintWriter err, boolean json, Know
         }
         new FailureText(OutputCapabilities.err(secrets)).renderGrouped(failures).forEach(err::println);
         err.println("rappel: "
-                + failures.size()
-                + " of "
-                + QuantityText.count(hosts, "host")
+                + QuantityText.count(failures.size(), "host")
                 + " cannot be used; "
                 + (continues ? "continuing with the rest" : "nothing was changed"));
         err.flush();

@@ -43,7 +43,7 @@ final class LateVariablesTest {
         }
         play(writer, INCLUDE, result("{{ colour }} {{ added }}"));
 
-        assertThat(run().expect(0).text()).contains("known after colour");
+        assertThat(run().expect(0).text()).contains("known once an earlier task has set colour");
 
         assertThat(directory.resolve("result")).hasContent("new newer");
     }
@@ -85,7 +85,7 @@ final class LateVariablesTest {
                 result(
                         "{{ colour }} {{ hostvars.one.db_port }} {{ q('varnames', '_port$') | select('match', 'db') | join }}"));
 
-        assertThat(run().expect(0).text()).contains("known after colour");
+        assertThat(run().expect(0).text()).contains("known once an earlier task has set colour");
 
         assertThat(directory.resolve("result")).hasContent("6 8 db_port");
     }

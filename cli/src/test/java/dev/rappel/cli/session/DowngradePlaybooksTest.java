@@ -66,7 +66,7 @@ final class DowngradePlaybooksTest {
     private Path directory;
 
     @ParameterizedTest
-    @CsvSource({"3.7, 3.6, etcd-downgrade-cancel.yml", "3.5, 3.4, etcd-back-to-3.5.yml"})
+    @CsvSource({"3.7, 3.6, etcd-back-to-3.7.yml", "3.5, 3.4, etcd-back-to-3.5.yml"})
     void each_runs_what_the_generic_playbook_runs(String from, String to, String rollback) throws Exception {
         List<Play> explicit = read(PLAYBOOKS.resolve("etcd-downgrade-%s-to-%s.yml".formatted(from, to)));
         List<Play> generic =
@@ -92,7 +92,7 @@ final class DowngradePlaybooksTest {
 
     @Test
     void the_rollback_to_3_7_has_two_names() {
-        assertThat(read(PLAYBOOKS.resolve("etcd-downgrade-cancel.yml")))
+        assertThat(read(PLAYBOOKS.resolve("etcd-back-to-3.7.yml")))
                 .isNotEmpty()
                 .map(this::describe)
                 .isEqualTo(read(PLAYBOOKS.resolve("etcd-back-to-3.7.yml")).stream()

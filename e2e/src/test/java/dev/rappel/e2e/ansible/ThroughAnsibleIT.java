@@ -103,7 +103,7 @@ final class ThroughAnsibleIT {
         play("cron.yml", "cron: {name: nightly, user: nobody, hour: '3', job: /bin/false}");
 
         assertThat(rappel(0, "plan", "cron.yml", "--out", "cron.json"))
-                .contains("+* 3 * * * /bin/false", "1 act cannot be rolled back")
+                .contains("+* 3 * * * /bin/false", "1 change cannot be rolled back")
                 .doesNotContain("known later");
         assertThat(site.on(RAPPEL, "crontab -l -u nobody")).isEmpty();
 

@@ -131,7 +131,7 @@ final class HostTroubleIT {
                 .contains("cannot connect to host2 (ops@" + address + ":22)")
                 .contains("its host key has changed")
                 .contains("ssh-keygen -R " + address + " -f " + known)
-                .contains("rappel: 1 of 3 hosts cannot be used; nothing was changed")
+                .contains("rappel: 1 host cannot be used; nothing was changed")
                 .doesNotContain("NASTY", "\tat ", "Exception");
         assertThat(line(result.err(), "received: ")).contains("SHA256:");
         assertThat(line(result.err(), "expected: ")).contains(fingerprint(Path.of(otherKey() + ".pub")));
@@ -163,7 +163,7 @@ final class HostTroubleIT {
         assertThat(result.err())
                 .contains("2 hosts: host2 host3")
                 .contains("ssh-keyscan -t ed25519 " + site.host("host3").address())
-                .contains("rappel: 2 of 3 hosts cannot be used; nothing was changed");
+                .contains("rappel: 2 hosts cannot be used; nothing was changed");
         assertThat(count(result.err(), "its host key is unknown")).isEqualTo(2);
         nothingWasTouched();
     }
@@ -208,7 +208,7 @@ final class HostTroubleIT {
         assertThat(result.err())
                 .contains("cannot connect to host3 (ops@" + site.host("host3").address() + ":2299)")
                 .contains("connection refused: nothing is listening on port 2299")
-                .contains("rappel: 1 of 3 hosts cannot be used; nothing was changed");
+                .contains("rappel: 1 host cannot be used; nothing was changed");
         nothingWasTouched();
     }
 
@@ -222,7 +222,7 @@ final class HostTroubleIT {
                 site.rappel("run", "--yes", "spare.yml", "-i", "hosts.yml").run();
 
         assertThat(result.status()).as(result.err()).isZero();
-        assertThat(result.err()).contains("rappel: 1 of 3 hosts cannot be used; continuing with the rest");
+        assertThat(result.err()).contains("rappel: 1 host cannot be used; continuing with the rest");
         assertThat(site.on("host2", "ls /srv")).contains("mark");
         assertThat(site.on("host3", "ls /srv")).isEmpty();
     }
@@ -262,7 +262,7 @@ final class HostTroubleIT {
                 .contains("3 hosts: host1 host2 host3")
                 .contains("host2: sudo needs a password")
                 .contains("-K or ansible_become_password")
-                .contains("rappel: 3 of 3 hosts cannot be used; nothing was changed");
+                .contains("rappel: 3 hosts cannot be used; nothing was changed");
         assertThat(count(none.err(), "none was given, and no rule")).isEqualTo(1);
         assertThat(wrong.status()).as(wrong.err()).isEqualTo(UNREACHABLE);
         assertThat(wrong.err()).contains("sudo rejected the password").doesNotContain("falsch99");
@@ -282,7 +282,7 @@ final class HostTroubleIT {
         assertThat(result.status()).as(result.err()).isEqualTo(UNREACHABLE);
         assertThat(result.err())
                 .contains("host2: sudo needs a password")
-                .contains("rappel: 1 of 3 hosts cannot be used; nothing was changed");
+                .contains("rappel: 1 host cannot be used; nothing was changed");
         nothingWasTouched();
     }
 

@@ -51,7 +51,7 @@ final class PatroniAuthIT {
     private static final String UPGRADE = """
         mkdir -p /opt/patroni/bin /opt/patroni/lib/python3/site-packages /etc/systemd/system/patroni.service.d
         python3 -m zipfile -e /opt/patroni.whl /opt/patroni/lib/python3/site-packages
-        printf '#!/usr/bin/python3\\nfrom patroni.__main__ import main\\nmain()\\n' > /opt/patroni/bin/patroni
+        printf '#!/usr/bin/python3\\nfrom patroni.__main__ import main\\nif __name__ == "__main__":\\n  main()\\n' > /opt/patroni/bin/patroni
         chmod +x /opt/patroni/bin/patroni
         printf '[Service]\\nEnvironment=PYTHONPATH=/opt/patroni/lib/python3/site-packages\\nExecStart=\\nExecStart=/opt/patroni/bin/patroni /etc/patroni/config.yml\\n' \\
           > /etc/systemd/system/patroni.service.d/current.conf

@@ -27,6 +27,10 @@ public record EndState(List<Service> services, List<Work> reverted, List<Work> r
             this(host, name, condition, Optional.empty(), false);
         }
 
+        public boolean serves() {
+            return condition == Condition.SERVING;
+        }
+
         /** Returns a line such as {@code db serves, 3.6.14, leader}. */
         public String describe() {
             String state = switch (condition) {

@@ -27,18 +27,30 @@ public final class NextCommands {
     private final PlanRequest request;
     private final List<Path> files;
     private final Optional<Path> directory;
+    private final List<String> extraNames;
     private final KnownSecrets secrets;
 
     public NextCommands(Plan plan, KnownSecrets secrets) {
-        this(plan.request(), plan.directFiles().stream().map(Path::of).toList(), PlanDirectory.existing(plan), secrets);
+        this(
+                plan.request(),
+                plan.directFiles().stream().map(Path::of).toList(),
+                PlanDirectory.existing(plan),
+                plan.binding().extraNames(),
+                secrets);
     }
 
     /** @param files the absolute paths of the files that the request was read from; empty in its working directory */
     public NextCommands(PlanRequest request, List<Path> files, KnownSecrets secrets) {
-        this(request, files, Optional.empty(), secrets);
+        this(request, files, Optional.empty(), List.of(), secrets);
     }
 
-    private NextCommands(PlanRequest request, List<Path> files, Optional<Path> directory, KnownSecrets secrets) {
+    private NextCommands(
+            PlanRequest request,
+            List<Path> files,
+            Optional<Path> directory,
+            List<String> extraNames,
+            KnownSecrets secrets) {
+        this.extraNames = extraNames;
         this.request = request;
         this.directory = directory;
         this.files = List.copyOf(files);
@@ -66,7 +78,8 @@ public final class NextCommands {
 
     /** The command that plans the same request for some of its hosts. */
     public NextCommand planFor(List<String> hosts) {
-        return new NextCommands(request.withLimit(String.join(",", hosts)), files, directory, secrets).plan();
+        return new NextCommands(request.withLimit(String.join(",", hosts)), files, directory, extraNames, secrets)
+                .plan();
     }
 
     public NextCommand resume(String run) {
@@ -91,6 +104,7 @@ public final class NextCommands {
         request.extra().stream()
                 .filter(extra -> secrets.needsInput(extra) || PlanRequest.isPipe(extra))
                 .forEach(extra -> arguments.addAll(List.of("-e", extra)));
+        arguments.addAll(request.access().prompts());
         return command(purpose, arguments, List.of());
     }
 
@@ -126,21 +140,12 @@ public final class NextCommands {
      */
     public PlanRequest rollbackRequest(RollbackRecipe rollback, List<String> variables) {
         List<String> extra = Stream.concat(
-                        request.extra().stream()
-                                .filter(given -> rollback.dropped().stream().noneMatch(name -> setsOnly(given, name))),
+                        InheritedVariables.without(rollback.dropped(), request.extra(), extraNames).stream(),
                         variables.stream())
                 .toList();
         List<String> playbooks =
                 rollback.playbook().map(name -> List.of(siblingPlaybook(name))).orElseGet(this::playbooks);
         return request(playbooks, extra, rollback.playbook().isEmpty());
-    }
-
-    /**
-     * Whether an {@code -e} argument sets only this variable. An argument that also sets other variables must be
-     * kept, and is overridden by later arguments.
-     */
-    private static boolean setsOnly(String extra, String name) {
-        return extra.startsWith(name + "=") && extra.indexOf('=', name.length() + 1) < 0;
     }
 
     private PlanRequest request(List<String> playbooks, List<String> extra, boolean samePlaybooks) {

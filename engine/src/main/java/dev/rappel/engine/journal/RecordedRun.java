@@ -432,8 +432,10 @@ public final class RecordedRun {
         if (!replacements.isEmpty()) {
             throw Failure.of(Failure.Kind.STALE, name() + " cannot be resumed")
                     .why("the cluster has been replaced since that run; nothing was touched")
-                    .help(
-                            "if that run rebuilt the cluster on purpose, set `allow_outage: true` on the play that did so")
+                    .help("after a restore, start a new run instead"
+                            + (entries().stream().anyMatch(Entry::ranProgram)
+                                    ? "; if a command of that run rebuilt the cluster on purpose, set `allow_outage: true` on its play"
+                                    : ""))
                     .evidence(replacements);
         }
     }

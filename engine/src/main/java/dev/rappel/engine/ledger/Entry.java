@@ -112,7 +112,9 @@ public record Entry(long id, Place place, Invocation invocation, int batch, Inte
         /** It belongs to a hook, and its host has finished both. */
         HOOKS_CLOSED,
         /** It rests on work that has since been reverted or redone, so a resumed run repeats it. */
-        OUTDATED
+        OUTDATED,
+        /** The operator has said that it need not run again. */
+        DECLARED_DONE
     }
 
     public String on() {
@@ -225,6 +227,11 @@ public record Entry(long id, Place place, Invocation invocation, int batch, Inte
     /** Whether it ran a program that may have written any file, such as a command or a package script. */
     public boolean ranProgram() {
         return hasSideEffects() && acts().stream().noneMatch(Entry::isServiceControl);
+    }
+
+    /** Whether it is a command, of which only the operator can know that it need not run again. */
+    public boolean isCommand() {
+        return hasSideEffects() && isIrreversible();
     }
 
     public boolean disrupts() {

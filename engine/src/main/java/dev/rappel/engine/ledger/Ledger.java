@@ -320,6 +320,41 @@ public record Ledger(
         return SharedPaths.regroup(changes);
     }
 
+    /** Returns the titles of the commands that have run on any host. */
+    public List<String> commands() {
+        return entries.stream()
+                .filter(Entry::isCommand)
+                .map(entry -> entry.place().title())
+                .distinct()
+                .toList();
+    }
+
+    /** Returns a ledger in which the commands with these titles need not run again where they have run. */
+    public Ledger declaringDone(List<String> titles) {
+        List<Entry> marked = entries.stream()
+                .map(entry -> entry.isCommand() && titles.contains(entry.place().title())
+                        ? entry.with(Entry.Mark.DECLARED_DONE).without(Entry.Mark.OUTDATED)
+                        : entry)
+                .toList();
+        return new Ledger(
+                origin,
+                outline,
+                marked,
+                outcomes,
+                phases,
+                batches,
+                failures,
+                undoing,
+                lookups,
+                records,
+                due,
+                undoOptions,
+                leftOut,
+                playbookRollback,
+                openHooks,
+                totals);
+    }
+
     public Ledger with(Outline other) {
         return new Ledger(
                 origin,

@@ -75,7 +75,8 @@ public final class Settlement {
         // After a failure, an operator may stop or kill a service to repair it, which is no reason for a rollback.
         settled = settled.withWatch(Optional.empty());
         boolean outdated = isRepeated(entry.place()) || (settled.state() == State.FAILED && hasFailed(entry.place()));
-        return Optional.of(outdated ? settled.with(Mark.OUTDATED) : settled);
+        // What the operator has declared does not cover a later rollback.
+        return Optional.of(outdated ? settled.with(Mark.OUTDATED).without(Mark.DECLARED_DONE) : settled);
     }
 
     /**

@@ -3,6 +3,7 @@ package dev.rappel.engine.plan;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * The options that give a command access to its input files and hosts. They never contain a password.
@@ -12,15 +13,19 @@ import java.util.Optional;
  * @param vaultIds the sources of the vault passwords, in the syntax of {@code --vault-id}
  * @param scriptTimeout {@code --script-timeout}, as given
  * @param noAnsibleCore {@code --no-ansible-core}
+ * @param askPass {@code -k}
+ * @param askBecomePass {@code -K}
  */
 public record AccessSettings(
         Optional<String> user,
         Optional<String> privateKey,
         List<String> vaultIds,
         Optional<String> scriptTimeout,
-        boolean noAnsibleCore) {
+        boolean noAnsibleCore,
+        boolean askPass,
+        boolean askBecomePass) {
     public static final AccessSettings NONE =
-            new AccessSettings(Optional.empty(), Optional.empty(), List.of(), Optional.empty(), false);
+            new AccessSettings(Optional.empty(), Optional.empty(), List.of(), Optional.empty(), false, false, false);
 
     public AccessSettings {
         vaultIds = List.copyOf(vaultIds);
@@ -36,6 +41,18 @@ public record AccessSettings(
         if (noAnsibleCore) {
             arguments.add("--no-ansible-core");
         }
+        arguments.addAll(prompts());
         return arguments;
+    }
+
+    /** Returns the options that ask for passwords. */
+    public List<String> prompts() {
+        return Stream.concat(
+                        Stream.of("-k").filter(_ -> askPass), Stream.of("-K").filter(_ -> askBecomePass))
+                .toList();
+    }
+
+    public AccessSettings asking(boolean login, boolean sudo) {
+        return new AccessSettings(user, privateKey, vaultIds, scriptTimeout, noAnsibleCore, login, sudo);
     }
 }

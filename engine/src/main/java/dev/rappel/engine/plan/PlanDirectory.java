@@ -25,6 +25,13 @@ public final class PlanDirectory {
         return entered.isAbsolute() ? runCommand(file, entered) : "rappel run " + ShellWords.quote(file);
     }
 
+    public static String runCommand(String file, AccessSettings access) {
+        return String.join(
+                " ",
+                Stream.concat(Stream.of(runCommand(file)), access.prompts().stream())
+                        .toList());
+    }
+
     public static String runCommand(String file, Path directory) {
         return "rappel run " + ShellWords.join(List.of(file, OPTION, directory.toString()));
     }

@@ -109,6 +109,11 @@ public record PlanRequest(
                 cluster);
     }
 
+    public PlanRequest with(AccessSettings other) {
+        return new PlanRequest(
+                playbooks, inventories, limit, extra, tags, skipTags, become, other, ansible, config, task, cluster);
+    }
+
     /** Whether an {@code -i} or {@code -e} argument names a pipe, which can be read only once. */
     public static boolean isPipe(String argument) {
         return argument.matches("@?/dev/(fd/[0-9]+|stdin)");

@@ -4,12 +4,20 @@ import dev.rappel.engine.event.EndState;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Renders an {@link EndState} as three lists. Hosts with the same entry share a line. */
+/** Renders an {@link EndState}. Hosts with the same entry share a line. */
 final class EndStateText {
+    /** A longer list is summarized, unless the output is verbose. */
+    private static final int MAX_LISTED = 6;
+
+    private static final String UNVERIFIED = " (not verified)";
+    private static final String PARTIAL = " (may be partially applied)";
+
     record Section(String heading, List<String> items) {}
 
     private EndStateText() {}
@@ -21,32 +29,86 @@ final class EndStateText {
         return Stream.of(
                         new Section(
                                 "services at the end",
-                                byHosts(
-                                        state.services(),
-                                        EndState.Service::host,
-                                        service -> service.name() + " " + describe(service.condition()))),
-                        new Section("reverted", work(state.reverted(), " (not verified)")),
-                        new Section("stays", work(state.remaining(), " (may be partially applied)")))
+                                byHosts(state.services(), EndState.Service::host, EndState.Service::describe)),
+                        new Section("reverted", work(state.reverted(), UNVERIFIED)),
+                        new Section("stays", work(state.remaining(), PARTIAL)))
                 .filter(section -> !section.items().isEmpty())
                 .toList();
     }
 
-    static List<String> lines(OutputSanitizer style, EndState state) {
-        List<String> lines = new ArrayList<>();
-        for (Section section : sections(state)) {
-            lines.add("  " + section.heading() + ":");
-            section.items().forEach(item -> lines.addAll(style.wrap(0, "    ", style.line(item))));
-        }
-        return lines;
+    /** Returns a sentence for each service of which a guard has seen a member. */
+    static List<String> overview(EndState state) {
+        Map<String, List<EndState.Service>> byName = state.services().stream()
+                .collect(Collectors.groupingBy(EndState.Service::name, LinkedHashMap::new, Collectors.toList()));
+        return byName.values().stream()
+                .filter(members -> members.size() > 1
+                        && !hosts(members, EndState.Service::serves).isEmpty())
+                .map(EndStateText::overview)
+                .toList();
     }
 
-    private static String describe(EndState.Condition condition) {
-        return switch (condition) {
-            case SERVING -> "serves";
-            case RUNNING -> "is running";
-            case DOWN -> "is DOWN";
-            case UNKNOWN -> "could not be checked";
-        };
+    private static String overview(List<EndState.Service> members) {
+        int serving = hosts(members, EndState.Service::serves).size();
+        List<String> leaders = hosts(members, EndState.Service::leader);
+        return "%s serves on %s %d hosts%s."
+                .formatted(
+                        members.getFirst().name(),
+                        serving == members.size() ? "all" : serving + " of",
+                        members.size(),
+                        leaders.isEmpty() ? "" : ", led by " + HostNameRanges.brief(leaders));
+    }
+
+    private static List<String> hosts(List<EndState.Service> members, Predicate<EndState.Service> selected) {
+        return members.stream().filter(selected).map(EndState.Service::host).toList();
+    }
+
+    /** Returns the lists of what was reverted, and of what stays. */
+    static List<String> lines(OutputSanitizer style, EndState state, boolean verbose) {
+        if (state.equals(EndState.NONE)) {
+            return List.of();
+        }
+        int limit = verbose ? Integer.MAX_VALUE : MAX_LISTED;
+        return Stream.concat(
+                        list(style, "reverted", state.reverted(), UNVERIFIED, limit).stream(),
+                        list(style, "stays", state.remaining(), PARTIAL, limit).stream())
+                .toList();
+    }
+
+    /** Like {@link #lines}, as short as possible. */
+    static List<String> summary(OutputSanitizer style, EndState state) {
+        return Stream.concat(
+                        state.reverted().isEmpty()
+                                ? Stream.empty()
+                                : list(style, "reverted", state.reverted(), UNVERIFIED, 0).stream(),
+                        state.remaining().isEmpty()
+                                ? Stream.empty()
+                                : list(style, "stays", state.remaining(), PARTIAL, 0).stream())
+                .toList();
+    }
+
+    /** A summary names the tasks. An act that is in doubt always has its own line. */
+    private static List<String> list(
+            OutputSanitizer style, String heading, List<EndState.Work> acts, String doubt, int limit) {
+        List<String> items = work(acts, doubt);
+        List<String> lines = new ArrayList<>(List.of("  " + heading + ":"));
+        if (items.size() > limit && acts.stream().anyMatch(EndState.Work::certain)) {
+            String tasks = acts.stream()
+                    .filter(EndState.Work::certain)
+                    .map(one -> "\"" + one.task() + "\"")
+                    .distinct()
+                    .collect(Collectors.joining(", "));
+            lines = new ArrayList<>(style.wrap(
+                    0,
+                    "  " + OutputSanitizer.pad(heading + ":", NextCommandText.LABEL_WIDTH),
+                    style.line(tasks + "; status -v has the list")));
+            List<EndState.Work> doubtful =
+                    acts.stream().filter(one -> !one.certain()).toList();
+            items = doubtful.isEmpty() ? List.of() : work(doubtful, doubt);
+        }
+        for (String item : items) {
+            lines.addAll(style.wrap(0, "    ", style.line(item)));
+        }
+        return lines;
     }
 
     private static List<String> work(List<EndState.Work> acts, String doubt) {

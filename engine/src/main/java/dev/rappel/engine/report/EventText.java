@@ -47,6 +47,7 @@ public final class EventText implements RunText {
     private final PrintedFailures reported = new PrintedFailures();
     private final LocalWriters localWriters = new LocalWriters();
     private final AdHocEnds adHocEnds = new AdHocEnds();
+    private final WaitingHosts waiting = new WaitingHosts();
 
     /** Maps each host to the number of the first play that changed it. */
     private final Map<String, Integer> changed = new HashMap<>();
@@ -83,6 +84,7 @@ public final class EventText implements RunText {
     public List<String> lines(Event event) {
         localWriters.on(event);
         adHocEnds.on(event);
+        waiting.on(event);
         List<String> lines = render(event);
         if (event instanceof Event.PlayStarted started) {
             heading = verbose || !idlePlays.contains(started.play()) ? List.of() : lines;
@@ -143,7 +145,8 @@ public final class EventText implements RunText {
             case Event.HostLost(var _, String host, Failure failure) -> lost(host, failure);
             case Event.BackgroundEnded background -> backgroundEnded(background);
             case Event.RunEnded ended ->
-                new RunSummaryText(style, isUndo, localWriters, adHocEnds).lines(ended, reported::withoutRepeats);
+                new RunSummaryText(style, isUndo, localWriters, adHocEnds, waiting, verbose)
+                        .lines(ended, reported::withoutRepeats);
             case Event.TaskStarted started -> remember(started);
             case Event.Progress _,
                     Event.ChangeStarted _,

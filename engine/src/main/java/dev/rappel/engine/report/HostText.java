@@ -11,6 +11,10 @@ record HostText(String host, String text) {
         return text.equals(other.text) || withoutHost().equals(other.withoutHost());
     }
 
+    String withHostAs(String placeholder) {
+        return String.join(placeholder, withoutHost());
+    }
+
     private List<String> withoutHost() {
         return List.of(text.split("(?<![\\w-])" + Pattern.quote(host) + "(?![\\w-])", -1));
     }

@@ -209,7 +209,10 @@ final class HostTimeline {
             back(axis.end());
         }
         String note = down.map(d -> "interrupted since " + axis.clock(d.since()))
-                .orElse(interrupted.isZero() ? "" : "interrupted for " + OutputSanitizer.time(interrupted));
+                .orElse(
+                        interrupted.isZero()
+                                ? ""
+                                : "interrupted for " + OutputSanitizer.time(interrupted) + " including the checks");
         if (endedUnwatched) {
             note += (note.isEmpty() ? "interrupted" : ", and") + " for an unknown time while no run was watching";
         }

@@ -13,6 +13,7 @@ import dev.rappel.engine.text.TerminalCapabilities;
 import dev.rappel.engine.text.syntax.ShellWords;
 import dev.rappel.engine.value.Value;
 import dev.rappel.engine.value.ValueText;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.util.ArrayList;
@@ -111,8 +112,10 @@ public final class HtmlReport {
                                 .map(directory ->
                                         " " + ShellWords.join(List.of(PlanDirectory.OPTION, directory.toString())))
                                 .orElse(""),
-                HtmlTemplate.timestamp(run.began(), zone),
-                OutputSanitizer.time(run.took()),
+                HtmlTemplate.timestamp(
+                        earlier.isEmpty() ? run.began() : earlier.getFirst().began(), zone),
+                OutputSanitizer.time(earlier.stream().map(RecordedRun::took).reduce(run.took(), Duration::plus))
+                        + (earlier.isEmpty() ? "" : " in " + (earlier.size() + 1) + " runs"),
                 run.start().by(),
                 run.state() instanceof RecordedRun.State.Running
                         ? "Still running."

@@ -11,7 +11,7 @@ import java.util.stream.Stream;
 
 /** Renders the commands that the operator can run next, one per line. */
 public final class NextCommandText {
-    private static final int LABEL_WIDTH = 12;
+    static final int LABEL_WIDTH = 12;
 
     private NextCommandText() {}
 

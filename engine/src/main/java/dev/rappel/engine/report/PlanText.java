@@ -28,6 +28,7 @@ import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.SequencedSet;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -161,7 +162,10 @@ public final class PlanText {
             return List.of();
         }
         boolean reads = plays.stream().flatMap(play -> play.tasks().stream()).anyMatch(TaskPlan::hasLaterOutcome);
-        String titles = plays.stream().map(PlayPlan::title).distinct().collect(Collectors.joining(", "));
+        String titles = plays.stream()
+                .map(play -> "\"" + play.title() + "\"")
+                .distinct()
+                .collect(Collectors.joining(", ", plays.size() == 1 ? "Play " : "Plays ", ""));
         List<String> lines = new ArrayList<>(List.of(""));
 
         String idle = plays.stream().allMatch(play -> play.hosts().isEmpty()) ? ": no hosts" : ": nothing to do";
@@ -206,7 +210,11 @@ public final class PlanText {
         saved.ifPresent(file -> {
             line.append("\n")
                     .append(blocked == 0 ? "Saved. Run it: " : "Saved: ")
-                    .append(style.text(blocked == 0 ? PlanDirectory.runCommand(file) : ShellWords.quote(file)));
+                    .append(style.text(
+                            blocked == 0
+                                    ? PlanDirectory.runCommand(
+                                            file, plan.request().access())
+                                    : ShellWords.quote(file)));
         });
         return line.toString();
     }
@@ -236,7 +244,9 @@ public final class PlanText {
                         : " " + QuantityText.count(commands, "command")
                                 + " to run, which may change nothing and cannot be rolled back.")
                 + knownLater(later)
-                + (irreversible == 0 ? "" : " " + QuantityText.count(irreversible, "act") + " cannot be rolled back.");
+                + (irreversible == 0
+                        ? ""
+                        : " " + QuantityText.count(irreversible, "change") + " cannot be rolled back.");
     }
 
     /** Whether Ansible executes a task that could not be previewed in check mode. */
@@ -361,7 +371,13 @@ public final class PlanText {
         List<String> sameAs = List.of();
         RepeatedDiffs repeated = RepeatedDiffs.in(play);
         for (String host : play.hosts()) {
-            List<String> body = body(play, host, hostWidth + 4, titleWidth, RepeatedDiffs.NONE);
+            List<String> body = body(
+                    play,
+                    host,
+                    hostWidth + 4,
+                    titleWidth,
+                    RepeatedDiffs.NONE,
+                    line -> new HostText(host, line).withHostAs("HOST"));
             boolean known = groups.containsKey(body);
             groups.computeIfAbsent(body, _ -> new ArrayList<>()).add(host);
             if (known && (same.isEmpty() || body.equals(sameAs))) {
@@ -377,7 +393,7 @@ public final class PlanText {
             } else {
                 lines.addAll(OutputSanitizer.withPrefix(
                         "  " + style.paint(TextStyle.BOLD, cutPad(host, hostWidth)) + "  ",
-                        body(play, host, hostWidth + 4, titleWidth, repeated)));
+                        body(play, host, hostWidth + 4, titleWidth, repeated, UnaryOperator.identity())));
             }
         }
         lines.addAll(sameLines(same, sameAs, groups, hostWidth));
@@ -397,7 +413,14 @@ public final class PlanText {
                 + style.text(what));
     }
 
-    private List<String> body(PlayPlan play, String host, int margin, int titleWidth, RepeatedDiffs repeated) {
+    /** @param inHook rewrites the lines of hooks, which usually name their host and would keep equal hosts from folding */
+    private List<String> body(
+            PlayPlan play,
+            String host,
+            int margin,
+            int titleWidth,
+            RepeatedDiffs repeated,
+            UnaryOperator<String> inHook) {
         boolean stacked = !style.fits(margin + titleWidth + 2 + MIN_ACTS_WIDTH);
         List<String> body = new ArrayList<>();
         // The lines of a rollback, which have no module, run before its `always` tasks.
@@ -412,7 +435,8 @@ public final class PlanText {
             if (stacked && !lines.isEmpty()) {
                 body.addAll(style.wrap(margin, "", style.line(task.title())));
             }
-            body.addAll(OutputSanitizer.withPrefix(prefix, lines));
+            body.addAll(OutputSanitizer.withPrefix(
+                    prefix, task.hook().isPresent() ? lines.stream().map(inHook).toList() : lines));
         }
         return body;
     }

@@ -101,7 +101,13 @@ record PlannedOutcomeText(OutputSanitizer style, boolean verbose, boolean comple
     }
 
     private String known(String because) {
-        return style.line(because.startsWith("known") ? because : "known after " + because);
+        return style.line(
+                because.startsWith("known")
+                        ? because
+                        : (because.matches("[\\w.]+(, [\\w.]+)*")
+                                        ? "known once an earlier task has set "
+                                        : "known after ")
+                                + because);
     }
 
     private List<String> acts(PlannedOutcome.Acts acts, int margin, Function<Act, Optional<String>> printedFor) {

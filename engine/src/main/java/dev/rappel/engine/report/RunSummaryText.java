@@ -8,68 +8,112 @@ import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.text.QuantityText;
 import dev.rappel.engine.text.TerminalCapabilities.TextStyle;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 
 /**
- * Renders the summary of a run: each host's status in plan order, then the overall result.
+ * Renders the summary of a run: what serves, each host's status in plan order, the cause, the next commands, what stays, and the overall result.
  *
  * @param isUndo whether the run is an {@code undo}, whose hosts are "undone" instead of "rolled back"
  */
-public record RunSummaryText(OutputSanitizer style, boolean isUndo, LocalWriters localWriters, AdHocEnds adHocEnds) {
+public record RunSummaryText(
+        OutputSanitizer style,
+        boolean isUndo,
+        LocalWriters localWriters,
+        AdHocEnds adHocEnds,
+        WaitingHosts waiting,
+        boolean verbose) {
     private static final int MAX_HOSTS_WIDTH = 40;
     private static final int MAX_UNGROUPED_HOSTS = 12;
 
     /** A result that several hosts can share. */
-    private record HostResult(String mark, String label, String counts) {}
+    private record HostResult(String mark, String label, String counts, String services) {}
 
     private record Line(HostResult alike, List<String> hosts) {}
+
+    /** Returns the renderer for a run with these events. */
+    public static RunSummaryText of(OutputSanitizer style, boolean isUndo, List<Event> events, boolean verbose) {
+        return new RunSummaryText(
+                style, isUndo, LocalWriters.of(events), AdHocEnds.of(events), WaitingHosts.of(events), verbose);
+    }
 
     public List<String> lines(Event.RunEnded ended) {
         return lines(ended, UnaryOperator.identity());
     }
 
-    /**
-     * @param abridge removes the parts of the run's failure that were already printed
-     */
+    /** @param abridge removes the parts of the run's failure that were already printed */
     List<String> lines(Event.RunEnded ended, UnaryOperator<Failure> abridge) {
-        List<String> lines = new ArrayList<>();
-        lines.add("");
-        lines.addAll(hosts(ended.hosts()));
-        ended.failure().ifPresent(failure -> {
-            lines.add("");
-            lines.addAll(new FailureText(style).lines("", abridge.apply(failure)));
-        });
+        Optional<Failure> pause = ended.failure().filter(failure -> failure.kind() == Failure.Kind.PAUSED && !verbose);
+        List<String> lines = new ArrayList<>(List.of(""));
+        EndStateText.overview(ended.state()).forEach(line -> lines.addAll(style.wrap(0, "", style.line(line))));
+        lines.addAll(hosts(ended.hosts(), ended.state().services(), pause.isEmpty()));
+        List<String> cause = pause.isPresent()
+                ? pause.get()
+                        .help()
+                        .lines()
+                        .flatMap(line -> style.wrap(0, "  ", style.line(line)).stream())
+                        .toList()
+                : ended.failure()
+                        .map(failure -> new FailureText(style).lines("", abridge.apply(failure)))
+                        .orElse(List.of());
+        List<String> next = NextCommandText.lines(ended.next()).stream()
+                .map(line -> "  " + style.text(line))
+                .toList();
         // The output of a failed `exec` has said what its one command has done.
-        if (!ended.state().equals(EndState.NONE)
-                && (!ended.state().services().isEmpty()
-                        || ended.hosts().stream().noneMatch(adHocEnds::hasFailed))) {
-            lines.add("");
-            lines.addAll(EndStateText.lines(style, ended.state()));
+        boolean isKnown =
+                ended.state().services().isEmpty() && ended.hosts().stream().anyMatch(adHocEnds::hasFailed);
+        List<String> work = isKnown
+                ? List.of()
+                : pause.isPresent()
+                        ? EndStateText.summary(style, ended.state())
+                        : EndStateText.lines(style, ended.state(), verbose);
+        for (List<String> part : List.of(cause, next, work, List.of(last(ended)))) {
+            if (!part.isEmpty() && pause.isEmpty()) {
+                lines.add("");
+            }
+            lines.addAll(part);
         }
-        if (!ended.next().isEmpty()) {
-            lines.add("");
-            NextCommandText.lines(ended.next()).forEach(line -> lines.add("  " + style.text(line)));
-        }
-        lines.add("");
-        lines.add(last(ended));
         return lines;
     }
 
     /** Returns the status lines for the hosts. */
     public List<String> hosts(List<HostSummary> hosts) {
-        List<String> lines = new ArrayList<>();
-        List<Line> shown = inLines(hosts);
+        return hosts(hosts, List.of(), true);
+    }
+
+    private List<String> hosts(List<HostSummary> hosts, List<EndState.Service> services, boolean counted) {
+        Map<String, String> observed = services.stream()
+                .collect(Collectors.groupingBy(
+                        EndState.Service::host,
+                        LinkedHashMap::new,
+                        Collectors.mapping(EndState.Service::describe, Collectors.joining("; "))));
+        List<Line> shown = inLines(hosts, host -> result(host, counted, observed.getOrDefault(host.host(), "")));
+        hosts.forEach(host -> observed.remove(host.host()));
+        observed.forEach(
+                (delegate, seen) -> shown.add(new Line(new HostResult(" ", "delegate", "", seen), List.of(delegate))));
         int width = Math.min(
                 MAX_HOSTS_WIDTH,
                 shown.stream()
                         .mapToInt(l -> OutputSanitizer.width(HostNameRanges.brief(l.hosts())))
                         .max()
                         .orElse(0));
+        int resultWidth = shown.stream()
+                .mapToInt(line -> OutputSanitizer.width(what(line.alike())))
+                .max()
+                .orElse(0);
+        List<String> lines = new ArrayList<>();
         for (Line line : shown) {
             String names = OutputSanitizer.pad(style.line(HostNameRanges.brief(line.hosts())), width);
             HostResult alike = line.alike();
-            lines.add(" " + alike.mark() + " " + names + "  " + what(alike));
+            lines.add(" " + alike.mark() + " " + names + "  "
+                    + (alike.services().isEmpty()
+                            ? what(alike)
+                            : OutputSanitizer.pad(what(alike), resultWidth) + "   " + style.line(alike.services())));
         }
         return lines;
     }
@@ -77,10 +121,10 @@ public record RunSummaryText(OutputSanitizer style, boolean isUndo, LocalWriters
     /**
      * Gives each host its own line, or, for many hosts, merges adjacent hosts with the same result.
      */
-    private List<Line> inLines(List<HostSummary> hosts) {
+    private static List<Line> inLines(List<HostSummary> hosts, Function<HostSummary, HostResult> result) {
         List<Line> lines = new ArrayList<>();
         for (HostSummary host : hosts) {
-            HostResult alike = result(host);
+            HostResult alike = result.apply(host);
             if (hosts.size() <= MAX_UNGROUPED_HOSTS
                     || lines.isEmpty()
                     || !lines.getLast().alike().equals(alike)) {
@@ -91,11 +135,16 @@ public record RunSummaryText(OutputSanitizer style, boolean isUndo, LocalWriters
         return lines;
     }
 
-    private HostResult result(HostSummary host) {
+    private HostResult result(HostSummary host, boolean counted, String services) {
+        String counts = host.standing() == HostStatus.PUT_BACK || !counted ? "" : counts(host, localWriters);
+        if (waiting.contains(host) && adHocEnds.standing(host) == HostStatus.PARTLY) {
+            return new HostResult(mark(HostStatus.UNTOUCHED), "waiting", counts, services);
+        }
         return new HostResult(
                 adHocEnds.hasFailed(host) ? style.paint(TextStyle.ERROR, "✗") : mark(adHocEnds.standing(host)),
                 statusLabel(host, isUndo, adHocEnds),
-                host.standing() == HostStatus.PUT_BACK ? "" : counts(host, localWriters));
+                counts,
+                services);
     }
 
     private String what(HostResult alike) {

@@ -26,7 +26,12 @@ public final class LocalPaths {
     /** Sets the working directory of this process. Called before any playbook or inventory is read. */
     public static void enter(Path directory) {
         Path absolute = directory.toAbsolutePath();
-        System.setProperty(ENTERED, absolute.equals(Path.of("").toAbsolutePath()) ? "" : absolute.toString());
+        System.setProperty(ENTERED, absolute.equals(ofProcess()) ? "" : absolute.toString());
+    }
+
+    /** Returns the directory in which the command was typed. No input of a run may be resolved in it. */
+    public static Path ofProcess() {
+        return Path.of("").toAbsolutePath();
     }
 
     /** Returns the absolute working directory. */

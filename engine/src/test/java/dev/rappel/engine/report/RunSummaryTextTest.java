@@ -40,7 +40,10 @@ final class RunSummaryTextTest {
                 List.of(),
                 Duration.ZERO);
 
-        assertThat(String.join("\n", new RunSummaryText(Samples.plain(), false, writers, new AdHocEnds()).lines(ended)))
+        assertThat(String.join(
+                        "\n",
+                        new RunSummaryText(Samples.plain(), false, writers, new AdHocEnds(), new WaitingHosts(), false)
+                                .lines(ended)))
                 .contains("h1  done   1 saved locally", "h2  done   2 changed", "2 hosts, 1 changed");
     }
 }

@@ -107,7 +107,7 @@ final class RehearsalIT {
 
         assertThat(result.status()).isZero();
         assertThat(result.out())
-                .contains("Rehearsal passed", "etcd-downgrade-cancel: done", "acknowledged writes was lost")
+                .contains("Rehearsal passed", "etcd-back-to-3.7: done", "acknowledged writes was lost")
                 .contains("3 leases kept alive", "3 watches saw every write once and in order")
                 .contains(KEYS + " keys compared with the snapshot: 0 missing, 0 changed")
                 .containsPattern("playbook: etcd1 .*, etcd2 .*, etcd3 ")
@@ -305,7 +305,7 @@ final class RehearsalIT {
 
         assertThat(result.status()).isEqualTo(FAILED);
         assertThat(result.out().substring(result.out().indexOf("Rehearsal failed")))
-                .contains("KILL", "MemoryMax=200M", "etcd-downgrade-cancel: done");
+                .contains("KILL", "MemoryMax=200M", "etcd-back-to-3.7: done");
         assertThat(result.out() + result.err()).doesNotContain("rappel resume");
         assertThat(rappel(roll, "resume", "-y").status()).isEqualTo(REFUSED);
         assertThat(packets("logins")).isPositive();

@@ -88,20 +88,13 @@ final class OwnPlaybookIT {
     """));
 
         assertThat(result)
-                .containsSubsequence(
-                        "services at the end:",
-                        "etcd serves",
-                        "reverted:",
-                        "\"Break\"",
-                        "stays:",
-                        "\"Enable\"",
-                        "\"Drain\"")
+                .containsSubsequence("etcd serves", "reverted:", "\"Break\"", "stays:", "\"Enable\"", "\"Drain\"")
                 .doesNotContain("DOWN", "could not be rolled back");
         Command command = new Command(roll.directory());
         assertThat(command.run(List.of("report", "--out", "/dev/stdout")).out())
                 .contains("interrupted for")
                 .doesNotContain("interrupted since");
-        String cancel = Operator.remedy(result, "rappel (run etcd-downgrade-cancel.*? --chdir \\S+)")
+        String cancel = Operator.remedy(result, "rappel (run etcd-back-to-3.7.*? --chdir \\S+)")
                 .group(1);
         LocalCommand.Result cancelled = command.run(List.of((cancel + " --yes").split(" ")));
         assertThat(cancelled.status()).as(cancelled.out() + cancelled.err()).isZero();

@@ -149,7 +149,7 @@ final class UndoIT {
         LocalCommand.Result undo = rappel.run(List.of("undo", "--yes"));
 
         assertThat(roll.processes()).isEqualTo(processes);
-        String printed = remedy(undo.out() + undo.err(), "rappel (run \\S*etcd-downgrade-cancel.*)")
+        String printed = remedy(undo.out() + undo.err(), "rappel (run \\S*etcd-back-to-3.7.*)")
                 .group(1);
         assertThat(rappel.run(List.of((printed.strip() + " --yes").split(" +"))).status())
                 .isZero();

@@ -127,7 +127,7 @@ public final class InventoryReader {
                 readDirectory(path, 0, runnable.contains(source));
             } else {
                 Path parent = path.getParent();
-                varsDirectories.add(parent == null ? Path.of("") : parent);
+                varsDirectories.add(parent == null ? LocalPaths.of("") : parent);
                 file(path, true, runnable.contains(source));
             }
             if (draft.entryCount() == before && problems.size() == problemsBefore) {

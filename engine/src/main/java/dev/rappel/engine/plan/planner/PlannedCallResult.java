@@ -19,6 +19,7 @@ import dev.rappel.engine.plan.resolve.CallResolution;
 import dev.rappel.engine.plan.resolve.RegisteredResultBuilder;
 import dev.rappel.engine.plan.resolve.ResultJudge;
 import dev.rappel.engine.plan.resume.PrecedingAct;
+import dev.rappel.engine.plan.resume.RepeatWarning;
 import dev.rappel.engine.plan.resume.ResumeDecision;
 import dev.rappel.engine.plan.resume.ResumeRules;
 import dev.rappel.engine.playbook.model.Task;
@@ -112,6 +113,12 @@ record PlannedCallResult(
         return new PlannedCallResult(other, result, facts, changed, printsMessage);
     }
 
+    private PlannedCallResult noting(ResumeDecision<?> decision) {
+        return decision.reason() == ResumeDecision.Reason.DECLARED_DONE && outcome instanceof PlannedOutcome.Same
+                ? with(new PlannedOutcome.Same(Optional.of("does not run again, because of --done")))
+                : this;
+    }
+
     static PlannedCallResult of(PlannedOutcome outcome) {
         return new PlannedCallResult(outcome, Optional.empty(), Optional.of(Map.of()), Optional.of(false), false);
     }
@@ -179,10 +186,11 @@ record PlannedCallResult(
                     call -> module.predict(HostObserver.at(host, module.observe(call)), call, here));
             decision.supersededBy().ifPresent(superseded);
             if (decision instanceof ResumeDecision.Replay<S> replay) {
-                return replayed(replay, ready);
+                return replayed(replay, ready).noting(decision);
             } else if (decision instanceof ResumeDecision.Confirm<S> confirm) {
                 if (!(changed && module.seesAnything(ready.call()))) {
-                    return same(module, confirm.state(), ready.withRecordedResult(), judge, before);
+                    return same(module, confirm.state(), ready.withRecordedResult(), judge, before)
+                            .noting(decision);
                 }
                 decision = ResumeRules.run(ready, ResumeDecision.Reason.FOLLOWS_NEW_CHANGE);
             }
@@ -343,7 +351,9 @@ record PlannedCallResult(
         if (decision instanceof ResumeDecision.Repeat
                 ? cannotUndo.isPresent() || reboots
                 : decision instanceof ResumeDecision.Continue && reboots) {
-            acts.addFirst(acts.removeFirst().withNote(decision.reason().whyRepeated()));
+            acts.addFirst(acts.removeFirst()
+                    .withNote(decision.reason().whyRepeated()
+                            + RepeatWarning.wayPast(ready.history().attempts().getLast())));
         }
         PlannedOutcome outcome = new PlannedOutcome.Acts(acts, cannotUndo, unknown);
         boolean changed = outcome.changes() || ready.changedEarlier();

@@ -23,8 +23,12 @@ final class StrategySummary {
         if (strategy.keepsOrder()) {
             parts.add("in the play's `order`");
         }
-        strategy.order().ifPresent(o -> parts.add("ordered by " + o.text()));
-        strategy.last().ifPresent(l -> parts.add("hosts with " + l.text() + " last"));
+        strategy.order()
+                .ifPresent(o -> parts.add(
+                        o.text().matches("\\w+\\.answers") ? "members that are down first" : "ordered by " + o.text()));
+        strategy.last()
+                .ifPresent(l -> parts.add(
+                        l.text().matches("\\w+\\.is_leader") ? "the leader last" : "hosts with " + l.text() + " last"));
         strategy.partition()
                 .ifPresent(p -> parts.add("each "
                         + p

@@ -59,6 +59,11 @@ public record CallHistory(
         return attempts.stream().anyMatch(Entry::reportsChange);
     }
 
+    /** Returns the last attempt, if the operator has said that it need not be repeated. */
+    public Optional<Entry> declaredDone() {
+        return attempts.reversed().stream().findFirst().filter(last -> last.has(Entry.Mark.DECLARED_DONE));
+    }
+
     /** Whether the call has ended, so that it may need no acts. */
     public boolean hasEnded() {
         return finished.isPresent() || outcome.isPresent();

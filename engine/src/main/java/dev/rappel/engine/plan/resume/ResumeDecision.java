@@ -59,7 +59,9 @@ public sealed interface ResumeDecision<S> {
         /** Its result is such a secret, and a remaining task may need it. */
         RESULT_NEEDED,
         /** Evaluating its arguments would repeat a lookup whose result the journal does not hold. */
-        LOOKUP_LOST;
+        LOOKUP_LOST,
+        /** The operator has said that it need not run again. */
+        DECLARED_DONE;
 
         /** Explains in a plan why a command runs again. */
         public String whyRepeated() {

@@ -6,13 +6,16 @@ import dev.rappel.engine.ledger.Place;
 import dev.rappel.engine.ledger.TaskOutcome;
 import dev.rappel.engine.module.Act;
 import dev.rappel.engine.module.Change;
+import dev.rappel.engine.module.ModuleCall;
 import dev.rappel.engine.module.ObservationMethod;
 import dev.rappel.engine.module.Probe;
 import dev.rappel.engine.module.ServiceClient;
 import dev.rappel.engine.plan.resolve.CallHistory;
 import dev.rappel.engine.plan.resolve.CallHistory.Fact;
 import dev.rappel.engine.plan.resolve.CallResolution;
+import dev.rappel.engine.plan.resolve.RegisteredResultBuilder;
 import dev.rappel.engine.plan.resume.ResumeDecision.Reason;
+import dev.rappel.engine.value.Value;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -57,7 +60,11 @@ public final class ResumeRules {
     private static <S> Optional<ResumeDecision<S>> fromLedger(
             CallResolution.Ready<?, S> call, List<PrecedingAct> preceding) {
         CallHistory history = call.history();
-        if (history.outcome().flatMap(TaskOutcome::failed).isPresent()) {
+        if (history.declaredDone().isPresent()) {
+            return history.finished().isPresent()
+                    ? Optional.empty()
+                    : Optional.of(withoutResult(history.declaredDone().get()));
+        } else if (history.outcome().flatMap(TaskOutcome::failed).isPresent()) {
             return Optional.of(replay(call, Reason.FAILED));
         } else if (history.has(Fact.RESULT_LOST)) {
             return Optional.of(replay(call, Reason.RESULT_LOST));
@@ -105,6 +112,9 @@ public final class ResumeRules {
 
     private static <S> ResumeDecision<S> fromHost(CallResolution.Ready<?, S> call, Observation<S> seen) {
         CallHistory history = call.history();
+        if (history.declaredDone().isPresent()) {
+            return new ResumeDecision.Confirm<>(Reason.DECLARED_DONE, seen.state(), Optional.empty());
+        }
         // Without a digest of the arguments, the subjects are the only evidence that this is the same call.
         if (lacksDigest(history)
                 && !seen.fromScratch().isEmpty()
@@ -172,6 +182,15 @@ public final class ResumeRules {
         }
         return new ResumeDecision.Repeat<>(
                 whyUnfinished(last).orElse(history.has(Fact.RESULT_NEEDED) ? Reason.RESULT_NEEDED : reason));
+    }
+
+    /** Nothing was seen of the command's output, so a task that reads it fails. */
+    private static <S> ResumeDecision<S> withoutResult(Entry command) {
+        Value.MapValue result = RegisteredResultBuilder.of(ModuleCall.nothing(), true);
+        return new ResumeDecision.Replay<>(
+                Reason.DECLARED_DONE,
+                new TaskOutcome(command.place(), command.invocation(), result, ModuleCall.nothing(), Optional.empty()),
+                Optional.empty());
     }
 
     static Optional<Reason> whyUnfinished(Entry change) {

@@ -63,7 +63,8 @@ public final class PlanJson {
                 PlanBinding.class,
                 unmasked("directory"),
                 omitEmpty("machines").using(Codec.UNMASKED.byName()),
-                omitEmpty("inferred").using(Codec.UNMASKED.byName().byName()));
+                omitEmpty("inferred").using(Codec.UNMASKED.byName().byName()),
+                omitEmpty("extra_names").unmasked());
         SCHEMA.record(
                 ClientForecast.class,
                 unmasked("cluster"),
@@ -183,7 +184,9 @@ public final class PlanJson {
                 "private_key",
                 omitEmpty("vault_ids"),
                 unmasked("script_timeout"),
-                omitEmpty("no_ansible_core"));
+                omitEmpty("no_ansible_core"),
+                omitEmpty("ask_pass"),
+                omitEmpty("ask_become_pass"));
         SCHEMA.record(AnsibleConfig.class, "ansible_config", omitEmpty("ansible_settings"));
         SCHEMA.record(AdHocTask.class, "pattern", "module", "arguments");
         SCHEMA.record(ClusterSelection.class, "each", "name");

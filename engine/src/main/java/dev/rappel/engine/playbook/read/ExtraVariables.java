@@ -28,6 +28,19 @@ public final class ExtraVariables {
 
     private ExtraVariables() {}
 
+    /** Returns the variables of all arguments. {@code !NAME} withdraws what the earlier ones have set. */
+    public static List<InventoryVariable> parseAll(List<String> arguments, DiagnosticCollector problems) {
+        List<InventoryVariable> variables = new ArrayList<>();
+        for (String argument : arguments) {
+            if (argument.matches("!\\w+")) {
+                variables.removeIf(variable -> variable.name().equals(argument.substring(1)));
+            } else {
+                variables.addAll(parse(argument, problems));
+            }
+        }
+        return variables;
+    }
+
     /** Returns the variables defined by one {@code -e}. */
     public static List<InventoryVariable> parse(String text, DiagnosticCollector problems) {
         SourceText source = new SourceText(COMMAND_LINE, text);

@@ -134,7 +134,7 @@ final class HookReader {
 
     /** A relative path means the working directory, as with {@code -e}, unless the file is only beside its definition. */
     private static Path directoryOf(String path, InventoryVariable defined) {
-        Path working = Path.of("");
+        Path working = LocalPaths.of("");
         try {
             return Stream.concat(
                             Stream.of(working),

@@ -119,7 +119,7 @@ final class PlaybookFileLoader {
 
     private static Path directory(Path file) {
         Path parent = file.getParent();
-        return parent == null ? Path.of("") : parent;
+        return parent == null ? LocalPaths.of("") : parent;
     }
 
     private static Path real(Path file) {

@@ -497,7 +497,7 @@ public final class Gate {
         }
         log.progress(
                 request.place(),
-                "the guard check expired " + after + ", before the interruption began; checking again");
+                "the cluster was last checked more than " + expiry.validitySeconds() + "s ago; checking it again");
     }
 
     private static Failure notSafe(Request request) {

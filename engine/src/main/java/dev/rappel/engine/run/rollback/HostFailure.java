@@ -186,7 +186,12 @@ public record HostFailure(String host, Failure failure, Optional<Failure> stuck,
                         failed.failure().why().isEmpty()
                                 ? why.getMessage()
                                 : failed.failure().why() + "; then: " + why.getMessage())
-                .help(why.help().isEmpty() ? manualCheckHelp(failed) : why.help());
+                .help(
+                        why.help().isEmpty()
+                                ? manualCheckHelp(failed)
+                                : why.is(HostRollback.Withheld.IRREVERSIBLE)
+                                        ? (failed.failure().help() + "\n" + why.help()).strip()
+                                        : why.help());
     }
 
     /** Advises a manual check of the host, followed by the original failure's help. */

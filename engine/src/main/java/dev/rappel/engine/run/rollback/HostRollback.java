@@ -468,9 +468,11 @@ public final class HostRollback {
                 .toList();
         return reasons.isEmpty()
                 ? Optional.empty()
-                : Optional.of(Failure.of(Failure.Kind.STUCK, "some changes cannot be rolled back")
-                        .reason(Withheld.IRREVERSIBLE)
-                        .why(String.join("; ", reasons))
-                        .help("check these changes manually; everything else was rolled back"));
+                : Optional.of(
+                        Failure.of(Failure.Kind.STUCK, "some changes cannot be rolled back")
+                                .reason(Withheld.IRREVERSIBLE)
+                                .why(String.join("; ", reasons))
+                                .help(
+                                        "everything else was rolled back; check what stays, and fix the cause before you resume"));
     }
 }

@@ -8,7 +8,7 @@ import java.util.List;
 
 /** Divides a soak time into the intervals after which hosts are checked, on the way forward and after a rollback. */
 public final class SoakTimer {
-    private static final Duration INTERVAL = Duration.ofSeconds(10);
+    private static final Duration INTERVAL = Duration.ofSeconds(5);
 
     private final RunControl control;
     private Duration remaining;

@@ -17,7 +17,7 @@ import java.util.function.Function;
 
 /**
  * Monitors a batch during the soak time, the waiting period before the next batch. Its hosts are probed periodically,
- * and the run stops if one becomes unreachable. The first probe also opens a new connection, because an existing
+ * and the run stops if one becomes unreachable or its service crashes. The first probe also opens a new connection, because an existing
  * connection would survive a change that breaks logins.
  */
 record Soak(RunLog log, RunControl control, RunHosts hosts) {
@@ -44,6 +44,10 @@ record Soak(RunLog log, RunControl control, RunHosts hosts) {
             if (!lost.isEmpty()) {
                 lost.forEach((host, failure) -> log.emit(new Event.HostLost(log.now(), host, failure)));
                 return Ending.at(Place.REMOVED, lost);
+            }
+            Ending crashed = work.checkCrashes(batch);
+            if (!crashed.goesOn()) {
+                return crashed;
             }
         }
         return Ending.NEXT;

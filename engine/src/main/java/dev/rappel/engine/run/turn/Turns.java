@@ -165,7 +165,6 @@ public final class Turns {
         if (hosts.isEmpty() || !time.isPositive()) {
             return Ending.NEXT;
         }
-        Ending watched = soak.watch(wave.play(), hosts, time, work);
-        return watched.goesOn() ? work.checkCrashes(hosts) : watched;
+        return soak.watch(wave.play(), hosts, time, work);
     }
 }

@@ -17,7 +17,7 @@ import java.util.stream.Collectors;
  */
 public record ClusterProblem(String who, String seen, String help) {
     /** The help for a symptom whose remedy depends on the rest of the cluster. */
-    public static final String SEE_DIAGNOSIS = "etcd-health.yml prints the repair";
+    public static final String SEE_DIAGNOSIS = "etcd-health.yml shows the diagnosis";
 
     /** Merges the problems that differ only in whom they affect. */
     public static List<ClusterProblem> merged(List<ClusterProblem> findings) {

@@ -41,7 +41,7 @@ public enum ExitExplainer implements Failure.Reason {
     ENTRIES_OF_3_5(
             "unmarshal should never fail",
             "etcd 3.7.0 to 3.7.3 cannot read log entries that 3.5 wrote: install 3.7.4 or later; or reinstall 3.6,"
-                    + " start it, and upgrade with etcd-downgrade-cancel.yml, which makes etcd skip those entries"),
+                    + " start it, and upgrade with etcd-back-to-3.7.yml, which makes etcd skip those entries"),
     /** Logged by 3.6 on data written through the v2 API (storage/util.go, apply_v2.go). */
     V2_KEYS(
             "detected disallowed (?:custom content in v2store|v2 WAL)",
@@ -89,7 +89,6 @@ public enum ExitExplainer implements Failure.Reason {
     /** Holds constants for the enum's constructor arguments, which cannot refer to the enum's own static fields. */
     private static final class Constants {
         static final String SEE_HEALTH = "; " + ClusterProblem.SEE_DIAGNOSIS;
-        static final String PLAYBOOKS_BACK =
-                "etcd-downgrade-cancel.yml, or etcd-back-to-3.6.yml, or etcd-back-to-3.5.yml";
+        static final String PLAYBOOKS_BACK = "etcd-back-to-3.7.yml, or etcd-back-to-3.6.yml, or etcd-back-to-3.5.yml";
     }
 }

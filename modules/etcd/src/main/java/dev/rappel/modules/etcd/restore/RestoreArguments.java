@@ -34,6 +34,12 @@ public record RestoreArguments(
         @ExampleValue("1000000000")
         long bumpRevision,
 
+        @Doc(
+                "The minor version that will run the member, as returned by `etcd.restore_preflight`. Default: the snapshot's.")
+        @DefaultValue("\"\"")
+        @ExampleValue("\"{{restore.minor}}\"")
+        String minor,
+
         @Doc("Only stage the restored data, next to the current data.") @DefaultValue("false") @ExampleValue("true")
         boolean stage,
 

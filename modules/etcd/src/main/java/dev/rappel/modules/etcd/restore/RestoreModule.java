@@ -29,6 +29,7 @@ import dev.rappel.modules.etcd.rpc.Endpoint;
 import dev.rappel.modules.etcd.rpc.ListedMember;
 import dev.rappel.modules.etcd.snapshot.SnapshotReader;
 import dev.rappel.modules.etcd.snapshot.SnapshotSummary;
+import dev.rappel.modules.etcd.version.MinorVersion;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -37,6 +38,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import net.schmizz.sshj.common.Message;
 
 /** Restores a member of a new cluster from a snapshot. */
 public record RestoreModule(MemberDiscovery discovery, SnapshotReader snapshots)
@@ -88,7 +90,14 @@ public record RestoreModule(MemberDiscovery discovery, SnapshotReader snapshots)
     @Override
     public ObservationMethod<State> observe(ModuleCall<RestoreArguments> call) {
         return new ObservationMethod.Direct<>(host -> {
-            SnapshotSummary snapshot = snapshot(call);
+            Optional<MinorVersion> chosen = MinorVersion.parse(call.args().minor());
+            SnapshotSummary snapshot = chosen.isPresent()
+                    ? snapshot(call).restoredBy(chosen)
+                    : RestoreVersion.choose(
+                            snapshot(call),
+                            List.of(host),
+                            discovery,
+                            _ -> call.args().access().unit());
             MemberToRestore found =
                     MemberToRestore.on(host, discovery, call.args().access().unit(), snapshot.minor());
             MemberToRestore member = found.in(call.args().members()).orElse(found);

@@ -32,6 +32,7 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import net.schmizz.sshj.common.Message;
 
 /**
  * Checks that a snapshot can be restored on the hosts of a play, and reports the resulting cluster
@@ -83,7 +84,7 @@ public record RestorePreflightModule(MemberDiscovery discovery, SnapshotReader s
                             "bump_revision",
                             "How far the revision is bumped; 0 if a host's restore tool does not support it."),
                     Outputs.integer("revision", "The newest revision in the snapshot."),
-                    Outputs.text("minor", "The snapshot's minor version; empty if it is unknown."),
+                    Outputs.text("minor", "The minor version that restores the snapshot; empty if it is unknown."),
                     Outputs.text(
                             "other_minor", "The minor version that a host has installed instead; empty if none has."),
                     Outputs.bool("static_pods", "Whether any member is a static pod."),
@@ -108,8 +109,12 @@ public record RestorePreflightModule(MemberDiscovery discovery, SnapshotReader s
     private State inspect(HostAccess host, ModuleCall<RestorePreflightArguments> call)
             throws Failure, InterruptedException {
         MemberAccessByHost connections = MemberAccessByHost.of(call, RestorePreflightArguments::access);
-        SnapshotSummary snapshot = SnapshotArgument.open(
-                snapshots, call, call.args().snapshot(), call.args().downloadTimeout());
+        SnapshotSummary snapshot = RestoreVersion.choose(
+                SnapshotArgument.open(
+                        snapshots, call, call.args().snapshot(), call.args().downloadTimeout()),
+                host.partitionHosts(),
+                discovery,
+                h -> connections.of(h).unit());
         List<MemberToRestore> found = Parallel.all(
                 host.partitionHosts(),
                 h -> MemberToRestore.on(h, discovery, connections.of(h).unit(), snapshot.minor()));

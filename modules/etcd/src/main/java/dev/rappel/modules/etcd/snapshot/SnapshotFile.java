@@ -108,6 +108,6 @@ public record SnapshotFile(Path file, long size, String sha256) {
     private static Failure broken(Path file, String why) {
         return Failure.of(Failure.Kind.FAILED, "the snapshot " + file + " is corrupt")
                 .why(why)
-                .help("take another one");
+                .help("use another snapshot or another copy of this one; if the cluster serves, take a new one");
     }
 }

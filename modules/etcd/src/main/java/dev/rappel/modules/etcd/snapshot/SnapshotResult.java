@@ -2,6 +2,7 @@ package dev.rappel.modules.etcd.snapshot;
 
 import dev.rappel.engine.module.DeclaredOutput;
 import dev.rappel.engine.text.Failure;
+import dev.rappel.engine.text.LocalPaths;
 import dev.rappel.engine.text.QuantityText;
 import dev.rappel.engine.value.Value;
 import dev.rappel.modules.Outputs;
@@ -74,7 +75,7 @@ record SnapshotResult(
 
     /** The fields before the snapshot is taken. */
     static Value.MapValue placeholder() {
-        Path none = Path.of("");
+        Path none = LocalPaths.of("");
         return new SnapshotResult(
                         new StoredSnapshot(none, "", "", List.of(), "", StoredSnapshot.Losses.NONE, 0, Instant.EPOCH),
                         new SnapshotFile(none, 0, ""),

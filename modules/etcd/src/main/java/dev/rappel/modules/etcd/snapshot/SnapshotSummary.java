@@ -4,6 +4,7 @@ import dev.rappel.engine.module.FileContent;
 import dev.rappel.engine.module.MachineIdentity;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.modules.etcd.database.BackendSummary;
+import dev.rappel.modules.etcd.version.EtcdVersions;
 import dev.rappel.modules.etcd.version.MinorVersion;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -39,7 +40,25 @@ public record SnapshotSummary(
         boolean omitsV2Keys,
         BackendSummary backend) {
     /**
-     * Verifies and reads a snapshot.
+     * Returns the minor version of its data, which is older than that of its member during a version change; empty
+     * without a metadata file.
+     */
+    public Optional<MinorVersion> dataMinor() {
+        return minor.map(source -> !EtcdVersions.STORAGE_VERSION.includes(source)
+                ? source
+                // A member removes the storage version when it converts its data for 3.5.
+                : backend.storage()
+                        .filter(format -> format.compareTo(source) <= 0)
+                        .orElseGet(() -> new MinorVersion(3, 5)));
+    }
+
+    /** Returns a copy that counts as a snapshot of this version. */
+    public SnapshotSummary restoredBy(Optional<MinorVersion> version) {
+        return new SnapshotSummary(
+                content, hasHash, sha256, revision, time, modified, version, cluster, machines, omitsV2Keys, backend);
+    }
+
+    /** Verifies and reads a snapshot.
      *
      * @param given the file that the user named
      * @param content that file, or its decompressed copy

@@ -142,6 +142,11 @@ final class StatusWarnings {
                         List.of(),
                         "the members run different versions",
                         CONTINUE
+                                + (MinorVersion.of(versions.getFirst()).equals(MinorVersion.of(versions.getLast()))
+                                        ? ""
+                                        : "to take a downgrade back: "
+                                                + MinorVersion.of(versions.getLast())
+                                                        .rollbackPlaybook() + "; otherwise, ")
                                 + "to move all members to %1$s: etcd-change-version.yml -e etcd_target=%1$s -e etcd_archives=DIR"
                                         .formatted(versions.getLast().written())))
                 : Optional.empty();

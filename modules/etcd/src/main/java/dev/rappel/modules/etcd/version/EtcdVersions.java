@@ -158,9 +158,6 @@ public final class EtcdVersions {
     /** Its restore tool has {@code --bump-revision}. */
     public static final ReleaseSet BUMP_REVISION = restOfMinor("3.4.27").or(since("3.5.10"));
 
-    /** The version that etcd-downgrade-cancel.yml rolls back to. */
-    public static final ReleaseSet ROLLBACK_BY_CANCEL_PLAYBOOK = only("3.7");
-
     // Steps between minor versions
 
     private static final String NO_UPGRADE_PATH = "upgrading from it is not supported";

@@ -51,9 +51,7 @@ public record MinorVersion(long major, long minor) implements Comparable<MinorVe
 
     /** Returns the bundled playbook that rolls a downgraded cluster back to this version. */
     public String rollbackPlaybook() {
-        return EtcdVersions.ROLLBACK_BY_CANCEL_PLAYBOOK.includes(this)
-                ? "etcd-downgrade-cancel.yml"
-                : "etcd-back-to-" + this + ".yml";
+        return "etcd-back-to-" + this + ".yml";
     }
 
     @Override

@@ -111,7 +111,7 @@ final class ClusterHealthCheckTest {
                 .isEqualTo("exclude it with -l 'all:!h4', or add it as a member: etcd-replace-member.yml");
         assertThat(helpForStranger(lowering()))
                 .isEqualTo("exclude it with -l 'all:!h4', or once the downgrade is finished, or cancelled"
-                        + " with etcd-downgrade-cancel.yml, add it as a member: etcd-replace-member.yml");
+                        + " with etcd-back-to-3.7.yml, add it as a member: etcd-replace-member.yml");
     }
 
     @Test

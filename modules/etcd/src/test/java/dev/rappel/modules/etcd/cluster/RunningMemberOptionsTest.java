@@ -63,14 +63,14 @@ final class RunningMemberOptionsTest {
     @Test
     void explains_a_member_that_cannot_join_during_a_downgrade() {
         assertThat(down("failed", NO_ENTRY).help())
-                .contains("cannot join while a downgrade is enabled", "etcd-downgrade-cancel.yml");
+                .contains("cannot join while a downgrade is enabled", "etcd-back-to-3.7.yml");
     }
 
     @Test
     void a_binary_too_old_for_its_data_gets_the_rollback_as_help() {
         Failure down = down("failed");
         assertThat(down.why()).contains("has no process: discovery failed", "is not supported");
-        assertThat(down.help()).contains("etcd-downgrade-cancel.yml").doesNotContain("etcd_unit");
+        assertThat(down.help()).contains("etcd-back-to-3.7.yml").doesNotContain("etcd_unit");
     }
 
     @Test
@@ -111,7 +111,7 @@ final class RunningMemberOptionsTest {
             assertThat(crash.isPresent()).isEqualTo(crashing);
             crash.ifPresent(failure -> {
                 assertThat(failure.why()).startsWith("the unit etcd keeps crashing: discovery failed");
-                assertThat(failure.help()).contains("etcd-downgrade-cancel.yml");
+                assertThat(failure.help()).contains("etcd-back-to-3.7.yml");
                 assertThat(failure.reason()).isEqualTo(reason);
             });
         }

@@ -55,7 +55,6 @@ class EtcdVersionsTest {
             ETCDUTL                     3.5.0-
             ETCDCTL_RESTORE             -3.5.99
             BUMP_REVISION               3.4.27-3.4.99 3.5.10-
-            ROLLBACK_BY_CANCEL_PLAYBOOK 3.7.0-3.7.99
             """;
 
     private static final Pattern LITERAL_VERSION = Pattern.compile("new MinorVersion\\(\\s*[1-9]"

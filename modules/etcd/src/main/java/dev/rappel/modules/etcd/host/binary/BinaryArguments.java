@@ -30,7 +30,7 @@ public record BinaryArguments(
         boolean stage,
 
         @Doc(
-                "`true`: roll back to the previous binaries. Binaries already at that minor version are kept, regardless of patch version; all other binaries are restored from their backups.")
+                "`true`: roll back to the previous binaries. Binaries already at that minor version are kept, regardless of patch version; all other binaries are restored from their backups, or else from a staged release.")
         @DefaultValue("false")
         @ExampleValue("true")
         boolean back,

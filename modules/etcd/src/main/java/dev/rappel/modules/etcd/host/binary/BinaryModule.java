@@ -126,7 +126,15 @@ public final class BinaryModule implements Module<BinaryArguments, BinaryState> 
         MinorVersion minor = MinorVersion.of(call.args().version());
         return RollbackVersion.isSuperseded(member, minor, ArchiveVersionReader.given(archive))
                 ? Optional.empty()
-                : BinaryState.before(member, minor);
+                : BinaryState.before(member, minor)
+                        .or(() -> RollbackVersion.staged(member, minor)
+                                .filter(_ -> archive.isEmpty())
+                                .map(VersionNumber::written)
+                                .map(version -> new BinaryState(
+                                        member,
+                                        version,
+                                        member.installation().staged().getOrDefault(version, Map.of()),
+                                        false)));
     }
 
     private VersionReplacement binaries(Member member) {

@@ -14,14 +14,14 @@ public final class RollbackVersion {
 
     /**
      * Returns the newest installed or backed-up version of the given minor version. Returns the release's version
-     * instead if the host has none or the release supersedes it, and empty if the version is unknown.
+     * instead if the host has none or the release supersedes it, then a staged one, and empty if the version is unknown.
      *
      * @param release the version of the given release archive
      */
     public static Optional<VersionNumber> of(Member member, MinorVersion minor, Optional<VersionNumber> release) {
         return isSuperseded(member, minor, release)
                 ? release
-                : kept(member, minor).or(() -> release);
+                : kept(member, minor).or(() -> release).or(() -> staged(member, minor));
     }
 
     /**
@@ -41,6 +41,15 @@ public final class RollbackVersion {
         return member.etcd().stream()
                 .flatMap(p -> Stream.concat(p.version().stream(), p.kept().stream()))
                 .filter(v -> MinorVersion.of(v).equals(minor))
+                .max(Comparator.naturalOrder());
+    }
+
+    /** Returns the newest release that a version change has staged, but not yet installed. */
+    static Optional<VersionNumber> staged(Member member, MinorVersion minor) {
+        return member.installation().staged().entrySet().stream()
+                .filter(release -> release.getValue().containsKey("etcd"))
+                .flatMap(release -> VersionNumber.parse(release.getKey()).stream())
+                .filter(version -> MinorVersion.of(version).equals(minor))
                 .max(Comparator.naturalOrder());
     }
 }

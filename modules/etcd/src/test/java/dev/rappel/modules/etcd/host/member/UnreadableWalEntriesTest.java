@@ -105,7 +105,7 @@ final class UnreadableWalEntriesTest {
         write("0000000000000001-0000000000000100.wal", REQUEST, text("/0/version"));
         assertThat(hindrance("3.7.1", "-")).hasValueSatisfying(problem -> {
             assertThat(problem.what()).contains("3.7.1 crashes");
-            assertThat(problem.help()).contains("3.7.4", "etcd-downgrade-cancel");
+            assertThat(problem.help()).contains("3.7.4", "etcd-back-to-3.7");
         });
         assertThat(hindrance("3.7.4", "-")).isEmpty();
         String later = "0000000000000002-0000000000000200.snap";
