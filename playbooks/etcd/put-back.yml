@@ -101,17 +101,14 @@
       run_once: true
       when: way_back.left > 0
 
-    - name: Take a snapshot
-      etcd.snapshot: {folder: "{{etcd_backups}}", keep: 5, compare: false}
-      run_once: true
+    - run_once: true
       when: [etcd_snapshot_first, way_back.left > 0]
-      ignore_errors: true # a rollback must work on a degraded cluster
-      register: snapshot
-
-    - name: Go on without a snapshot
-      debug: {msg: "warning: no snapshot was taken before the rollback"}
-      run_once: true
-      when: snapshot.failed
+      block:
+        - name: Take a snapshot
+          etcd.snapshot: {folder: "{{etcd_backups}}", keep: 5, compare: false}
+      rescue: # a rollback must work on a degraded cluster
+        - name: Go on without a snapshot
+          debug: {msg: "warning: no snapshot was taken before the rollback"}
 
     - name: Cancel the downgrade
       etcd.downgrade:

@@ -41,3 +41,20 @@
   register: retry
   until: retry.stdout == '' # any other answer is an error
   retries: 0
+
+# `ready` only ends the maintenance. A server that was marked down gets no traffic until it has passed `rise` checks.
+- name: Wait until the server is up
+  command:
+    argv:
+      - sh
+      - -c
+      - >-
+        echo show stat | {{#haproxy_cli}}'{{.}}' {{/haproxy_cli}}| awk -F, -v server="$0" '$1 "/" $2 == server {print $18}'
+      - "{{haproxy_server}}"
+    deadline: 30s
+    read_only: true
+  delegate_to: "{{haproxy_host}}"
+  register: server
+  until: server.stdout.matches('^(UP|no check)')
+  retries: 60
+  delay: 1s

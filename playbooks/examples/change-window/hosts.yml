@@ -15,7 +15,8 @@ all:
 
         alertmanager_host: monitor1
         alertmanager_url: http://127.0.0.1:9093 # as seen from that host
-        # The label that identifies a member's alerts, and its value.
+        # The label that identifies a member's alerts, and its value. etcd's own alerts about the whole cluster, such as
+        # etcdMembersDown, have no such label and are not silenced; they wait three minutes or more before they fire.
         alert_label: instance
         alert_value: "{{inventory_hostname}}:2379"
         silence_duration: 1h # the silence expires by itself if the run is killed and never resumed

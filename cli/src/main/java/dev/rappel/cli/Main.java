@@ -34,14 +34,17 @@ import dev.rappel.engine.report.FailureText;
 import dev.rappel.engine.secret.KnownSecrets;
 import dev.rappel.engine.ssh.HostConnections;
 import dev.rappel.engine.text.Failure;
+import dev.rappel.engine.text.QuantityText;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Callable;
+import java.util.stream.Stream;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
@@ -150,7 +153,7 @@ public final class Main implements Callable<Integer>, SignalHandling.Source {
     private static int execute(CommandLine command, String[] args) {
         try {
             return command.execute(args);
-        } catch (LinkageError e) {
+        } catch (LinkageError | OutOfMemoryError e) {
             // Classes are linked lazily, so an incompatible plug-in can fail long after it was loaded.
             return reportFailure(e, command.getErr());
         }
@@ -222,6 +225,16 @@ public final class Main implements Callable<Integer>, SignalHandling.Source {
                         .forEach(err::println);
                 err.flush();
                 yield ExitCode.of(failure.kind()).number();
+            }
+            case Throwable any
+            when Stream.iterate(any, Objects::nonNull, Throwable::getCause)
+                    .anyMatch(OutOfMemoryError.class::isInstance) -> {
+                err.println("rappel: out of memory, with a limit of "
+                        + QuantityText.size(Runtime.getRuntime().maxMemory()));
+                err.println(
+                        "  help: raise it, as with RAPPEL_JAVA_OPTS=-Xmx8g; `rappel status` shows how far a run has got");
+                err.flush();
+                yield ExitCode.INTERNAL_ERROR.number();
             }
             case InterruptedException interrupted -> {
                 err.println("rappel: stopped on request");

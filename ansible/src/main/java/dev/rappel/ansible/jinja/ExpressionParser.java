@@ -8,6 +8,7 @@ import dev.rappel.ansible.jinja.runtime.Py;
 import dev.rappel.ansible.jinja.runtime.Scope;
 import dev.rappel.ansible.jinja.runtime.Syntax;
 import dev.rappel.engine.text.SourceSpan;
+import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -228,20 +229,20 @@ final class ExpressionParser {
         }
         try {
             if (digits.matches("(?i)0[xob].*")) {
-                return Long.valueOf(
+                return Py.whole(new BigInteger(
                         digits.substring(2),
                         switch (Character.toLowerCase(digits.charAt(1))) {
                             case 'x' -> 16;
                             case 'o' -> 8;
                             default -> 2;
-                        });
+                        }));
             }
             if (digits.matches("\\d+")) {
-                return Long.valueOf(digits);
+                return Py.whole(new BigInteger(digits));
             }
             return Double.valueOf(digits);
         } catch (NumberFormatException _) {
-            throw JinjaException.overflow().at(token.span());
+            throw JinjaException.syntax("invalid number").at(token.span());
         }
     }
 

@@ -116,6 +116,9 @@ public final class RunStatusCommand implements Callable<Integer> {
             return ExitCode.DONE.number();
         }
         text.lines(recent.getFirst(), history, verbose).forEach(out::println);
+        if (name == null) {
+            CommandOutput.of(spec, false, new KnownSecrets()).warnings(history.damaged());
+        }
         Optional<History.Run> successor = successor(history, recent.getFirst());
         boolean undone = successor
                 .filter(run -> run instanceof History.Single(RunHistory.Entry entry)

@@ -21,11 +21,13 @@ import dev.rappel.engine.value.SecretTexts;
 import dev.rappel.engine.value.Value;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedMap;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /** The connection settings of each host, resolved from its variables in its play. */
@@ -35,6 +37,7 @@ final class ConnectionSettingsByHost {
 
     private final Map<String, SshTarget.Local> local = new HashMap<>();
 
+    private final IdentityHashMap<Play, Set<String>> hostsOf = new IdentityHashMap<>();
     private final LoadedPlaybooks loaded;
     private final Inventory inventory;
     private final KnownSecrets secrets;
@@ -136,7 +139,8 @@ final class ConnectionSettingsByHost {
     }
 
     private ConnectionSettings inPlay(Host host, Play play, DiagnosticCollector problems) {
-        boolean own = play.hosts().contains(host.name());
+        boolean own =
+                hostsOf.computeIfAbsent(play, _ -> Set.copyOf(play.hosts())).contains(host.name());
         PlayNames known = own ? play.names() : play.names().with(host);
         VariableLayers vars = known.vars(host).with(loaded.extra());
         registerSecrets(vars, secrets);

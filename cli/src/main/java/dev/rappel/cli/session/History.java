@@ -15,6 +15,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -38,7 +39,8 @@ public record History(StateDirectory state) {
     public record Single(RunHistory.Entry entry) implements Run {
         @Override
         public Instant time() {
-            return entry.run().began();
+            return RunOrder.shifted(Objects.requireNonNull(entry.journal().getParent()))
+                    .orElse(entry.run().began());
         }
 
         @Override
@@ -73,6 +75,11 @@ public record History(StateDirectory state) {
         return new History(StateDirectory.ofThisUser());
     }
 
+    /** Returns a line for each recent run whose journal cannot be read. */
+    public List<String> damaged() throws Failure {
+        return runs().damaged().values().stream().map(Failure::getMessage).toList();
+    }
+
     public RunHistory runs() {
         return RunHistory.of(state);
     }
@@ -94,6 +101,28 @@ public record History(StateDirectory state) {
     /** Returns the recent runs, the one that a bare {@code status} means first. */
     public List<Run> currentFirst() throws Failure {
         List<Run> recent = recent();
+        // An earlier run must not pass for the latest one.
+        for (var damaged : runs().damaged().entrySet()) {
+            boolean isLatest = recent.isEmpty()
+                    || switch (recent.getFirst()) {
+                        case Single(RunHistory.Entry shown) -> runs().isNewer(damaged.getKey(), shown);
+                        case OfFleet fleet ->
+                            damaged.getKey().toFile().lastModified()
+                                    > fleet.time().toEpochMilli();
+                    };
+            if (isLatest) {
+                throw damaged.getValue()
+                        .help(damaged.getValue().help() + "\nto see earlier runs, name one, or move " + damaged.getKey()
+                                + " away");
+            }
+        }
+        for (Path fleet : fleets().stream().limit(1).toList()) {
+            if (recent.isEmpty()
+                    || FleetLog.file(fleet).toFile().lastModified()
+                            > recent.getFirst().time().toEpochMilli()) {
+                var _ = FleetLog.read(fleet);
+            }
+        }
         if (recent.isEmpty()
                 || !(recent.getFirst() instanceof Single(RunHistory.Entry entry)
                         && (entry.run().isIncidental() || entry.run().isAdHoc()))) {
@@ -273,7 +302,7 @@ public record History(StateDirectory state) {
             try {
                 FleetLog.read(directory).map(OfFleet::new).ifPresent(recent::add);
             } catch (Failure unreadable) {
-                // A corrupt log is reported only when its run is requested by name.
+                // `currentFirst` reports it if it is the latest.
             }
         }
         return recent;

@@ -18,10 +18,12 @@ import java.nio.file.StandardOpenOption;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.SequencedMap;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
@@ -113,10 +115,29 @@ public record RunHistory(Path directory, Optional<Path> former) {
             try {
                 readEntry(run).ifPresent(recent::add);
             } catch (Failure unreadable) {
-                // A corrupt journal is reported only when its run is requested by name.
+                // `damaged` reports it.
             }
         }
         return recent;
+    }
+
+    /** Returns why the journals of recent runs cannot be read, newest first. */
+    SequencedMap<Path, Failure> damaged() throws Failure {
+        SequencedMap<Path, Failure> damaged = new LinkedHashMap<>();
+        for (Path run : onHosts().stream().limit(MAX_RECENT).toList()) {
+            try {
+                var _ = readEntry(run);
+            } catch (Failure unreadable) {
+                damaged.put(run, unreadable);
+            }
+        }
+        return damaged;
+    }
+
+    /** Whether one run was started after another. */
+    boolean isNewer(Path run, Entry other) throws Failure {
+        List<Path> order = newestFirst();
+        return order.indexOf(run) < order.indexOf(other.journal().getParent());
     }
 
     /** Returns the latest run that could change a host and meets a condition. */
@@ -361,8 +382,8 @@ public record RunHistory(Path directory, Optional<Path> former) {
             runs.addAll(list(former.get()));
         }
         // A name has only the second of the start, and then a random ID.
-        runs.sort(Comparator.comparing(
-                        (Path run) -> name(run).substring(0, name(run).lastIndexOf('-') + 1))
+        Map<Path, String> keys = runs.stream().collect(Collectors.toMap(run -> run, RunOrder::key));
+        runs.sort(Comparator.comparing((Path run) -> keys.getOrDefault(run, ""))
                 .thenComparingLong(run -> journalOf(run).toFile().lastModified())
                 .thenComparing(RunHistory::name)
                 .reversed());

@@ -12,10 +12,7 @@ import java.nio.file.Path;
 import java.nio.file.attribute.FileAttribute;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Instant;
-import java.time.ZoneOffset;
-import java.time.format.DateTimeFormatter;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -27,8 +24,6 @@ import java.util.stream.Stream;
  */
 public record StateDirectory(Path directory, Optional<Path> former) {
     private static final String DIGEST_KEY = "digest.key";
-    private static final DateTimeFormatter NAME =
-            DateTimeFormatter.ofPattern("yyyyMMdd-HHmmss", Locale.ROOT).withZone(ZoneOffset.UTC);
 
     public StateDirectory(Path directory) {
         this(directory, Optional.empty());
@@ -99,9 +94,13 @@ public record StateDirectory(Path directory, Optional<Path> former) {
 
     /** Creates the directory for a run, and records in it where the run may write. */
     Path newRun(Instant now, String plan, WriteScope scope) throws Failure {
+        List<Path> earlier = scope == WriteScope.HOSTS ? runHistory().newestFirst() : List.of();
         Path run = newRun(now, plan);
         try {
             RunMarker.write(run, scope);
+            if (!earlier.isEmpty()) {
+                RunOrder.placeAfter(earlier.getFirst(), run, Instant.now());
+            }
             return run;
         } catch (IOException e) {
             boolean _ = run.toFile().delete();
@@ -133,7 +132,7 @@ public record StateDirectory(Path directory, Optional<Path> former) {
 
     /** Returns a name that sorts by time. */
     public static String name(Instant now, String id) {
-        return NAME.format(now) + "-" + id;
+        return RunOrder.TIME.format(now) + "-" + id;
     }
 
     private static Path create(Path parent, Instant now, String id) throws Failure {

@@ -8,7 +8,9 @@ import dev.rappel.lab.process.InterprocessLock;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** ansible-core from PyPI, installed once into the user's cache. */
 final class AnsibleCore {
@@ -52,8 +54,22 @@ final class AnsibleCore {
 
     /** Runs a playbook on one host, and returns the number of tasks that reported a change. */
     int run(Path directory, String playbook, String host) throws Exception {
-        LocalCommand.Result result = LocalCommand.of(
-                        environment.resolve("bin/ansible-playbook").toString(), playbook, "-i", "hosts.yml", "-l", host)
+        LocalCommand.Result result = playbook(directory, List.of(playbook, "-i", "hosts.yml", "-l", host));
+        assertThat(result.status()).as(result.out() + result.err()).isZero();
+        return Integer.parseInt(CHANGED.matcher(result.out())
+                .results()
+                .findFirst()
+                .orElseThrow()
+                .group(1));
+    }
+
+    LocalCommand.Result playbook(Path directory, List<String> arguments) throws Exception {
+        return LocalCommand.of(Stream.concat(
+                                Stream.of(environment
+                                        .resolve("bin/ansible-playbook")
+                                        .toString()),
+                                arguments.stream())
+                        .toArray(String[]::new))
                 .in(directory)
                 .with("LC_ALL", "C.UTF-8")
                 .with("ANSIBLE_HOME", directory.resolve("ansible-home").toString())
@@ -63,11 +79,5 @@ final class AnsibleCore {
                 .with("ANSIBLE_PIPELINING", "true")
                 .within(Duration.ofMinutes(10))
                 .run();
-        assertThat(result.status()).as(result.out() + result.err()).isZero();
-        return Integer.parseInt(CHANGED.matcher(result.out())
-                .results()
-                .findFirst()
-                .orElseThrow()
-                .group(1));
     }
 }

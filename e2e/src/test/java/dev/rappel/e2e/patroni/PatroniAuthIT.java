@@ -98,7 +98,8 @@ final class PatroniAuthIT {
 
         // What the plan has refused, done by hand.
         patroni.run(0, AUTH, variables, "-eetcd_auth_enabled=false");
-        TestPatroni.exec(host, "etcdctl auth enable; systemctl restart patroni");
+        assertThat(patroni.roll().cluster().etcdctl("auth", "enable").ok()).isTrue();
+        TestPatroni.exec(host, "systemctl restart patroni");
         assertThat(patroni.run(0, HEALTH, variables))
                 .contains("Patroni on etcd1: it cannot use etcd", "has a common name");
         patroni.run(0, AUTH, variables, "-eetcd_auth_enabled=false");

@@ -13,6 +13,7 @@ import java.net.http.HttpResponse;
 import java.nio.channels.UnresolvedAddressException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
@@ -30,6 +31,8 @@ import javax.net.ssl.SSLException;
  */
 public final class HttpDownload {
     private static final int MAX_REDIRECTS = 5;
+    private static final int MAX_RETRIES = 2;
+    private static final Set<Integer> BUSY_STATUSES = Set.of(429, 503);
     private static final Set<Integer> REDIRECT_STATUSES = Set.of(301, 302, 303, 307, 308);
     private static final Duration POLL_INTERVAL = Duration.ofMillis(50);
 
@@ -55,6 +58,7 @@ public final class HttpDownload {
         TIMEOUT,
         TLS,
         PROXY_AUTHENTICATION,
+        PROXY_REFUSAL,
         UNAUTHORIZED,
         FORBIDDEN,
         OTHER
@@ -93,7 +97,8 @@ public final class HttpDownload {
             throws Failure, IOException, InterruptedException {
         long start = System.nanoTime();
         URI uri = from;
-        for (int hop = 0; hop <= MAX_REDIRECTS; hop++) {
+        int retries = 0;
+        for (int hop = 0; hop <= MAX_REDIRECTS + retries; hop++) {
             HttpRequest.Builder request = HttpRequest.newBuilder(uri).GET();
             if (isSameServer(uri, from)) {
                 authorization.ifPresent(a -> request.header("Authorization", a));
@@ -111,8 +116,15 @@ public final class HttpDownload {
             } finally {
                 client.shutdownNow();
             }
+            Optional<Duration> pause = retries < MAX_RETRIES ? retryAfter(response, start) : Optional.empty();
+            if (pause.isPresent()) {
+                retries++;
+                progress.accept(host + " is busy; trying again in " + seconds(pause.get()));
+                Thread.sleep(pause.get());
+                continue;
+            }
             if (!REDIRECT_STATUSES.contains(response.statusCode())) {
-                return result(response.statusCode(), host);
+                return result(response, host);
             }
             Optional<URI> next =
                     next(uri, response.headers().firstValue("Location").orElse(""));
@@ -141,7 +153,29 @@ public final class HttpDownload {
         return client.build();
     }
 
-    private static Result result(int status, String host) {
+    /** Returns how long a busy server has asked to wait, if the deadline allows that. */
+    private Optional<Duration> retryAfter(HttpResponse<Void> response, long start) {
+        Duration left = timeouts.total()
+                .map(total -> total.minusNanos(System.nanoTime() - start))
+                .orElse(timeouts.answer());
+        return response.headers()
+                .firstValue("Retry-After")
+                .filter(_ -> BUSY_STATUSES.contains(response.statusCode()))
+                .map(after -> Duration.ofSeconds(after.matches("\\d{1,6}") ? Long.parseLong(after) : 1))
+                .filter(pause -> pause.compareTo(left) < 0);
+    }
+
+    private static Result result(HttpResponse<Void> response, String host) {
+        int status = response.statusCode();
+        List<String> schemes = response.headers().allValues("Proxy-Authenticate").stream()
+                .map(offer -> offer.split(" ", 2)[0])
+                .toList();
+        if (status == 407 && !schemes.isEmpty() && schemes.stream().noneMatch("Basic"::equalsIgnoreCase)) {
+            return new Result.Failed(
+                    Reason.OTHER,
+                    "cannot reach %s: the proxy offers only %s, and Rappel only Basic authentication"
+                            .formatted(host, String.join(" and ", schemes)));
+        }
         return switch (status) {
             case 200 -> new Result.Done();
             case 404, 410 -> new Result.NotThere();
@@ -239,6 +273,10 @@ public final class HttpDownload {
                 default -> last = String.valueOf(t.getMessage());
             }
         }
+        // The JDK has no other sign of a proxy's answer to CONNECT.
+        if (last.equals("Tunnel failed, got: 403")) {
+            return new TransferException(Reason.PROXY_REFUSAL, "the proxy forbids " + host);
+        }
         if (isRefused) {
             return new TransferException(Reason.UNREACHABLE, host + " refused the connection");
         }
@@ -261,7 +299,7 @@ public final class HttpDownload {
 
     private static Optional<URI> next(URI from, String location) {
         try {
-            URI to = from.resolve(location);
+            URI to = from.resolve(location.strip().replace(" ", "%20"));
             String scheme = to.getScheme() == null ? "" : to.getScheme().toLowerCase(Locale.ROOT);
             return (scheme.equals("https") || scheme.equals("http")) && to.getHost() != null
                     ? Optional.of(to)

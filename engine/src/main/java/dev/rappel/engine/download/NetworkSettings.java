@@ -25,6 +25,7 @@ public final class NetworkSettings {
     private static final List<String> SYSTEM_BUNDLES = List.of(
             "/etc/ssl/certs/ca-certificates.crt",
             "/etc/pki/tls/certs/ca-bundle.crt",
+            "/etc/pki/ca-trust/extracted/pem/tls-ca-bundle.pem",
             "/etc/ssl/ca-bundle.pem",
             "/etc/ssl/cert.pem");
 
@@ -51,10 +52,14 @@ public final class NetworkSettings {
     private static HttpProxy parseProxy(String name, String written) throws Failure {
         try {
             UrlParts parts = UrlParts.of(written.contains("://") ? written : "http://" + written);
-            URI uri = URI.create(parts.url());
+            // URI finds no host in a name with an underscore, which resolvers accept.
+            URI uri = URI.create(parts.url().replace('_', 'x'));
             if (uri.getScheme().equalsIgnoreCase("http") && uri.getHost() != null && uri.getPort() <= MAX_PORT) {
+                int start = uri.toString().indexOf(uri.getHost(), "http://".length());
                 return new HttpProxy(
-                        uri.getHost(), port(uri, HTTP_PORT), parts.credentials().map(UrlParts.Credentials::basic));
+                        parts.url().substring(start, start + uri.getHost().length()),
+                        port(uri, HTTP_PORT),
+                        parts.credentials().map(UrlParts.Credentials::basic));
             }
         } catch (IllegalArgumentException _) {
             // Reported below, without the exception's message, which may quote the password.

@@ -2,11 +2,14 @@ package dev.rappel.engine.expr;
 
 import com.google.errorprone.annotations.Immutable;
 import dev.cel.runtime.CelFunctionBinding;
+import dev.rappel.engine.value.YamlScalarRules;
+import java.math.BigInteger;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 
 /** The functions that Rappel adds to CEL or overrides. */
 final class CelFunctions {
@@ -56,11 +59,11 @@ final class CelFunctions {
      * compared with any type.
      */
     static boolean same(Object a, Object b) {
-        String left = kind(a);
-        String right = kind(b);
-        if (left.equals(right)) {
+        if (isComparable(a, b)) {
             return equal(a, b);
         }
+        String left = kind(a);
+        String right = kind(b);
         if (left.equals("null") || right.equals("null")) {
             return false;
         }
@@ -70,11 +73,26 @@ final class CelFunctions {
                 "convert one operand first: `string(…)`, `int(…)` or `version(…)`");
     }
 
+    private static boolean isComparable(Object a, Object b) {
+        return kind(a).equals(kind(b)) || (whole(a).isPresent() && whole(b).isPresent());
+    }
+
+    /** An integer beyond CEL's {@code int} arrives as its digits, and must still compare with a smaller one. */
+    private static Optional<BigInteger> whole(Object value) {
+        return switch (value) {
+            case Double _ -> Optional.empty();
+            case Number number -> Optional.of(new BigInteger(number.toString()));
+            case String text -> YamlScalarRules.parseInteger(text).filter(number -> number.bitLength() >= Long.SIZE);
+            default -> Optional.empty();
+        };
+    }
+
     private static boolean equal(Object a, Object b) {
+        if ((a instanceof Number || b instanceof Number) && whole(a).isPresent() && whole(b).isPresent()) {
+            return whole(a).equals(whole(b));
+        }
         if (a instanceof Number x && b instanceof Number y) {
-            return (x instanceof Long && y instanceof Long)
-                    ? x.longValue() == y.longValue()
-                    : Double.compare(x.doubleValue(), y.doubleValue()) == 0;
+            return Double.compare(x.doubleValue(), y.doubleValue()) == 0;
         }
         if (a instanceof List<?> x && b instanceof List<?> y) {
             if (x.size() != y.size()) {
@@ -102,7 +120,7 @@ final class CelFunctions {
     private static boolean inList(Object sought, List<?> list) {
         boolean comparable = list.isEmpty();
         for (Object item : list) {
-            if (kind(item).equals(kind(sought))) {
+            if (isComparable(item, sought)) {
                 comparable = true;
                 if (equal(item, sought)) {
                     return true;

@@ -1,5 +1,6 @@
 package dev.rappel.engine.expr;
 
+import com.google.common.primitives.UnsignedLong;
 import dev.cel.common.values.NullValue;
 import dev.rappel.engine.value.DataSize;
 import dev.rappel.engine.value.DurationText;
@@ -149,6 +150,7 @@ final class CelValueConverter {
         return switch (result) {
             case Boolean truth -> new Value.Bool(truth);
             case Long number -> new Value.Int(number);
+            case UnsignedLong number -> Value.whole(number.bigIntegerValue());
             case Double number -> new Value.Decimal(number);
             case String text -> new Value.Text(text);
             case CelScalar<?> wrapped -> wrapped.scalar;

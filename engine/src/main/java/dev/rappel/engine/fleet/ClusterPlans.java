@@ -8,9 +8,9 @@ import dev.rappel.engine.plan.saved.PlanJson;
 import dev.rappel.engine.plan.saved.SecretDigests;
 import dev.rappel.engine.secret.KnownSecrets;
 import dev.rappel.engine.text.Failure;
+import dev.rappel.engine.text.SavedText;
 import java.io.BufferedReader;
 import java.io.IOException;
-import java.io.InputStream;
 import java.io.RandomAccessFile;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -66,7 +66,7 @@ public final class ClusterPlans implements AutoCloseable {
         }
         ClusterPlans plans = temporary(secrets);
         int number = 1;
-        try (BufferedReader lines = Files.newBufferedReader(path)) {
+        try (BufferedReader lines = SavedText.open(path)) {
             FleetRequest request = FleetJson.readRequest(plans.mapper.readTree(lines.readLine()));
             SortedSet<String> uncomparable = new TreeSet<>();
             for (String line = lines.readLine(); line != null; line = lines.readLine()) {
@@ -91,8 +91,8 @@ public final class ClusterPlans implements AutoCloseable {
         if (!Files.isRegularFile(path)) {
             return false;
         }
-        try (InputStream in = Files.newInputStream(path)) {
-            return new String(in.readNBytes(PREFIX.length()), StandardCharsets.UTF_8).equals(PREFIX);
+        try {
+            return SavedText.head(path).startsWith(PREFIX);
         } catch (IOException reportedWhenReadAsPlaybook) {
             return false;
         }

@@ -3,6 +3,7 @@ package dev.rappel.engine.inventory;
 import dev.rappel.engine.text.Diagnostic;
 import dev.rappel.engine.text.DiagnosticCollector;
 import dev.rappel.engine.text.SourceText;
+import dev.rappel.engine.value.UntypedDecoder;
 import dev.rappel.engine.value.YamlErrorCode;
 import dev.rappel.engine.value.YamlNode;
 import java.nio.file.Path;
@@ -76,14 +77,15 @@ public final class VariableFile {
                 continue;
             }
             String name = entry.key().text();
+            YamlNode node = UntypedDecoder.ofKey(name, entry.value());
             VariableNameCheck.check(name, entry.key().span(), problems);
             SecretConnectionVariables.hide(name, entry.value().span());
             variables.add(new InventoryVariable(
                     name,
                     SecretConnectionVariables.guard(
-                            name, VaultDetector.guard(entry.key().span(), InventoryYamlParser.value(entry.value()))),
+                            name, VaultDetector.guard(entry.key().span(), InventoryYamlParser.value(node))),
                     entry.key().span(),
-                    Optional.of(entry.value())));
+                    Optional.of(node)));
             ConnectionVariables.checkSpelling(variables.getLast(), problems);
         }
         return variables;

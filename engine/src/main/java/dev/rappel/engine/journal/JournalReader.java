@@ -5,7 +5,9 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.rappel.engine.event.Event;
 import dev.rappel.engine.text.Failure;
+import dev.rappel.engine.text.SavedText;
 import java.io.IOException;
+import java.io.RandomAccessFile;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -19,6 +21,8 @@ import java.util.List;
  */
 public final class JournalReader {
     private static final ObjectMapper JSON = new ObjectMapper();
+
+    private static final int TAIL_BYTES = 16 << 10;
 
     private final Path file;
 
@@ -38,12 +42,25 @@ public final class JournalReader {
     /** Whether a journal ends with the success of its run. Parses only the last line, and is false if in doubt. */
     public static boolean endsInSuccess(Path file) {
         try {
-            String text = Files.readString(file);
-            String last = text.substring(text.lastIndexOf('\n', text.length() - 2) + 1);
-            return EventJson.read(JSON.readTree(last)) instanceof Event.RunEnded ended
+            return EventJson.read(JSON.readTree(lastLine(file))) instanceof Event.RunEnded ended
                     && ended.failure().isEmpty();
         } catch (IOException | IllegalArgumentException | DateTimeException e) {
             return false;
+        }
+    }
+
+    private static String lastLine(Path file) throws IOException {
+        try (RandomAccessFile in = new RandomAccessFile(file.toFile(), "r")) {
+            for (long wanted = TAIL_BYTES; ; wanted *= 4) {
+                byte[] tail = new byte[Math.toIntExact(Math.min(wanted, in.length()))];
+                in.seek(in.length() - tail.length);
+                in.readFully(tail);
+                String text = new String(tail, StandardCharsets.UTF_8);
+                int start = text.lastIndexOf('\n', text.length() - 2) + 1;
+                if (start > 0 || tail.length < wanted) {
+                    return text.substring(start);
+                }
+            }
         }
     }
 
@@ -77,7 +94,7 @@ public final class JournalReader {
     private List<JsonNode> lines() throws Failure {
         String text;
         try {
-            text = new String(Files.readAllBytes(file), StandardCharsets.UTF_8);
+            text = SavedText.leniently(Files.readAllBytes(file));
         } catch (IOException e) {
             throw unreadable().because(e);
         }
@@ -86,6 +103,9 @@ public final class JournalReader {
         for (int end = text.indexOf('\n'); end >= 0; end = text.indexOf('\n', start)) {
             lines.add(line(text.substring(start, end), lines.size() + 1L));
             start = end + 1;
+        }
+        if (lines.isEmpty() && !text.isEmpty() && !text.startsWith("{")) {
+            throw broken(1);
         }
         return lines;
     }

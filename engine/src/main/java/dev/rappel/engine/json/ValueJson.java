@@ -17,6 +17,8 @@ import dev.rappel.engine.value.SecretTexts;
 import dev.rappel.engine.value.UntypedDecoder;
 import dev.rappel.engine.value.Value;
 import dev.rappel.engine.value.VersionNumber;
+import dev.rappel.engine.value.YamlScalarRules;
+import java.math.BigInteger;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
@@ -176,7 +178,12 @@ public final class ValueJson {
             case "$whole" ->
                 new Value.Int(node.path("number").asLong(node.path(first).asLong()), written);
             case "$bool" -> new Value.Bool(node.path("truth").booleanValue(), written);
-            case "$decimal" -> new Value.Decimal(Double.parseDouble(written), written);
+            case "$decimal" ->
+                new Value.Decimal(
+                        YamlScalarRules.parseInteger(written)
+                                .map(BigInteger::doubleValue)
+                                .orElseGet(() -> Double.parseDouble(written)),
+                        written);
             case "$time" -> new Value.Time(DurationText.parse(written).orElseThrow(() -> malformed(node)), written);
             case "$version" -> VersionNumber.parse(written).orElseThrow(() -> malformed(node));
             case "$size" -> DataSize.parse(written).orElseThrow(() -> malformed(node));

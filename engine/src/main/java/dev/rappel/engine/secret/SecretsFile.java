@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.rappel.engine.platform.DurableFiles;
 import dev.rappel.engine.text.Failure;
+import dev.rappel.engine.text.SavedText;
 import java.io.FileOutputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -117,7 +118,7 @@ public final class SecretsFile {
     /** Registers the secrets in the file, if it exists. Those that are missing stay sealed in the document. */
     public void load() throws Failure {
         try {
-            new String(Files.readAllBytes(file), StandardCharsets.UTF_8).lines().forEach(this::restore);
+            SavedText.leniently(Files.readAllBytes(file)).lines().forEach(this::restore);
         } catch (NoSuchFileException absent) {
             // Most documents have no secrets.
         } catch (IOException e) {

@@ -139,6 +139,10 @@ final class MustacheRenderer extends DefaultMustacheFactory {
         public Writer iterate(Iteration iteration, Writer writer, Object object, List<Object> scopes) {
             Writer last = writer;
             for (Optional<Value> item : rounds((Found) object)) {
+                ((Found) object)
+                        .filling.countIteration(
+                                ((Found) object).name,
+                                ((StringWriter) last).getBuffer().length());
                 Object round = item.isPresent() ? item.get() : new Plain();
                 last = iteration.next(last, round, scopes);
             }

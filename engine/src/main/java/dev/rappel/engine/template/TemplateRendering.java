@@ -1,5 +1,6 @@
 package dev.rappel.engine.template;
 
+import dev.rappel.engine.text.QuantityText;
 import dev.rappel.engine.value.NameBindings;
 import dev.rappel.engine.value.NameScope;
 import dev.rappel.engine.value.Value;
@@ -16,10 +17,14 @@ import java.util.TreeSet;
  * value renders as an empty string and makes the overall result unknown.
  */
 final class TemplateRendering {
+    private static final int MAX_ITERATIONS = 5_000_000;
+    private static final int MAX_OUTPUT = 16 << 20;
+
     private final NameScope scope;
     private final NameBindings bindings;
     private final SequencedSet<String> unknown = new TreeSet<>();
     private boolean secret;
+    private long iterations;
 
     TemplateRendering(NameScope scope, NameBindings bindings) {
         this.scope = scope;
@@ -191,5 +196,18 @@ final class TemplateRendering {
                         "a section needs a list, a mapping or a boolean");
             case Value.Secret inner -> iterations(name, inner);
         };
+    }
+
+    /** @param written the length of the output so far */
+    void countIteration(TemplatePart.Name section, int written) {
+        if (++iterations > MAX_ITERATIONS || written > MAX_OUTPUT) {
+            throw new RenderFailure(
+                    TemplateErrorCode.UNFIT_VALUE,
+                    section,
+                    written > MAX_OUTPUT
+                            ? "the template's output exceeds " + QuantityText.bytes(MAX_OUTPUT)
+                            : "the template's sections run more than " + MAX_ITERATIONS + " times",
+                    "nested sections multiply; check their lists");
+        }
     }
 }

@@ -3,6 +3,8 @@ package dev.rappel.engine.text;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 
 /**
  * An error or warning about user input.
@@ -34,10 +36,18 @@ public record Diagnostic(
     /** A secondary location with its label. */
     public record Related(SourceSpan span, String label) {}
 
+    /** Masks what the texts quote of a secret, so that no producer of diagnostics has to. */
     public Diagnostic {
-        related = List.copyOf(related);
-        notes = List.copyOf(notes);
-        helps = List.copyOf(helps);
+        UnaryOperator<String> mask = SecretPlaces.maskFor(
+                Stream.concat(span.stream(), related.stream().map(Related::span))
+                        .toList());
+        title = mask.apply(title);
+        label = mask.apply(label);
+        related = related.stream()
+                .map(other -> new Related(other.span(), mask.apply(other.label())))
+                .toList();
+        notes = notes.stream().map(mask).toList();
+        helps = helps.stream().map(mask).toList();
     }
 
     public static Diagnostic error(DiagnosticCode code, String title, SourceSpan span) {

@@ -15,4 +15,9 @@ public interface DiagnosticCode {
     default boolean isRescuable() {
         return false;
     }
+
+    /** Whether the same expression may succeed on other data, so that {@code until} tries again. */
+    default boolean dependsOnData() {
+        return true;
+    }
 }

@@ -20,6 +20,7 @@ public final class SourceText {
     private final NavigableMap<Integer, Integer> hidden = new ConcurrentSkipListMap<>();
 
     private final boolean decrypted;
+    private boolean searched;
 
     public SourceText(String name, String text) {
         this(name, text, false);
@@ -60,22 +61,32 @@ public final class SourceText {
     }
 
     /** Marks a range as secret, so that diagnostics mask it. */
-    public void hide(int start, int end) {
-        if (end > start) {
-            hidden.merge(start, end, Math::max);
+    public synchronized void hide(int start, int end) {
+        if (end <= start) {
+            return;
         }
+        // The ranges are kept apart, so that only the nearest can hold an offset.
+        var before = hidden.floorEntry(start);
+        int from = before != null && before.getValue() >= start ? before.getKey() : start;
+        NavigableMap<Integer, Integer> joined = hidden.subMap(from, true, end, true);
+        int to = joined.values().stream().reduce(end, Math::max);
+        hidden.put(from, to);
+        joined.tailMap(from, false).clear();
+    }
+
+    /** Looks for secrets by their names and marks, which only a source with a diagnostic needs. */
+    synchronized boolean hasSecrets() {
+        if (!searched) {
+            searched = true;
+            SecretPlaces.hide(this);
+        }
+        return !hidden.isEmpty();
     }
 
     /** Whether the character at this offset is part of a secret. */
     public boolean isHidden(int offset) {
         var piece = hidden.floorEntry(offset);
-        while (piece != null) {
-            if (piece.getValue() > offset) {
-                return true;
-            }
-            piece = hidden.lowerEntry(piece.getKey());
-        }
-        return false;
+        return piece != null && piece.getValue() > offset;
     }
 
     public int lineCount() {

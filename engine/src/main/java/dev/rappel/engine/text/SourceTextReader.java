@@ -103,13 +103,13 @@ public final class SourceTextReader {
 
     /** Decodes bytes that did not come from a file, such as standard input. */
     public Optional<SourceText> decode(byte[] bytes, String name, DiagnosticCollector problems) {
-        Optional<String> other = otherEncoding(bytes);
+        Optional<String> other = SavedText.otherEncoding(bytes);
         if (other.isPresent()) {
             problems.add(Diagnostic.error(SourceErrorCode.OTHER_ENCODING, name + " is " + other.get() + ", not UTF-8")
                     .help("iconv -f " + other.get() + " -t UTF-8 " + name + " > new-file"));
             return Optional.empty();
         }
-        int skip = startsWith(bytes, 0xef, 0xbb, 0xbf) ? 3 : 0;
+        int skip = SavedText.markLength(bytes);
         CharsetDecoder decoder = StandardCharsets.UTF_8
                 .newDecoder()
                 .onMalformedInput(CodingErrorAction.REPORT)
@@ -151,42 +151,6 @@ public final class SourceTextReader {
                 .collect(StringBuilder::new, StringBuilder::appendCodePoint, StringBuilder::append)
                 .toString();
         return shown.isEmpty() ? "\ufffd" : shown;
-    }
-
-    /**
-     * Detects UTF-16 and UTF-32 by their byte order mark, or by the zero bytes in Latin letters.
-     */
-    private static Optional<String> otherEncoding(byte[] b) {
-        if (startsWith(b, 0xff, 0xfe, 0, 0)) {
-            return Optional.of("UTF-32LE");
-        } else if (startsWith(b, 0, 0, 0xfe, 0xff)) {
-            return Optional.of("UTF-32BE");
-        } else if (startsWith(b, 0xff, 0xfe)) {
-            return Optional.of("UTF-16LE");
-        } else if (startsWith(b, 0xfe, 0xff)) {
-            return Optional.of("UTF-16BE");
-        } else if (b.length >= 4 && b[0] == 0 && b[1] == 0 && b[2] == 0 && b[3] != 0) {
-            return Optional.of("UTF-32BE");
-        } else if (b.length >= 4 && b[0] != 0 && b[1] == 0 && b[2] == 0 && b[3] == 0) {
-            return Optional.of("UTF-32LE");
-        } else if (b.length >= 4 && b[0] == 0 && b[1] != 0 && b[2] == 0 && b[3] != 0) {
-            return Optional.of("UTF-16BE");
-        } else if (b.length >= 4 && b[0] != 0 && b[1] == 0 && b[2] != 0 && b[3] == 0) {
-            return Optional.of("UTF-16LE");
-        }
-        return Optional.empty();
-    }
-
-    private static boolean startsWith(byte[] bytes, int... start) {
-        if (bytes.length < start.length) {
-            return false;
-        }
-        for (int i = 0; i < start.length; i++) {
-            if ((bytes[i] & 0xff) != start[i]) {
-                return false;
-            }
-        }
-        return true;
     }
 
     /** Whether the path names a file descriptor of this process, such as {@code /dev/fd/63}. */

@@ -7,7 +7,6 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import java.math.BigInteger;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
@@ -60,9 +59,7 @@ public final class JsonValues {
             if (!node.isIntegralNumber()) {
                 return new Value.Decimal(node.doubleValue());
             }
-            return node.canConvertToLong()
-                    ? new Value.Int(node.longValue())
-                    : new Value.Decimal(node.doubleValue(), node.asText());
+            return Value.whole(node.bigIntegerValue());
         }
         return node.isTextual() ? new Value.Text(node.textValue()) : new Value.Nothing();
     }
@@ -76,7 +73,8 @@ public final class JsonValues {
     public static JsonNode node(Value value) {
         return switch (value) {
             case Value.Int(long number, String _) -> JSON.numberNode(number);
-            case Value.Decimal decimal when decimal.isLongWhole() -> JSON.numberNode(new BigInteger(decimal.written()));
+            case Value.Decimal decimal
+            when decimal.isLongWhole() -> JSON.numberNode(decimal.longWhole().orElseThrow());
             case Value.Decimal(double number, String _) -> JSON.numberNode(number);
             case Value.Bool(boolean truth, String _) -> JSON.booleanNode(truth);
             case Value.Nothing() -> JSON.nullNode();

@@ -1,5 +1,6 @@
 package dev.rappel.engine.value;
 
+import dev.rappel.engine.text.SecretNames;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.SequencedMap;
@@ -25,15 +26,30 @@ public final class UntypedDecoder {
                         items.stream().map(i -> fromNode(i, scalars)).toList());
             case YamlNode.Mapping(List<YamlNode.Entry> entries, var _) -> {
                 SequencedMap<String, Value> fields = new LinkedHashMap<>();
-                entries.forEach(e -> fields.put(e.key().text(), fromNode(e.value(), scalars)));
+                entries.forEach(e ->
+                        fields.put(e.key().text(), fromNode(ofKey(e.key().text(), e.value()), scalars)));
                 yield new Value.MapValue(fields);
             }
         };
     }
 
+    /** Quotes a password that looks like a timestamp, which would otherwise be rewritten in another format. */
+    public static YamlNode ofKey(String key, YamlNode value) {
+        return value instanceof YamlNode.Scalar scalar && isRewritten(scalar) && SecretNames.matches(key)
+                ? new YamlNode.Scalar(
+                        scalar.text(), YamlNode.Style.SINGLE_QUOTED, scalar.secret(), scalar.verbatim(), scalar.span())
+                : value;
+    }
+
+    private static boolean isRewritten(YamlNode.Scalar scalar) {
+        return scalar.style() == YamlNode.Style.PLAIN
+                && YamlScalarRules.resolve(scalar.text()) instanceof Value.Text(String text)
+                && !text.equals(scalar.text());
+    }
+
     /** Decodes a scalar. Only plain scalars can have a non-string type. */
     public static Value fromScalar(YamlNode.Scalar scalar) {
-        Value value = scalar.style() == YamlNode.Style.PLAIN
+        Value value = scalar.style() == YamlNode.Style.PLAIN && !(scalar.secret() && isRewritten(scalar))
                 ? YamlScalarRules.resolve(scalar.text())
                 : new Value.Text(scalar.text());
         return scalar.secret() ? new Value.Secret(value) : value;

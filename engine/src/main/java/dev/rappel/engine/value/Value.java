@@ -1,9 +1,11 @@
 package dev.rappel.engine.value;
 
+import java.math.BigInteger;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Optional;
 import java.util.SequencedMap;
 
 /**
@@ -18,6 +20,13 @@ public sealed interface Value {
     sealed interface Scalar extends Value permits Text, Int, Decimal, Bool, Time, VersionNumber, DataSize, FileMode {
         /** Returns the original source text, without quotes. */
         String written();
+    }
+
+    /** Returns an integer of any size. */
+    static Scalar whole(BigInteger number) {
+        return number.bitLength() < Long.SIZE
+                ? new Int(number.longValueExact())
+                : new Decimal(number.doubleValue(), number.toString());
     }
 
     record Text(String text) implements Scalar {
@@ -43,9 +52,12 @@ public sealed interface Value {
          * by their digits, because distinct integers can have the same {@link #number}.
          */
         public boolean isLongWhole() {
-            return YamlScalarRules.parseInteger(written)
-                    .filter(n -> n.bitLength() >= Long.SIZE)
-                    .isPresent();
+            return longWhole().isPresent();
+        }
+
+        /** Returns the exact value of such an integer. */
+        public Optional<BigInteger> longWhole() {
+            return YamlScalarRules.parseInteger(written).filter(n -> n.bitLength() >= Long.SIZE);
         }
     }
 

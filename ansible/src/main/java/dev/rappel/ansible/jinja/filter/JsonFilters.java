@@ -132,7 +132,7 @@ public final class JsonFilters {
             case ARRAY -> Py.list(node.valueStream().map(item -> convert(item, depth + 1)));
             case NUMBER ->
                 node.isIntegralNumber()
-                        ? (Object) node.bigIntegerValue().longValueExact()
+                        ? (Object) Py.whole(node.bigIntegerValue())
                         : (Object) Py.finite(node.doubleValue());
             case STRING -> node.textValue();
             case BOOLEAN -> node.booleanValue();

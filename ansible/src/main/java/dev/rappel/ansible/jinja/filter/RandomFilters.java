@@ -59,7 +59,8 @@ final class RandomFilters {
 
     private static MersenneTwister generator(Object seed, Arguments arguments) {
         return switch (seed) {
-            case Long number -> new MersenneTwister(BigInteger.valueOf(number).abs());
+            case Number number
+            when Py.isInteger(number) -> new MersenneTwister(Py.big(number).abs());
             case String text -> MersenneTwister.seededWith(text);
             case Py.Constant constant
             when constant == Py.Constant.NONE -> MersenneTwister.seededWith(implicitSeed(arguments));

@@ -42,7 +42,7 @@ public final class ScalarFilters {
                 return parseInBase(text, base);
             }
             return parse(value)
-                    .<Object>map(number -> Py.exact(number).toBigInteger().longValueExact())
+                    .<Object>map(number -> Py.whole(Py.exact(number).toBigInteger()))
                     .orElse(fallback);
         });
         filters.put("float", (value, arguments) -> {
@@ -53,7 +53,7 @@ public final class ScalarFilters {
                 "abs",
                 (value, _) -> value instanceof Double number
                         ? (Object) Math.abs(number)
-                        : (Object) Math.absExact(Py.integer(value)));
+                        : (Object) Py.whole(Py.big(value).abs()));
         filters.put("round", ScalarFilters::round);
         filters.put("ternary", (value, arguments) -> {
             Object whenTrue = arguments
@@ -82,10 +82,10 @@ public final class ScalarFilters {
                 .contains(Printer.str(value).strip().toLowerCase(Locale.ROOT));
     }
 
-    private static long parseInBase(String text, long base) {
+    private static Number parseInBase(String text, long base) {
         String prefix = Map.of(2L, "0b", 8L, "0o", 16L, "0x").getOrDefault(base, "");
         try {
-            return Long.parseLong(text.strip().replaceFirst("(?i)^" + prefix, ""), Math.toIntExact(base));
+            return Py.whole(new BigInteger(text.strip().replaceFirst("(?i)^" + prefix, ""), Math.toIntExact(base)));
         } catch (NumberFormatException _) {
             throw JinjaException.unsupported("this text as a number in base " + base);
         }
@@ -103,8 +103,8 @@ public final class ScalarFilters {
                 || text.codePoints().anyMatch(c -> c > 127 && Character.isDigit(c))) {
             throw JinjaException.unsupported("this number format");
         }
-        if (text.matches("[+-]?\\d{1,100}")) {
-            return Optional.of(new BigInteger(text).longValueExact());
+        if (text.matches("[+-]?\\d{1,990}")) {
+            return Optional.of(Py.whole(new BigInteger(text)));
         }
         return NUMBER.matcher(text).matches() ? Optional.of(Py.finite(Double.parseDouble(text))) : Optional.empty();
     }
@@ -124,7 +124,7 @@ public final class ScalarFilters {
                                         .setScale((int) precision, RoundingMode.HALF_EVEN)
                                         .doubleValue(),
                                 number)
-                        : (Object) Py.integer(value);
+                        : (Object) Py.whole(Py.big(value));
             case "ceil" -> Math.ceil(number * scale) / scale + 0.0;
             case "floor" -> Math.floor(number * scale) / scale + 0.0;
             default -> throw JinjaException.badValue("the method must be common, ceil or floor");

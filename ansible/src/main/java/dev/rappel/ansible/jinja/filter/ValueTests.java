@@ -19,7 +19,7 @@ final class ValueTests {
         tests.put("string", (value, _) -> value instanceof String);
         tests.put("mapping", (value, _) -> value instanceof Map);
         tests.put("number", (value, _) -> Py.isNumber(value));
-        tests.put("integer", (value, _) -> value instanceof Long);
+        tests.put("integer", (value, _) -> Py.isInteger(value));
         tests.put("float", (value, _) -> value instanceof Double);
         tests.put("boolean", (value, _) -> value instanceof Boolean);
         tests.put("none", (value, _) -> value == Py.Constant.NONE);
@@ -33,8 +33,8 @@ final class ValueTests {
                 "divisibleby",
                 (value, arguments) -> !Py.isTrue(
                         Operators.apply("%", Py.number(value), arguments.get("num"), arguments.evaluation())));
-        tests.put("even", (value, _) -> Py.integer(value) % 2 == 0);
-        tests.put("odd", (value, _) -> Py.integer(value) % 2 != 0);
+        tests.put("even", (value, _) -> !Py.big(value).testBit(0));
+        tests.put("odd", (value, _) -> Py.big(value).testBit(0));
         tests.put("any", (value, _) -> Py.items(value).stream().anyMatch(Py::isTrue));
         tests.put("all", (value, _) -> Py.items(value).stream().allMatch(Py::isTrue));
         tests.put("in", (value, arguments) -> Py.contains(arguments.get("seq"), value));

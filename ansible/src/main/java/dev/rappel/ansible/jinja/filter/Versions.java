@@ -65,6 +65,6 @@ final class Versions {
         return Py.list(PART.matcher(Printer.str(version))
                 .results()
                 .map(MatchResult::group)
-                .map(part -> part.matches("\\d+") ? (Object) new BigInteger(part).longValueExact() : part));
+                .map(part -> part.matches("\\d+") ? (Object) Py.whole(new BigInteger(part)) : part));
     }
 }

@@ -271,7 +271,8 @@ public final class Evaluation {
             when text.text().stripLeading().startsWith(VaultDetector.HEADER) ->
                 throw JinjaException.badValue("the value is still encrypted");
             case Value.Int number -> number.number();
-            case Value.Decimal number when number.isLongWhole() -> throw JinjaException.overflow();
+            case Value.Decimal number
+            when number.isLongWhole() -> number.longWhole().orElseThrow();
             case Value.Decimal number -> number.number();
             case Value.Bool bool -> bool.truth();
             case Value.Scalar scalar -> scalar.written();

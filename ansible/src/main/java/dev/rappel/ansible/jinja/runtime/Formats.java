@@ -10,12 +10,13 @@ import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Python's {@code %} formatting, and {@code str.format} without format specifications. */
+/** Python's {@code %} formatting, and {@code str.format} with those format specifications that {@code %} has too. */
 public final class Formats {
     private static final Pattern CONVERSION = Pattern.compile(
             "%(?:\\((?<key>\\w+)\\))?(?<flag>[-0]?)(?<width>\\d{0,3})(?:\\.(?<precision>\\d{1,2}))?(?<type>.?)",
             Pattern.DOTALL);
-    private static final Pattern FIELD = Pattern.compile("\\{\\{|}}|\\{(\\w*)}|[{}]");
+    private static final Pattern FIELD =
+            Pattern.compile("\\{\\{|}}|\\{(\\w*)(?::(0?\\d{0,3}(?:[doxX]|(?:\\.\\d{1,2})?f)))?}|[{}]");
 
     private Formats() {}
 
@@ -51,7 +52,13 @@ public final class Formats {
             Optional<Object> value = name.matches("\\d{1,9}")
                     ? Members.index(positional.size(), Long.valueOf(name)).map(positional::get)
                     : Optional.ofNullable(name.isEmpty() && automatic.hasNext() ? automatic.next() : named.get(name));
-            return Matcher.quoteReplacement(Printer.str(value.orElseThrow(Formats::missingValue)));
+            Object found = value.orElseThrow(Formats::missingValue);
+            String specification = field.group(2);
+            if (specification != null && specification.endsWith("d") && found instanceof Double) {
+                throw Py.expected("an integer", found);
+            }
+            return Matcher.quoteReplacement(
+                    specification == null ? Printer.str(found) : percent("%" + specification, Py.number(found)));
         });
     }
 
@@ -71,9 +78,9 @@ public final class Formats {
             case "s" -> Printer.str(value);
             case "r" -> Printer.repr(value);
             case "d", "i" -> Py.exact(value).toBigInteger().toString();
-            case "o" -> Long.toString(Py.integer(value), 8);
-            case "x" -> Long.toString(Py.integer(value), 16);
-            case "X" -> Long.toString(Py.integer(value), 16).toUpperCase(Locale.ROOT);
+            case "o" -> Py.big(value).toString(8);
+            case "x" -> Py.big(value).toString(16);
+            case "X" -> Py.big(value).toString(16).toUpperCase(Locale.ROOT);
             case "f" ->
                 (Printer.str(value).startsWith("-") ? "-" : "")
                         + Py.exact(Py.number(value).doubleValue())

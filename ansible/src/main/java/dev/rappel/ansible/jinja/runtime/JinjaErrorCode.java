@@ -26,4 +26,9 @@ public enum JinjaErrorCode implements DiagnosticCode {
     public boolean isRescuable() {
         return this != UNSUPPORTED && this != LIMIT;
     }
+
+    @Override
+    public boolean dependsOnData() {
+        return this != SYNTAX && isRescuable();
+    }
 }

@@ -43,7 +43,7 @@ public final class JinjaException extends RuntimeException {
     }
 
     public static JinjaException overflow() {
-        return unsupported("a number outside the 64-bit range");
+        return unsupported("a count or an index outside the 64-bit range");
     }
 
     public static JinjaException missingElse() {

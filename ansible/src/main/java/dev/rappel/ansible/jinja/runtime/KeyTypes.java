@@ -48,7 +48,7 @@ public final class KeyTypes {
 
     /** Checks a key that is about to be looked up, and returns it. */
     static Object forLookup(Map<?, ?> map, Object key) {
-        if (Py.key(key) instanceof Long && !map.containsKey(key) && map.containsKey(key.toString())) {
+        if (Py.isInteger(Py.key(key)) && !map.containsKey(key) && map.containsKey(key.toString())) {
             throw refusal(key.toString());
         }
         return key;

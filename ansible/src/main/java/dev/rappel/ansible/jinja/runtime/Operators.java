@@ -59,8 +59,10 @@ public final class Operators {
             if (y.doubleValue() == 0 && List.of("/", "//", "%").contains(operator)) {
                 throw JinjaException.badValue("division by zero");
             }
-            if (x instanceof Long a && y instanceof Long b && !(operator.equals("**") && b < 0)) {
-                return operator.equals("/") ? (Object) divide(a, b) : (Object) integers(operator, a, b);
+            if (Py.isInteger(x) && Py.isInteger(y) && !(operator.equals("**") && y.doubleValue() < 0)) {
+                BigInteger a = Py.big(x);
+                BigInteger b = Py.big(y);
+                return operator.equals("/") ? (Object) divide(a, b) : (Object) Py.whole(integers(operator, a, b));
             }
             return Py.finite(decimals(operator, x.doubleValue(), y.doubleValue()));
         }
@@ -103,20 +105,25 @@ public final class Operators {
         return Py.list(Collections.nCopies(count, items).stream().flatMap(List::stream));
     }
 
-    private static long integers(String operator, long a, long b) {
+    private static BigInteger integers(String operator, BigInteger a, BigInteger b) {
         return switch (operator) {
-            case "+" -> Math.addExact(a, b);
-            case "-" -> Math.subtractExact(a, b);
-            case "*" -> Math.multiplyExact(a, b);
-            case "//" -> Math.floorDivExact(a, b);
-            case "%" -> Math.floorMod(a, b);
+            case "+" -> a.add(b);
+            case "-" -> a.subtract(b);
+            case "*" -> a.multiply(b);
+            case "//" -> a.subtract(floorMod(a, b)).divide(b);
+            case "%" -> floorMod(a, b);
             default -> {
-                if (b > Long.SIZE) {
-                    throw JinjaException.overflow();
+                if (b.compareTo(BigInteger.valueOf(Py.MAX_INTEGER_BITS)) > 0) {
+                    throw JinjaException.limit("exponent too large", Py.MAX_INTEGER_BITS);
                 }
-                yield BigInteger.valueOf(a).pow((int) b).longValueExact();
+                yield a.pow(b.intValueExact());
             }
         };
+    }
+
+    /** The result has the sign of the divisor. */
+    private static BigInteger floorMod(BigInteger a, BigInteger b) {
+        return b.signum() > 0 ? a.mod(b) : a.negate().mod(b.negate()).negate();
     }
 
     private static double decimals(String operator, double a, double b) {
@@ -134,11 +141,10 @@ public final class Operators {
     }
 
     /** Rounds once, as Python does; converting the operands first would round them too. */
-    private static double divide(long a, long b) {
-        double quotient = BigDecimal.valueOf(a)
-                .divide(BigDecimal.valueOf(b), EXACT_ENOUGH)
-                .doubleValue();
-        return Math.copySign(quotient, (double) a / b);
+    private static double divide(BigInteger a, BigInteger b) {
+        double quotient =
+                new BigDecimal(a).divide(new BigDecimal(b), EXACT_ENOUGH).doubleValue();
+        return Py.finite(Math.copySign(quotient, (a.signum() < 0) == (b.signum() < 0) ? 1 : -1));
     }
 
     /** Computes only the powers that can be rounded correctly, because math libraries differ in the last digit. */

@@ -1,6 +1,7 @@
 package dev.rappel.ansible.jinja.runtime;
 
 import dev.rappel.engine.text.syntax.PythonRepr;
+import java.math.BigInteger;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -23,7 +24,7 @@ public final class Printer {
         return switch (Py.defined(value)) {
             case String text -> PythonRepr.of(text);
             case Boolean truth -> truth ? "True" : "False";
-            case Long number -> number.toString();
+            case Long _, BigInteger _ -> value.toString();
             case Double number -> PythonRepr.of(Py.finite(number));
             case Py.Constant constant when constant == Py.Constant.NONE -> "None";
             case Py.Range _ -> throw JinjaException.unsupported("printing a range");

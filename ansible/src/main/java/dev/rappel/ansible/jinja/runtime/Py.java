@@ -1,6 +1,7 @@
 package dev.rappel.ansible.jinja.runtime;
 
 import java.math.BigDecimal;
+import java.math.BigInteger;
 import java.util.AbstractList;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -13,8 +14,11 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Python's data model over String, Long, Double, Boolean, List, Map and the types declared here. */
+/** Python's data model over String, Long, Double, Boolean, List, Map and the types declared here. An integer is a BigInteger exactly if it does not fit in a Long. */
 public final class Py {
+    /** Python refuses to print much longer integers too. */
+    static final int MAX_INTEGER_BITS = 3300;
+
     public enum Constant {
         NONE,
         OMIT,
@@ -84,7 +88,7 @@ public final class Py {
     public static String type(Object value) {
         return switch (defined(value)) {
             case String _ -> "str";
-            case Long _ -> "int";
+            case Long _, BigInteger _ -> "int";
             case Double _ -> "float";
             case Boolean _ -> "bool";
             case ExternalObject object -> object.type();
@@ -140,12 +144,27 @@ public final class Py {
         if (number(value) instanceof Long number) {
             return number;
         }
-        throw expected("an integer", value);
+        throw value instanceof BigInteger ? JinjaException.overflow() : expected("an integer", value);
+    }
+
+    public static boolean isInteger(Object value) {
+        return value instanceof Long || value instanceof BigInteger;
+    }
+
+    public static BigInteger big(Object value) {
+        return value instanceof BigInteger number ? number : BigInteger.valueOf(integer(value));
+    }
+
+    public static Number whole(BigInteger number) {
+        if (number.bitLength() > MAX_INTEGER_BITS) {
+            throw JinjaException.limit("too many bits in an integer", MAX_INTEGER_BITS);
+        }
+        return number.bitLength() < Long.SIZE ? (Number) number.longValueExact() : number;
     }
 
     /** Checks a dictionary key. Floats and booleans are refused because Python equates them with integers. */
     public static Object key(Object value) {
-        if (value instanceof String || value instanceof Long || value == Constant.NONE) {
+        if (value instanceof String || isInteger(value) || value == Constant.NONE) {
             return value;
         }
         throw JinjaException.unsupported(type(value) + " as a key");
@@ -261,7 +280,7 @@ public final class Py {
     }
 
     public static BigDecimal exact(Object value) {
-        return value instanceof Double number ? new BigDecimal(finite(number)) : BigDecimal.valueOf(integer(value));
+        return value instanceof Double number ? new BigDecimal(finite(number)) : new BigDecimal(big(value));
     }
 
     public static double finite(double number) {

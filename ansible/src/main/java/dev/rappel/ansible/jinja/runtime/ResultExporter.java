@@ -1,6 +1,7 @@
 package dev.rappel.ansible.jinja.runtime;
 
 import dev.rappel.engine.value.Value;
+import java.math.BigInteger;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -32,6 +33,7 @@ public record ResultExporter(boolean unchanged) {
             case Value original -> original;
             case String text -> new Value.Text(text);
             case Long number -> new Value.Int(number);
+            case BigInteger number -> Value.whole(number);
             case Double number -> new Value.Decimal(number, Printer.str(number));
             case Boolean truth -> new Value.Bool(truth);
             case Py.Constant constant when constant == Py.Constant.NONE -> new Value.Nothing();

@@ -9,8 +9,11 @@ import dev.rappel.engine.playbook.model.Task;
 import dev.rappel.engine.value.NameBindings;
 import dev.rappel.engine.value.Value;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.SequencedMap;
 
 /** A play's hosts, grouped into partitions by the value of a variable. Each partition is rolled out independently. */
@@ -18,6 +21,8 @@ public final class HostPartitions {
     private static final String ALL = "";
 
     private final SequencedMap<String, List<String>> parts = new LinkedHashMap<>();
+
+    private final Map<String, String> partitions = new HashMap<>();
 
     private HostPartitions() {}
 
@@ -37,6 +42,7 @@ public final class HostPartitions {
                     .map(bound -> bound instanceof NameBindings.Known(Value.Scalar scalar) ? scalar.written() : ALL)
                     .orElse(ALL);
             result.parts.computeIfAbsent(partition, _ -> new ArrayList<>()).add(name);
+            result.partitions.put(name, partition);
         }
         return result;
     }
@@ -55,7 +61,7 @@ public final class HostPartitions {
 
     /** Returns all hosts of the partition that contains {@code host}. */
     public List<String> partitionOf(String host) {
-        return parts.values().stream().filter(p -> p.contains(host)).findFirst().orElse(List.of(host));
+        return Optional.ofNullable(partitions.get(host)).map(parts::get).orElse(List.of(host));
     }
 
     /**
@@ -67,7 +73,9 @@ public final class HostPartitions {
             return hosts.stream().map(List::of).toList();
         }
         return names().stream()
-                .map(part -> hosts.stream().filter(hosts(part)::contains).toList())
+                .map(part -> hosts.stream()
+                        .filter(host -> part.equals(partitions.get(host)))
+                        .toList())
                 .flatMap(part -> play.strategy().batches(part).stream())
                 .toList();
     }

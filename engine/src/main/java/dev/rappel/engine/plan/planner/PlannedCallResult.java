@@ -301,6 +301,10 @@ record PlannedCallResult(
                     : later(EARLIER);
         }
         Optional<ResultJudge.UnmetCondition> unmet = judge.unmetUntil(judged.result(), facts);
+        Optional<Diagnostic> flaw = unmet.flatMap(ResultJudge.UnmetCondition::flaw);
+        if (flaw.isPresent() && !mayDiffer.getAsBoolean()) {
+            return of(PlannedOutcome.Blocked.by(title, flaw.get()));
+        }
         if (unmet.isPresent()) {
             return later(
                     mayDiffer.getAsBoolean()

@@ -55,7 +55,15 @@ public record ResultJudge(TaskEvaluation iteration) {
      *
      * @param names the variables that it was evaluated with
      */
-    public record UnmetCondition(Expression condition, EvaluationResult result, NameBindings names) {}
+    public record UnmetCondition(Expression condition, EvaluationResult result, NameBindings names) {
+        /** Returns the error that no further attempt can lift. */
+        public Optional<Diagnostic> flaw() {
+            return result instanceof EvaluationResult.Failed(Diagnostic error)
+                            && !error.code().dependsOnData()
+                    ? Optional.of(error)
+                    : Optional.empty();
+        }
+    }
 
     /** @param facts the facts and variables that the iteration has set */
     public Verdict judge(Value.MapValue result, Map<String, Value> facts) {

@@ -9,6 +9,7 @@ import dev.rappel.engine.platform.OutputFile;
 import dev.rappel.engine.secret.KnownSecrets;
 import dev.rappel.engine.secret.SecretsFile;
 import dev.rappel.engine.text.Failure;
+import dev.rappel.engine.text.SavedText;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.channels.Channels;
@@ -140,7 +141,7 @@ public final class PlanFile {
             if (!startsWithObject(file)) {
                 return Optional.empty();
             }
-            JsonNode node = new ObjectMapper().readTree(Files.readAllBytes(file));
+            JsonNode node = new ObjectMapper().readTree(SavedText.read(file));
             return PlanJson.isPlan(node) ? Optional.of(PlanJson.read(node)) : Optional.empty();
         } catch (JsonProcessingException | IllegalArgumentException e) {
             throw Failure.of(Failure.Kind.INVALID, file + " is not a valid plan")
@@ -158,9 +159,8 @@ public final class PlanFile {
         if (!Files.isRegularFile(plan)) {
             return false;
         }
-        try (var in = Files.newInputStream(plan)) {
-            return START.matcher(new String(in.readNBytes(64), StandardCharsets.ISO_8859_1))
-                    .lookingAt();
+        try {
+            return START.matcher(SavedText.head(plan)).lookingAt();
         } catch (IOException unreadable) {
             return false;
         }
@@ -171,12 +171,6 @@ public final class PlanFile {
         if (!Files.isRegularFile(file) || Files.size(file) > MAX_BYTES) {
             return false;
         }
-        try (var in = Files.newInputStream(file)) {
-            int c = in.read();
-            while (c == ' ' || c == '\n' || c == '\r' || c == '\t') {
-                c = in.read();
-            }
-            return c == '{';
-        }
+        return SavedText.head(file).stripLeading().startsWith("{");
     }
 }

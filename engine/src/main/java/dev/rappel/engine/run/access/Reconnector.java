@@ -7,6 +7,7 @@ import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.run.control.RunControl;
 import dev.rappel.engine.run.control.TimeSource;
 import dev.rappel.engine.run.state.RunLog;
+import dev.rappel.engine.ssh.transport.SshReason;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.value.DurationText;
 import java.time.Duration;
@@ -80,7 +81,9 @@ final class Reconnector {
     }
 
     private void requireRetry(String on, Failure error) throws Failure {
-        if (error.kind() != Failure.Kind.UNREACHABLE || !remainingTime(on).isPositive()) {
+        if (error.kind() != Failure.Kind.UNREACHABLE
+                || error.is(SshReason.REJECTED_BEFORE)
+                || !remainingTime(on).isPositive()) {
             throw error;
         }
     }

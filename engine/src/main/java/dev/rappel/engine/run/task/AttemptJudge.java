@@ -99,6 +99,19 @@ record AttemptJudge(
                 task().results().format().countsAttempts() && maxAttempts == 1
                         ? Optional.empty()
                         : judge.unmetUntil(judged.result(), facts);
+        Optional<Diagnostic> flaw = unmet.flatMap(ResultJudge.UnmetCondition::flaw);
+        if (flaw.isPresent()) {
+            Failure failure = Failure.of(
+                            Failure.Kind.FAILED,
+                            "`until` cannot be evaluated at "
+                                    + flaw.get().span().orElse(task().span()).at())
+                    .why(judge.describe(flaw.get()))
+                    .help("correct the expression");
+            return new TaskResult.Failed(
+                    failure,
+                    flaw.get().code().isRescuable() ? Recourse.TOLERATE : Recourse.NONE,
+                    Optional.of(failed(result)));
+        }
         if (unmet.isEmpty() && !judged.hasFailed()) {
             return succeeded(done, judged.result(), facts);
         }

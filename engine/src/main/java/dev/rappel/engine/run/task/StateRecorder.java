@@ -41,6 +41,9 @@ public final class StateRecorder {
     /** The machines on which the run has started no service since their running services were recorded. */
     private final Set<Machine> undisturbed = ConcurrentHashMap.newKeySet();
 
+    /** By machine, the planned units whose last record the run has not outdated. Each edit queries only the others. */
+    private final Map<Machine, Set<String>> current = new ConcurrentHashMap<>();
+
     public StateRecorder(RunLog log, RunPlaybook playbook, RunHosts hosts) {
         this.log = log;
         this.playbook = playbook;
@@ -58,17 +61,25 @@ public final class StateRecorder {
         if (undo instanceof Undo.Steps
                 && !acts.stream().allMatch(Entry::isServiceControl)
                 && undisturbed.add(machine)) {
-            beforeEdit(attempt);
+            beforeEdit(attempt, machine);
         }
         if (acts.stream()
                 .anyMatch(act -> Entry.loadsService(act)
                         || (!Entry.stopsService(act) && !Subjects.units(act).isEmpty()))) {
             undisturbed.remove(machine);
         }
+        // A command may have restarted any unit.
+        acts.forEach(act -> current(machine)
+                .removeIf(unit ->
+                        undo instanceof Undo.Impossible || Subjects.units(act).contains(unit)));
+    }
+
+    private Set<String> current(Machine machine) {
+        return current.computeIfAbsent(machine, _ -> ConcurrentHashMap.newKeySet());
     }
 
     /** Records which services run, so that a rollback can tell the run's earlier starts from those that load this edit. */
-    private void beforeEdit(Attempt<?, ?> attempt) throws InterruptedException {
+    private void beforeEdit(Attempt<?, ?> attempt, Machine machine) throws InterruptedException {
         Place place = attempt.place();
         if (log.scope() != WriteScope.HOSTS || log.ledger().isHandlingFailure(place.host())) {
             return;
@@ -77,8 +88,10 @@ public final class StateRecorder {
         if (!isNeeded(place.play()) && starts.isEmpty()) {
             return;
         }
+        starts.keySet().removeAll(current(machine));
         try {
             List<HostRecord.State> states = observe(attempt, starts, Aspect.INVOCATIONS);
+            current(machine).addAll(starts.keySet());
             if (!states.isEmpty()) {
                 log.emit(new Event.StatesRecorded(
                         log.now(), new HostRecord(place.host(), attempt.on(), HostRecord.Moment.EDIT, states)));
@@ -111,8 +124,9 @@ public final class StateRecorder {
             return;
         }
         try {
-            List<HostRecord.State> states =
-                    observe(attempt, plannedStarts(attempt), Aspect.MACHINE, Aspect.UNITS, Aspect.INVOCATIONS);
+            Map<String, RunAs> starts = plannedStarts(attempt);
+            List<HostRecord.State> states = observe(attempt, starts, Aspect.MACHINE, Aspect.UNITS, Aspect.INVOCATIONS);
+            current(machine).addAll(starts.keySet());
             undisturbed.add(machine);
             List<HostRecord.Check> checks = new ArrayList<>();
             for (HostRecord.Check check :

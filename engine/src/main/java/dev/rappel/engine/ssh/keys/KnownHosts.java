@@ -1,7 +1,7 @@
 package dev.rappel.engine.ssh.keys;
 
+import dev.rappel.engine.text.SavedText;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -77,7 +77,7 @@ public final class KnownHosts {
                 continue;
             }
             try {
-                lines.addAll(parse(file, Files.readString(file, StandardCharsets.ISO_8859_1)));
+                lines.addAll(parse(file, SavedText.leniently(Files.readAllBytes(file))));
             } catch (IOException e) {
                 // Like ssh, skip the file; its hosts are then rejected as unknown.
             }
@@ -97,10 +97,10 @@ public final class KnownHosts {
     }
 
     private static List<KnownHost> parse(Path file, String text) {
-        String withoutBom = text.startsWith("\u00ef\u00bb\u00bf") ? text.substring(3) : text;
+
         List<KnownHost> lines = new ArrayList<>();
         int number = 0;
-        for (String line : withoutBom.split("\n", -1)) {
+        for (String line : text.split("\n", -1)) {
             number++;
             KnownHost.parse(file, number, line).ifPresent(lines::add);
         }

@@ -1,8 +1,8 @@
 package dev.rappel.engine.ssh.keys;
 
+import dev.rappel.engine.text.SavedText;
 import java.io.IOException;
 import java.io.StringReader;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
@@ -123,7 +123,7 @@ public final class PrivateKeyFiles {
             }
         };
         try {
-            String text = new String(Files.readAllBytes(file), StandardCharsets.UTF_8);
+            String text = SavedText.leniently(Files.readAllBytes(file));
             KeyFormat format = KeyProviderUtil.detectKeyFileFormat(text, false);
             FileKeyProvider provider =
                     Factory.Named.Util.create(config.getFileKeyProviderFactories(), format.toString());
@@ -218,7 +218,7 @@ public final class PrivateKeyFiles {
     private static Optional<String> text(Path file) {
         try {
             return Files.isRegularFile(file)
-                    ? Optional.of(Files.readString(file, StandardCharsets.ISO_8859_1))
+                    ? Optional.of(SavedText.leniently(Files.readAllBytes(file)))
                     : Optional.empty();
         } catch (IOException e) {
             return Optional.empty();

@@ -6,6 +6,7 @@ import dev.rappel.engine.host.RunAs;
 import dev.rappel.engine.module.OutputListener;
 import dev.rappel.engine.module.Script;
 import dev.rappel.engine.module.ShellResource;
+import dev.rappel.engine.ssh.config.SshTarget;
 import dev.rappel.engine.ssh.transport.Connection;
 import dev.rappel.engine.ssh.transport.ShellQuoting;
 import dev.rappel.engine.text.Failure;
@@ -226,12 +227,12 @@ public final class RemoteShell {
         }
         byte[] bytes = text.toString().getBytes(StandardCharsets.UTF_8);
         Script current = scripts.getFirst();
-        long deadline = System.nanoTime() + current.deadline().toNanos();
+        long deadline = System.nanoTime() + limitOf(current).toNanos();
         setup = "";
         usable = false;
         unfinished = true;
         try {
-            int sent = exec.send(bytes, bytes.length, current.deadline());
+            int sent = exec.send(bytes, bytes.length, limitOf(current));
             if (sent < bytes.length && !exec.ended()) {
                 throw timedOut(current);
             }
@@ -243,7 +244,7 @@ public final class RemoteShell {
                 }
                 outputs.accept(output);
                 if (i + 1 < scripts.size()) {
-                    deadline = System.nanoTime() + scripts.get(i + 1).deadline().toNanos();
+                    deadline = System.nanoTime() + limitOf(scripts.get(i + 1)).toNanos();
                 }
             }
             usable = true;
@@ -333,18 +334,36 @@ public final class RemoteShell {
         return "\"$" + name + "\"";
     }
 
+    /** Rappel's own queries have a minute, which {@code ansible_timeout} extends for a slow host, as it does a login. */
+    private Duration limitOf(Script script) {
+        return isQuery(script) ? connection.target().signOnTimeout() : script.deadline();
+    }
+
+    private static boolean isQuery(Script script) {
+        return script.deadline().equals(SshTarget.SIGN_ON_TIMEOUT) && !(script.impact() instanceof Script.Impact.Any);
+    }
+
     private Failure timedOut(Script script) throws InterruptedException {
+        Failure failure = killed(script);
+        return isQuery(script)
+                ? failure.help((failure.help() + "\nif the host is only slow, allow more time: -e ansible_timeout="
+                                + limitOf(script).multipliedBy(3).toSeconds())
+                        .strip())
+                : failure;
+    }
+
+    private Failure killed(Script script) throws InterruptedException {
         String printed = exec.rest(false) + exec.rest(true);
         boolean gone = kill();
         if (!gone && !(script.impact() instanceof Script.Impact.Any)) {
             return Failure.of(Failure.Kind.UNREACHABLE, connection.target().name() + " stopped responding")
-                    .why("a read-only command did not finish within %s s".formatted(seconds(script.deadline())))
+                    .why("a read-only command did not finish within %s s".formatted(seconds(limitOf(script))))
                     .help("check the console: the host or one of its disks may be hung");
         }
         return Failure.of(
                         Failure.Kind.FAILED,
                         "a script on %s did not finish within %s s"
-                                .formatted(connection.target().name(), seconds(script.deadline())))
+                                .formatted(connection.target().name(), seconds(limitOf(script))))
                 .why((gone
                                 ? "the script was killed, along with its child processes"
                                 : "the script could not be killed and may still be running")

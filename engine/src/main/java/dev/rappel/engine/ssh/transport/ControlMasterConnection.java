@@ -3,6 +3,7 @@ package dev.rappel.engine.ssh.transport;
 import dev.rappel.engine.ssh.config.SshSettings;
 import dev.rappel.engine.ssh.config.SshTarget;
 import dev.rappel.engine.text.LocalPaths;
+import dev.rappel.engine.text.SearchPath;
 import dev.rappel.engine.text.syntax.ShellWords;
 import java.io.File;
 import java.io.IOException;
@@ -67,7 +68,12 @@ record ControlMasterConnection(List<String> arguments, String host) {
     /** Returns a non-interactive proxy command that connects to the next hop. */
     String proxyCommandTo(SshSettings next) {
         // As the client of a master, ssh ends on the terminal's signals even if it was started with them ignored.
-        List<String> command = new ArrayList<>(List.of("setsid", "ssh", "-o", "BatchMode=yes"));
+        List<String> command = new ArrayList<>(List.of("ssh", "-o", "BatchMode=yes"));
+        if (SearchPath.parse(LocalPaths.variable("PATH").orElse("/usr/bin"))
+                .find("setsid")
+                .isPresent()) {
+            command.addFirst("setsid");
+        }
         command.addAll(arguments);
         command.addAll(List.of("-W", "[" + next.address() + "]:" + next.port(), "--", host));
         return ShellWords.join(command);

@@ -59,7 +59,7 @@ final class OpenSshClient {
                 SignOnOutput output = new SignOnOutput(hop.target().name(), console)) {
             Rejection earlier = rejections.get(hop.account());
             if (earlier != null && earlier.isFinal()) {
-                throw earlier.failure();
+                throw earlier.failure().reason(SshReason.REJECTED_BEFORE);
             }
             OpenSshAttempt attempt = new OpenSshAttempt(hop, dialogue, output);
             try {

@@ -82,7 +82,11 @@ final class OpenSshOptions {
             settings.add("ForkAfterAuthentication=no");
         }
         if (questions == OpenSshClient.Questions.FORBIDDEN) {
-            settings.addAll(List.of("PasswordAuthentication=no", "KbdInteractiveAuthentication=no"));
+            // Before 8.7, the last of these turns the second back on.
+            settings.addAll(List.of(
+                    "PasswordAuthentication=no",
+                    "KbdInteractiveAuthentication=no",
+                    "ChallengeResponseAuthentication=no"));
         } else if (hop.target().password().isPresent()) {
             settings.add("BatchMode=no");
         }

@@ -82,6 +82,10 @@ public final class DownloadCache {
                 return cached.get();
             }
             ChecksumFile checksums = downloadChecksums(url.checksums(), timeout);
+            Optional<String> flaw = checksums.flawFor(url.fileName());
+            if (flaw.isPresent()) {
+                throw noDigest(url.checksums() + ": " + flaw.get());
+            }
             String sha256 = checksums
                     .of(url.fileName())
                     .orElseThrow(() -> noDigest(url.checksums() + " has no entry for " + url.fileName()));
@@ -224,6 +228,7 @@ public final class DownloadCache {
         String help = switch (failed.reason()) {
             case TLS -> "if the server or the proxy uses a private CA, set SSL_CERT_FILE to its certificate";
             case PROXY_AUTHENTICATION -> "set https_proxy=http://USER:PASSWORD@HOST:PORT";
+            case PROXY_REFUSAL -> "the proxy must allow that host, to which the URL may redirect";
             case UNAUTHORIZED, FORBIDDEN -> "check the credentials or the signature in the URL";
             case UNREACHABLE, TIMEOUT -> "check the URL, https_proxy and no_proxy";
             case OTHER -> "try again, or download the file yourself and pass its path";

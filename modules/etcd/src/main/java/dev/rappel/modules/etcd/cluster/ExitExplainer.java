@@ -62,7 +62,8 @@ public enum ExitExplainer implements Failure.Reason {
     /** The data is damaged, or lacks entries that the member has acknowledged (raft, commitTo; storage/wal). */
     DAMAGED_DATA(
             "raft log corrupted, truncated, or lost|crc mismatch|failed to find database snapshot file|wal: (file|snapshot) not found"
-                    + "|wal: max entry size limit exceeded|failed to recover v3 backend from snapshot",
+                    + "|wal: max entry size limit exceeded|failed to recover v3 backend from snapshot"
+                    + "|assertion failed: Page expected to be|freepages: failed to get all reachable pages|invalid freelist page|page \\d+ already freed|cannot use none as id",
             "its data is damaged or out of date" + Constants.SEE_HEALTH),
     /** Logged by systemd. The OOM killer has a message of its own. */
     KILLED("code=killed, status=9/KILL", "");

@@ -12,8 +12,8 @@ import java.util.stream.Stream;
 /** Determines from a member's systemd journal why the member is not serving. */
 public final class JournalExplainer {
     private static final int MAX_EVIDENCE_LINES = 20;
-    private static final Pattern FATAL =
-            Pattern.compile("\"level\":\"(fatal|panic)\"|^panic:|^fatal error:|\\b[CF] \\||invalid downgrade"
+    private static final Pattern FATAL = Pattern.compile(
+            "\"level\":\"(fatal|panic)\"|\t(fatal|panic)\t|^panic:|^fatal error:|\\b[CF] \\||invalid downgrade"
                     + "|flag provided but not defined|error verifying flags|failed to verify flags"
                     + "|^\\S+\\.service: Failed (at step|to load environment)"
                     + "|unrecognized feature gate|shadowed by corresponding");
@@ -40,17 +40,21 @@ public final class JournalExplainer {
     /** The time, level and package that begin a line of the plain-text log of 3.4. */
     private static final Pattern PLAIN_PREFIX = Pattern.compile("^[\\d-]+ [\\d:.]+ [A-Z] \\| (\\S+: )?");
 
+    /** A line of {@code log-format=console}: time, level, caller, message, and the fields as JSON. */
+    private static final Pattern CONSOLE =
+            Pattern.compile("[^\t]+\t[a-z]+\t(?:[^\t]+\t)??\\S+\\.go:\\d+\t([^\t]*)(?:\t.*)?");
+
     private static final Pattern MESSAGE = Pattern.compile("\"msg\":\"((?:[^\"\\\\]|\\\\.)*)\"");
 
     /**
      * Matches the JSON log field that holds the cause of an error. When a scheduled job panics, the log message
      * itself omits the cause (pkg/schedule, executeJob).
      */
-    private static final Pattern ERROR = Pattern.compile("\"(?:error|panic)\":\"((?:[^\"\\\\]|\\\\.)*)\"");
+    private static final Pattern ERROR = Pattern.compile("\"(?:error|panic)\": ?\"((?:[^\"\\\\]|\\\\.)*)\"");
 
     /** Captures the version of a binary that is too old, and the cluster version. */
-    private static final Pattern VERSIONS =
-            Pattern.compile("\"current-server-version\":\"([^\"]*)\",\"determined-cluster-version\":\"([^\"]*)\"");
+    private static final Pattern VERSIONS = Pattern.compile(
+            "\"current-server-version\": ?\"([^\"]*)\", ?\"determined-cluster-version\": ?\"([^\"]*)\"");
 
     /** A JSON-escaped quote or backslash. */
     private static final Pattern ESCAPED = Pattern.compile("\\\\([\"\\\\])");
@@ -219,7 +223,7 @@ public final class JournalExplainer {
     }
 
     private static String text(String line) {
-        Matcher message = MESSAGE.matcher(line);
+        Matcher message = (CONSOLE.matcher(line).matches() ? CONSOLE : MESSAGE).matcher(line);
         if (!message.find()) {
             return PLAIN_PREFIX.matcher(line.strip()).replaceFirst("");
         }

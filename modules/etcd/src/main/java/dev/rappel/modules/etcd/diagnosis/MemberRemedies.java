@@ -39,6 +39,10 @@ record MemberRemedies(ClusterEvidence evidence, DataRemedies data) {
                     names(ready),
                     ready.stream().anyMatch(HostEvidence::isDown)
                             ? "not running, and nothing was found that prevents a start"
+                                    // systemd 239 does not log that the kernel has killed a process for its memory.
+                                    + (ready.stream().anyMatch(host -> host.hasExitedWith(ExitExplainer.KILLED))
+                                            ? "; it was killed, and `journalctl -k` shows whether it ran out of memory"
+                                            : "")
                             : "its process is suspended",
                     ready.stream().map(HostEvidence::start).toList()));
         }

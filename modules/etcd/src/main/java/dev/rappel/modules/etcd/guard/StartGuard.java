@@ -171,8 +171,16 @@ record StartGuard(HostAccess host, UpcomingStart upcoming, GuardSettings setting
         if (skipsReload() && findings.all().stream().noneMatch(StartFindings.Finding::blocks)) {
             findings = findings.and(LoadedUnit.check(host, start, connections));
         }
-        StartReview review =
-                findings.toReview(waivers, forecast.versionChange().stream().toList());
+        // An etcd module checks what it changes.
+        Optional<String> postponed = StartChecks.postponed(start)
+                .filter(_ -> upcoming.purpose() == ServiceMember.Purpose.PLAN
+                        && member.host().isRoot()
+                        && upcoming.before().stream()
+                                .anyMatch(change -> !change.module().startsWith("etcd.")));
+        StartReview review = findings.toReview(
+                waivers,
+                Stream.concat(forecast.versionChange().stream(), postponed.stream())
+                        .toList());
         return LiveManifest.withLivePath(start)
                 .whyIncomplete()
                 .map(why -> review.and(unreadable(member.displayName(), why)))

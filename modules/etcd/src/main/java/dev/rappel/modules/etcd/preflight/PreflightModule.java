@@ -25,6 +25,7 @@ import dev.rappel.modules.etcd.host.member.MemberTimeouts;
 import dev.rappel.modules.etcd.host.member.V2KeysCheck;
 import dev.rappel.modules.etcd.host.peer.PeerConnections;
 import dev.rappel.modules.etcd.rpc.AuthStatus;
+import dev.rappel.modules.etcd.version.EtcdVersions;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -36,6 +37,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
+import net.schmizz.sshj.common.Message;
 
 /** Checks that nothing blocks a change of version, and reports all problems at once. */
 public record PreflightModule(MemberDiscovery discovery, LocalReleaseCache releases)
@@ -215,6 +217,11 @@ public record PreflightModule(MemberDiscovery discovery, LocalReleaseCache relea
         }
         state.v2Bytes.ifPresent(bytes -> warnings.add(V2DataNotice.of(bytes, startDeadline(state, call.args()))));
         removedMetrics(state, call.args()).notice().ifPresent(warnings::add);
+        VersionStep change = VersionStep.of(state.situation, call.args());
+        if (EtcdVersions.RANGE_STREAM.includes(change.from()) && !EtcdVersions.RANGE_STREAM.includes(change.to())) {
+            warnings.add(Act.quiet(
+                    Act.Kind.CHECK, "API", change.to() + " lacks the call RangeStream; its clients must use Range"));
+        }
         // Warnings appear once, in the plan, and block nothing.
         return warnings.isEmpty() || call.done().isPresent()
                 ? new Change.None<>()

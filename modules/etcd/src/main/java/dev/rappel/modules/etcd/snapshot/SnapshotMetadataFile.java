@@ -6,6 +6,8 @@ import com.fasterxml.jackson.databind.SerializationFeature;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import dev.rappel.engine.module.MachineIdentity;
 import dev.rappel.engine.platform.DurableFiles;
+import dev.rappel.engine.text.Failure;
+import dev.rappel.engine.text.SavedText;
 import dev.rappel.modules.etcd.rpc.MemberStatus;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -182,9 +184,18 @@ record SnapshotMetadataFile(Path snapshot) {
         return read().path("revision").asLong();
     }
 
+    /** A restore must not take a damaged file for a missing one, and so skip the checks of version and cluster. */
+    void requireReadable() throws Failure {
+        if (Files.exists(file()) && !read().isObject()) {
+            throw Failure.of(Failure.Kind.INVALID, "cannot read the snapshot's description " + file())
+                    .why(Files.isReadable(file()) ? "it is not a JSON object" : "permission denied")
+                    .help("repair it, or move it away to restore without knowing the snapshot's version and cluster");
+        }
+    }
+
     private JsonNode read() {
         try {
-            return new ObjectMapper().readTree(Files.readAllBytes(file()));
+            return new ObjectMapper().readTree(SavedText.read(file()));
         } catch (IOException gone) {
             return MissingNode.getInstance();
         }

@@ -68,6 +68,7 @@ public record SnapshotSummary(
         if (!Files.exists(metadata.file())) {
             metadata = new SnapshotMetadataFile(Path.of(given.toString().replaceFirst("\\.gz$", "")));
         }
+        metadata.requireReadable();
         // A snapshot that Rappel took always ends with a hash, so one without it is truncated.
         SnapshotFile file = metadata.sha256().isEmpty()
                 ? SnapshotFile.verifiedOrDatabase(content.file())

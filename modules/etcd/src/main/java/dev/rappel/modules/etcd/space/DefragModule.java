@@ -38,6 +38,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
+import net.schmizz.sshj.common.Message;
 
 /** Defragments a member's database if enough of it is unused. */
 public final class DefragModule implements DisruptingModule<DefragArguments, DefragModule.State> {
@@ -152,6 +153,10 @@ public final class DefragModule implements DisruptingModule<DefragArguments, Def
                         new Disruption(new Disruption.Unit(call.args().access().unit()), Disruption.Extent.TEMPORARY)));
         Act annotated = state.version
                 .flatMap(EtcdVersions::inconsistencyWarning)
+                .or(() -> state.version
+                        .filter(EtcdVersions.DEFRAG_DURING_SNAPSHOT::includes)
+                        .map(release -> "etcd " + release.written()
+                                + " can corrupt its data if it receives a snapshot from the leader meanwhile"))
                 .map(warning -> act.withNote("warning: " + warning + "; upgrade it first with etcd-patch.yml"))
                 .orElse(act);
         return new Change.Some<>(List.of(annotated), state, Set.of("size", "unused", "due"));

@@ -4,9 +4,13 @@ import dev.rappel.modules.etcd.auth.Grant;
 import dev.rappel.modules.etcd.auth.StoredAuth;
 import java.util.ArrayList;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 import org.yaml.snakeyaml.DumperOptions;
 import org.yaml.snakeyaml.Yaml;
+import org.yaml.snakeyaml.nodes.Tag;
+import org.yaml.snakeyaml.representer.Represent;
+import org.yaml.snakeyaml.representer.Representer;
 
 /** Writes the stored users and roles as the variables of {@code etcd.auth}, without passwords. */
 final class AuthVariables {
@@ -36,7 +40,7 @@ final class AuthVariables {
         DumperOptions options = new DumperOptions();
         options.setNonPrintableStyle(DumperOptions.NonPrintableStyle.ESCAPE);
         return omitted
-                + new Yaml(options)
+                + new Yaml(new Verbatim(options), options)
                         .dump(new TreeMap<>(Map.of(
                                 "etcd_auth_enabled",
                                 stored.rules().enabled(),
@@ -63,5 +67,18 @@ final class AuthVariables {
             }
         }
         return fields;
+    }
+
+    /** Tags the text that would otherwise be read as a template. */
+    private static final class Verbatim extends Representer {
+        Verbatim(DumperOptions options) {
+            super(options);
+            Represent plain = Objects.requireNonNull(representers.get(String.class));
+            representers.put(
+                    String.class,
+                    text -> text.toString().matches("(?s).*\\{[{%#].*")
+                            ? representScalar(new Tag("!unsafe"), text.toString())
+                            : plain.representData(text));
+        }
     }
 }

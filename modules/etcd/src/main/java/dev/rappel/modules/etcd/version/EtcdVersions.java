@@ -38,6 +38,9 @@ public final class EtcdVersions {
     /** Stores an enabled downgrade, but does not report it in the member's status. */
     public static final ReleaseSet HIDDEN_DOWNGRADE = only("3.5");
 
+    /** Has the call RangeStream. */
+    public static final ReleaseSet RANGE_STREAM = since("3.7");
+
     /** Has no AuthStatus call. */
     public static final ReleaseSet NO_AUTH_STATUS = only("3.4");
 
@@ -172,6 +175,10 @@ public final class EtcdVersions {
             "3.6 to 3.7", new MinimumPatches(11, 4, "it crashes on log entries written by 3.5 members"));
 
     private EtcdVersions() {}
+
+    /** A defragmentation while the member receives a snapshot can corrupt its data. */
+    public static final ReleaseSet DEFRAG_DURING_SNAPSHOT =
+            between("3.4.0", "3.4.37").or(between("3.5.0", "3.5.22")).or(between("3.6.0", "3.6.4"));
 
     /** Returns a warning if the release is known to make the members' data diverge. */
     public static Optional<String> inconsistencyWarning(VersionNumber release) {

@@ -107,7 +107,15 @@ public final class ReleaseArchives {
     private static Optional<String> listedDigest(Path archive) throws Failure {
         Path checksums = archive.resolveSibling(ChecksumFile.NAME);
         try {
-            return ChecksumFile.read(checksums).of(String.valueOf(archive.getFileName()));
+            ChecksumFile listed = ChecksumFile.read(checksums);
+            String name = String.valueOf(archive.getFileName());
+            Optional<String> flaw = listed.flawFor(name);
+            if (flaw.isPresent()) {
+                throw Failure.of(Failure.Kind.INVALID, "cannot verify " + name + " against " + checksums)
+                        .why(flaw.get())
+                        .help("download that file again, or write the line as sha256sum prints it");
+            }
+            return listed.of(name);
         } catch (IOException e) {
             throw Failure.of(Failure.Kind.INVALID, "cannot read " + checksums)
                     .because(e)

@@ -78,7 +78,7 @@ public final class ConfigFileInstaller {
         steps.addAll(beforeChange(member, file.path()));
         steps.addAll(first);
         steps.add(put(file.path(), file.after(), old));
-        steps.add(MemberScripts.run("settle.sh", TIMEOUT, file.path()));
+        steps.add(settle(file.path(), old.isEmpty()));
         return new Act(
                 old.isPresent() ? Act.Kind.CHANGE : Act.Kind.CREATE,
                 file.path(),
@@ -87,6 +87,13 @@ public final class ConfigFileInstaller {
                 Optional.of(new Act.Difference(text(file.before()), text(file.after()))),
                 false,
                 steps);
+    }
+
+    /** Only a new file gets the policy's SELinux label. An existing one may be readable only with the label that it has. */
+    private static Step settle(String path, boolean isNew) {
+        return isNew
+                ? MemberScripts.run("settle.sh", TIMEOUT, path)
+                : ScriptFactory.step("systemctl daemon-reload", TIMEOUT, path);
     }
 
     /** Returns the steps that must precede any change of a file, for its start and for its rollback. */
@@ -180,7 +187,7 @@ public final class ConfigFileInstaller {
                 tidy.addAll(restore.tidy());
                 String changed = BigDecimal.valueOf(old.get().changed()).toPlainString();
                 steps.add(MemberScripts.run("since.sh", TIMEOUT, path, changed));
-                steps.add(MemberScripts.run("settle.sh", TIMEOUT, path));
+                steps.add(settle(path, act.kind() == Act.Kind.REMOVE));
             }
         }
         return new Undo.Steps(steps, List.of(), tidy);

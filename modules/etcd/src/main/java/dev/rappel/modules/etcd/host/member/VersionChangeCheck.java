@@ -148,9 +148,10 @@ public final class VersionChangeCheck {
     public static Optional<HostProblem> readOnlyDirectory(Member member) {
         return directories(member)
                 .flatMap(Directories::readOnly)
-                .map(directory -> new HostProblem(
-                        "cannot write to " + directory + ", where etcd is installed",
-                        "make the directory writable: check for a read-only mount or restrictive file attributes"));
+                .map(
+                        directory -> new HostProblem(
+                                "cannot write to " + directory + ", where etcd is installed",
+                                "check for a read-only mount or restrictive file attributes; if the store is read-only by design, as Nix's is, write a playbook with `etcd.downgrade`, your own switch of the unit or package, and `etcd.start`"));
     }
 
     /** Reports a staging directory that is mounted noexec. */

@@ -28,7 +28,7 @@ import java.util.stream.Stream;
 final class FilesRule implements StartRule {
     private static final String SUBJECT = "the permissions of the member's files";
     private static final Pattern ACCOUNT = Pattern.compile("(?m)^(User|Group|SupplementaryGroups)=");
-    private static final Pattern USE = Pattern.compile("(written|run) (.*)");
+    private static final Pattern USE = Pattern.compile("(written|run|started) (.*)");
     private static final String DENIED =
             MemberScripts.DIRECTORY_FUNCTIONS + ScriptFactory.text(FilesRule.class, "denied.sh");
 
@@ -51,7 +51,7 @@ final class FilesRule implements StartRule {
                 .flatMap(next -> Stream.of(next.wal() + "/0.tmp", next.wal() + "/1.tmp"));
         return Stream.of(
                         ofOpenedFiles(start).stream(),
-                        denied(start, "run", binary.stream()),
+                        denied(start, start.config().wrapper() ? "run" : "started", binary.stream()),
                         denied(start, "written", spares))
                 .flatMap(Function.identity())
                 .toList();
@@ -167,10 +167,13 @@ final class FilesRule implements StartRule {
                                     + (line.endsWith(".tmp")
                                             ? ", so etcd would exit at its next WAL file"
                                             : ", so etcd would fail to start"),
-                            "check that it exists, its owner and mode, and those of its parent directories"
-                                    + (line.startsWith("written ")
-                                            ? "; if root has run etcd or copied its data, `chown -R` all of it"
-                                            : ""))));
+                            line.startsWith("started ")
+                                    ? "a policy forbids it; with fapolicyd, run: fapolicyd-cli --file add "
+                                            + line.substring("started ".length()) + " && fapolicyd-cli --update"
+                                    : "check that it exists, its owner and mode, and those of its parent directories"
+                                            + (line.startsWith("written ")
+                                                    ? "; if root has run etcd or copied its data, `chown -R` all of it"
+                                                    : ""))));
         }
         for (String path : TlsFiles.outsideMounts(start)) {
             faults.add(Fault.advice(new HostProblem(

@@ -46,8 +46,20 @@ public final class StartChecks {
                 });
     }
 
-    /**
-     * Makes the check {@code data-mount} for the directories into which a new or restored member's data will go.
+    /** Names the checks that {@link #run} leaves out, because a task changes their inputs in a way that is not known yet. */
+    public static Optional<String> postponed(MemberStart start) {
+        String ids = Stream.of(StartCheck.values())
+                .filter(check -> check.appliesTo(start.occasion()) && !isKnowable(check, start))
+                .map(StartCheck::id)
+                .collect(Collectors.joining(", "));
+        return ids.isEmpty() ? Optional.empty() : Optional.of("start checks that only the run can make: " + ids);
+    }
+
+    private static boolean isKnowable(StartCheck check, MemberStart start) {
+        return start.certaintyOf(check.inputs().stream()) != StartInput.Certainty.UNKNOWN;
+    }
+
+    /** Makes the check {@code data-mount} for the directories into which a new or restored member's data will go.
      *
      * @param wal empty if the WAL is in the data directory
      */
@@ -64,7 +76,7 @@ public final class StartChecks {
             throws Failure, InterruptedException {
         Map<Boolean, List<StartCheck>> byBatching = Stream.of(StartCheck.values())
                 .filter(check -> check.appliesTo(start.occasion()))
-                .filter(check -> start.certaintyOf(check.inputs().stream()) != StartInput.Certainty.UNKNOWN)
+                .filter(check -> isKnowable(check, start))
                 .collect(Collectors.partitioningBy(
                         check -> !check.rule().queries(start).isEmpty()
                                 || !check.rule().files(start).isEmpty()));

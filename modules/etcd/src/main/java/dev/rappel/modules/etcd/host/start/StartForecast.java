@@ -14,14 +14,11 @@ import static dev.rappel.modules.etcd.host.start.StartInput.SPACE;
 import dev.rappel.engine.module.Act;
 import dev.rappel.engine.module.CommandOutline;
 import dev.rappel.engine.module.Disruption;
-import dev.rappel.engine.module.FileContent;
 import dev.rappel.engine.module.MayStart;
 import dev.rappel.engine.module.PendingChange;
 import dev.rappel.engine.module.ServiceMember;
 import dev.rappel.engine.module.ServiceStart;
-import dev.rappel.engine.module.Step;
 import dev.rappel.engine.module.UpcomingStart;
-import dev.rappel.engine.module.Upload;
 import dev.rappel.engine.value.VersionNumber;
 import dev.rappel.modules.etcd.host.member.Artifact;
 import dev.rappel.modules.etcd.host.member.ImageName;
@@ -29,6 +26,8 @@ import dev.rappel.modules.etcd.host.member.Member;
 import dev.rappel.modules.etcd.host.member.MemberDiscovery;
 import dev.rappel.modules.etcd.host.member.PlannedMemberStart;
 import dev.rappel.modules.etcd.host.member.Supervisor;
+import dev.rappel.modules.file.path.FileEffect;
+import dev.rappel.modules.file.path.HostPath;
 import dev.rappel.modules.file.path.PlannedLink;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -242,20 +241,23 @@ public final class StartForecast {
         if (FileImpact.changesOnlyPermissions(act)) {
             fileActs.add(act);
         } else if (isBinary(act.subject()) || isBinary(act.place())) {
-            install(
-                    act.steps().stream()
-                            .flatMap(step -> step instanceof Step.Put(Upload upload)
-                                            && upload.content() instanceof FileContent.Local local
-                                    ? LocalBinaryVersion.of(local.file()).stream()
-                                    : Stream.empty())
-                            .findFirst(),
-                    false);
+            install(LocalBinaryVersion.uploadedBy(act), false);
+        } else if (unpacksBinary(act)) {
+            install(LocalBinaryVersion.uploadedBy(act), false);
+            fileActs.add(act);
         } else if (PlannedConfigFiles.configures(member, act)) {
             PlannedConfigFiles.after(member, act)
                     .ifPresentOrElse(this::reconfigure, () -> mark(UNKNOWN, OPTIONS, BINARY));
         } else {
             fileActs.add(act);
         }
+    }
+
+    private boolean unpacksBinary(Act act) {
+        String path = member.etcd().map(Artifact::location).orElse("");
+        return path.startsWith("/")
+                && isBinary(path)
+                && act.effects(FileEffect.Unpacked.class).anyMatch(unpacked -> unpacked.affects(new HostPath(path)));
     }
 
     private boolean isBinary(String path) {
@@ -316,7 +318,7 @@ public final class StartForecast {
         if (impact.onData() || impact.onReferencedFile() || (!content && impact.onBinary())) {
             mark(UNKNOWN, FILES);
         }
-        if ((content || version.isEmpty()) && impact.onBinary()) {
+        if ((content || version.isEmpty()) && impact.onBinary() && !unpacksBinary(act)) {
             install(Optional.empty(), false);
         }
         if (!content) {

@@ -7,7 +7,11 @@ for n in etcd etcdctl etcdutl; do
   [ -f "$f" ] || continue
   [ $n = etcd ] && how=--version
   v=$(env -i PATH=/usr/bin:/bin ETCD_UNSUPPORTED_ARCH="$go" "$f" $how 2>&1 < /dev/null) || {
-    echo "$f does not run on this machine ($(uname -m)): $(printf '%s' "$v" | head -n 1)"
+    case $v in
+    *'Permission denied'* | *'not permitted'*)
+      echo "$f may not be run there, as under SELinux or fapolicyd; stage it elsewhere, such as with -e etcd_staging_dir=/opt/rappel" ;;
+    *) echo "$f does not run on this machine ($(uname -m)): $(printf '%s' "$v" | head -n 1)" ;;
+    esac
     exit 1
   }
   case $v in *etcd*' '[Vv]'ersion: '*) v=${v#*etcd*' '[Vv]'ersion: '} ;; *) v= ;; esac
