@@ -116,7 +116,8 @@ final class SecretPlaces {
                             .filter(Objects::nonNull)
                             .findFirst()
                             .orElseThrow();
-                    boolean leaks = visible.indexOf(quoted) < 0
+                    // A help may name the quote that is missing.
+boolean leaks = !quoted.matches("[\"']") && visible.indexOf(quoted) < 0
                             && (secret.indexOf(quoted) >= 0 || (found.group(4) == null && sharesText(quoted, secret)));
                     return Matcher.quoteReplacement(
                             leaks ? found.group().replace(quoted, SourceLineLayout.MASK) : found.group());

@@ -97,7 +97,6 @@ public final class KnownHosts {
     }
 
     private static List<KnownHost> parse(Path file, String text) {
-
         List<KnownHost> lines = new ArrayList<>();
         int number = 0;
         for (String line : text.split("\n", -1)) {

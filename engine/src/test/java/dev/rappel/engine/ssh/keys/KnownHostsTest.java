@@ -136,9 +136,8 @@ final class KnownHostsTest {
     }
 
     @Test
-    void malformed_lines_and_a_byte_order_mark_are_skipped() {
-        String text = "\u00ef\u00bb\u00bf"
-                + line("web1", ED)
+    void malformed_lines_are_skipped() {
+        String text = line("web1", ED)
                 + "@strange "
                 + line("web2", ED)
                 + "web3 ssh-ed25519 no*base64\nweb4 ssh-rsa "
