@@ -16,7 +16,7 @@ import dev.rappel.engine.text.SourceText;
 import dev.rappel.engine.value.DurationText;
 import dev.rappel.engine.value.NameBindings;
 import dev.rappel.engine.value.Value;
-import dev.rappel.modules.etcd.cluster.MemberAccess;
+import dev.rappel.modules.etcd.access.survey.MemberAccess;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;

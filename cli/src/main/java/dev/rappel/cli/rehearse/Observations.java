@@ -4,7 +4,7 @@ import dev.rappel.engine.text.Failure;
 import dev.rappel.lab.load.LeaseReport;
 import dev.rappel.lab.load.LoadReport;
 import dev.rappel.lab.load.WatchReport;
-import dev.rappel.modules.etcd.snapshot.SnapshotComparison;
+import dev.rappel.modules.etcd.job.snapshot.SnapshotComparison;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;

@@ -6,7 +6,7 @@ import dev.rappel.engine.module.Act;
 import dev.rappel.engine.playbook.model.Task;
 import dev.rappel.engine.playbook.model.TemplatedValue;
 import dev.rappel.engine.value.Value;
-import dev.rappel.modules.etcd.host.restart.MemberRestartArguments;
+import dev.rappel.modules.etcd.change.restart.MemberRestartArguments;
 import dev.rappel.modules.systemd.SystemdArguments;
 import java.util.List;
 import java.util.Set;

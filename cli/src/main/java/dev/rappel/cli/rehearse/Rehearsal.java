@@ -20,7 +20,7 @@ import dev.rappel.lab.load.LoadReport;
 import dev.rappel.lab.process.ProgressListener;
 import dev.rappel.lab.twin.Bundle;
 import dev.rappel.lab.twin.Twin;
-import dev.rappel.modules.etcd.snapshot.SnapshotComparison;
+import dev.rappel.modules.etcd.job.snapshot.SnapshotComparison;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;

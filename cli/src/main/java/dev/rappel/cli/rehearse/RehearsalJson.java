@@ -5,7 +5,7 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.rappel.engine.journal.EventJson;
 import dev.rappel.engine.report.RehearsalSummary;
-import dev.rappel.modules.etcd.snapshot.SnapshotComparison;
+import dev.rappel.modules.etcd.job.snapshot.SnapshotComparison;
 import java.util.Locale;
 
 /** Converts the result of a rehearsal to the last line of {@code --json}. */

@@ -7,7 +7,7 @@ import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.text.QuantityText;
 import dev.rappel.lab.load.LoadReport;
 import dev.rappel.lab.twin.Manifest;
-import dev.rappel.modules.etcd.snapshot.SnapshotComparison;
+import dev.rappel.modules.etcd.job.snapshot.SnapshotComparison;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

@@ -19,7 +19,7 @@ import dev.rappel.lab.twin.Bundle;
 import dev.rappel.lab.twin.Manifest;
 import dev.rappel.lab.twin.Twin;
 import dev.rappel.lab.twin.TwinBuilder;
-import dev.rappel.modules.etcd.cluster.MemberAccess;
+import dev.rappel.modules.etcd.access.survey.MemberAccess;
 import java.nio.file.Path;
 import java.time.ZoneId;
 import java.util.ArrayList;

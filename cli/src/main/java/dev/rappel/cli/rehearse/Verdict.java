@@ -7,7 +7,7 @@ import dev.rappel.engine.text.Failure;
 import dev.rappel.lab.load.LoadReport;
 import dev.rappel.lab.load.LostLease;
 import dev.rappel.lab.load.WatchReport;
-import dev.rappel.modules.etcd.snapshot.SnapshotComparison;
+import dev.rappel.modules.etcd.job.snapshot.SnapshotComparison;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -58,7 +58,7 @@ final class MessageTextTest {
         });
 
         assertThat(all.stream().map(JavaClass::getPackageName))
-                .contains("dev.rappel.engine.run", "dev.rappel.modules.etcd.restore", "dev.rappel.cli");
+                .contains("dev.rappel.engine.run", "dev.rappel.modules.etcd.job.restore", "dev.rappel.cli");
         rule().check(all);
     }
 

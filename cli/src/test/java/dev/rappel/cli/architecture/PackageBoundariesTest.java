@@ -46,20 +46,6 @@ final class PackageBoundariesTest {
                     + " UploadedContent");
 
     @ArchTest
-    static final ArchRule etcd_host = boundary(
-            "modules.etcd.host",
-            "ArchiveArchitectureReader ArchiveOptions ArchiveRequest ArchiveVersionReader BinaryTrial"
-                    + " Artifact Binary BinaryVersionCache ConfigFileInstaller DataDirectory EtcdProcess Installation MemberFile MemberHost TranslatedFile"
-                    + " ContainerDataCheck CrashLoopWatch DirectoryProblem Member FileRevert HostProblem ImageName"
-                    + " KeepsStartConditions LimitedJob LiveManifest LoadedUnit LocalReleaseCache MemberContainer MemberDiscovery MemberModules"
-                    + " MemberRebootArguments MemberRestartArguments MemberRestartModule MemberScripts MemberStart MemberTimeouts"
-                    + " MissingMount Mounts MountSettings Occasion OptionConflicts OutageRestart PackagedBinary PeerConnections PeerHandshake PeerMemberList"
-                    + " PeerReachability PeerUrlCheck PeerUrlUpdate PlannedMemberStart PodManifests ReleaseArchive ReleaseArchives"
-                    + " RestartGuard RestartNeed RollbackVersion StagingOptions StartCheck StartChecks"
-                    + " StartFindings StartForecast StaticPod Supervisor TlsFiles UnreadableWalEntries V2KeysCheck"
-                    + " VersionChangeCheck Waivers WalComparison");
-
-    @ArchTest
     static final ArchRule jinja = boundary(
             "ansible.jinja",
             "Binding ExternalPlugins FileSearch JinjaContext JinjaErrorCode JinjaTemplate LocalFiles Lookups TemplateRules");

@@ -116,8 +116,9 @@ final class SecretPlaces {
                             .filter(Objects::nonNull)
                             .findFirst()
                             .orElseThrow();
-                    // A help may name the quote that is missing.
-boolean leaks = !quoted.matches("[\"']") && visible.indexOf(quoted) < 0
+                    // A message may name the quote or the comment sign that it is about.
+                    boolean leaks = !quoted.matches("[\"'#]")
+                            && visible.indexOf(quoted) < 0
                             && (secret.indexOf(quoted) >= 0 || (found.group(4) == null && sharesText(quoted, secret)));
                     return Matcher.quoteReplacement(
                             leaks ? found.group().replace(quoted, SourceLineLayout.MASK) : found.group());

@@ -46,7 +46,7 @@ final class TimeAxisTest {
     @Test
     void a_service_that_does_not_start_is_back_once_it_is_rolled_back() {
         assertThat(note(started(1), new Event.UndoStarted(at(4), "h1", 1), undone(9, Optional.empty())))
-                .isEqualTo("interrupted for 8.0s");
+                .isEqualTo("interrupted for 8.0s including the checks");
     }
 
     @Test
@@ -58,7 +58,7 @@ final class TimeAxisTest {
                         new Event.UndoStarted(at(5), "h1", 1),
                         new Event.UndoStepStarted(at(6), RESTART, step),
                         undone(9, Optional.empty())))
-                .isEqualTo("interrupted for 4.0s");
+                .isEqualTo("interrupted for 4.0s including the checks");
     }
 
     @Test
@@ -82,7 +82,7 @@ final class TimeAxisTest {
 
         assertThat(note(stop, stopped)).isEqualTo("interrupted since 10:02:12");
         assertThat(note(stop, stopped, new Event.MemberReturned(at(31), RESTART, member)))
-                .isEqualTo("interrupted for 30.0s");
+                .isEqualTo("interrupted for 30.0s including the checks");
     }
 
     @Test
@@ -90,7 +90,7 @@ final class TimeAxisTest {
         Failure stays = Failure.of(Failure.Kind.STUCK, "some changes cannot be rolled back");
 
         assertThat(note(started(1), new Event.ServicesRestored(at(5), "h1"), undone(9, Optional.of(stays))))
-                .isEqualTo("interrupted for 4.0s");
+                .isEqualTo("interrupted for 4.0s including the checks");
     }
 
     @Test
@@ -107,14 +107,15 @@ final class TimeAxisTest {
                 .withAddedEffects(List.of(new ServiceStart(new Disruption.Unit("app"))));
 
         assertThat(note(started(1), lastSeen, resumed))
-                .isEqualTo("interrupted for 2.0s, and for an unknown time while no run was watching");
+                .isEqualTo(
+                        "interrupted for 2.0s including the checks, and for an unknown time while no run was watching");
         assertThat(note(
                         started(1),
                         lastSeen,
                         resumed,
                         new Event.ActStarted(at(41), RESTART, 0, start, false),
                         new Event.ActEnded(at(42), RESTART, 0, start, false, Duration.ZERO)))
-                .isEqualTo("interrupted for 41.0s");
+                .isEqualTo("interrupted for 41.0s including the checks");
     }
 
     @Test
@@ -127,7 +128,7 @@ final class TimeAxisTest {
                         new Event.ActEnded(at(2), RESTART, 0, stop, false, Duration.ZERO),
                         new Event.TaskEnded(at(9), RESTART, Event.TaskEnd.FAILED, "", Duration.ZERO),
                         new Event.TaskEnded(at(41), RESTART, Event.TaskEnd.CHANGED, "", Duration.ZERO)))
-                .isEqualTo("interrupted for 40.0s");
+                .isEqualTo("interrupted for 40.0s including the checks");
     }
 
     @Test
@@ -141,6 +142,6 @@ final class TimeAxisTest {
                         new Event.ActStarted(at(1), RESTART, 0, stop, false),
                         new Event.ActEnded(at(2), RESTART, 0, stop, false, Duration.ZERO),
                         new Event.ActEnded(at(21), RESTART, 0, start, false, Duration.ZERO)))
-                .isEqualTo("interrupted for 20.0s");
+                .isEqualTo("interrupted for 20.0s including the checks");
     }
 }

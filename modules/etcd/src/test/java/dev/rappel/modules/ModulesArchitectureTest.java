@@ -2,6 +2,7 @@ package dev.rappel.modules;
 
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideOutsideOfPackages;
+import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 
@@ -56,35 +57,46 @@ final class ModulesArchitectureTest {
             CompositeArchRule.of(List.of(dependsOnlyOn("net", "tls"), dependsOnlyOn("tls")));
 
     @ArchTest
-    static final ArchRule versions_are_self_contained = dependsOnlyOn("etcd.version");
+    static final ArchRule each_etcd_layer_depends_only_on_those_below =
+            layers("format", "access", "member", "cluster", "change", "job", "guard");
+
+    private static ArchRule layers(String... fromBottom) {
+        List<String> packages = Stream.of(fromBottom)
+                .map(layer -> PACKAGE + "etcd." + layer + "..")
+                .toList();
+        CompositeArchRule rule = CompositeArchRule.of(classes()
+                .that()
+                .resideInAPackage(PACKAGE + "etcd.*..")
+                .should()
+                .resideInAnyPackage(packages.toArray(String[]::new)));
+        for (int above = 1; above < packages.size(); above++) {
+            rule = rule.and(noClasses()
+                    .that()
+                    .resideInAnyPackage(packages.subList(0, above).toArray(String[]::new))
+                    .should()
+                    .dependOnClassesThat()
+                    .resideInAPackage(packages.get(above)));
+        }
+        return rule;
+    }
 
     @ArchTest
     static final ArchRule configuration_code_does_not_access_hosts = CompositeArchRule.of(
-                    dependsOnlyOn("etcd.config", "etcd.version"))
+                    dependsOnlyOn("etcd.format.config", "etcd.format.version"))
             .and(noClasses()
                     .that()
-                    .resideInAPackage(PACKAGE + "etcd.config..")
+                    .resideInAPackage(PACKAGE + "etcd.format.config..")
                     .should()
                     .dependOnClassesThat()
                     .resideInAPackage("dev.rappel.engine.module.."));
 
     @ArchTest
-    static final ArchRule rpc_depends_only_on_net = dependsOnlyOn("etcd.rpc", "net");
-
-    @ArchTest
-    static final ArchRule cluster_queries_do_not_depend_on_modules = dependsOnlyOn(
-            "etcd.cluster", "etcd.config", "etcd.probe", "etcd.rpc", "etcd.tls", "etcd.version", "systemd", "tls");
-
-    @ArchTest
-    static final ArchRule tls_files_are_judged_without_a_member = dependsOnlyOn("etcd.tls", "tls");
-
-    @ArchTest
-    static final ArchRule probes_do_not_depend_on_their_users = dependsOnlyOn("etcd.probe", "etcd.rpc", "systemd");
+    static final ArchRule rpc_depends_only_on_net = dependsOnlyOn("etcd.access.rpc", "net");
 
     @ArchTest
     static final ArchRule only_rpc_and_net_use_netty = noClasses()
             .that()
-            .resideOutsideOfPackages(PACKAGE + "etcd.rpc..", PACKAGE + "net..")
+            .resideOutsideOfPackages(PACKAGE + "etcd.access.rpc..", PACKAGE + "net..")
             .should()
             .dependOnClassesThat()
             .resideInAPackage("io.netty..");
@@ -95,5 +107,5 @@ final class ModulesArchitectureTest {
 
     @ArchTest
     static final ArchRule etcd_packages_are_free_of_cycles =
-            slices().matching("dev.rappel.modules.etcd.(*)..").should().beFreeOfCycles();
+            slices().matching("dev.rappel.modules.etcd.(*).(*)..").should().beFreeOfCycles();
 }

@@ -2,12 +2,12 @@ package dev.rappel.modules.etcd;
 
 import dev.rappel.engine.module.GuardVerdict;
 import dev.rappel.engine.module.HostAccess;
-import dev.rappel.modules.etcd.cluster.ClusterState;
-import dev.rappel.modules.etcd.cluster.MemberReason;
-import dev.rappel.modules.etcd.cluster.MemberReport;
-import dev.rappel.modules.etcd.host.restart.RestartGuard;
-import dev.rappel.modules.etcd.rpc.ListedMember;
-import dev.rappel.modules.etcd.rpc.MemberStatus;
+import dev.rappel.modules.etcd.access.rpc.ListedMember;
+import dev.rappel.modules.etcd.access.rpc.MemberStatus;
+import dev.rappel.modules.etcd.access.survey.ClusterState;
+import dev.rappel.modules.etcd.access.survey.MemberReason;
+import dev.rappel.modules.etcd.access.survey.MemberReport;
+import dev.rappel.modules.etcd.change.restart.RestartGuard;
 import dev.rappel.testkit.LocalHost;
 import java.time.Duration;
 import java.util.List;

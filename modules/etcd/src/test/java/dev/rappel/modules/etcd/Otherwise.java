@@ -1,9 +1,9 @@
 package dev.rappel.modules.etcd;
 
-import dev.rappel.modules.etcd.cluster.ClusterState;
-import dev.rappel.modules.etcd.cluster.MemberReport;
-import dev.rappel.modules.etcd.rpc.MemberAlarm;
-import dev.rappel.modules.etcd.rpc.MemberStatus;
+import dev.rappel.modules.etcd.access.rpc.MemberAlarm;
+import dev.rappel.modules.etcd.access.rpc.MemberStatus;
+import dev.rappel.modules.etcd.access.survey.ClusterState;
+import dev.rappel.modules.etcd.access.survey.MemberReport;
 import java.util.ArrayList;
 import java.util.List;
 

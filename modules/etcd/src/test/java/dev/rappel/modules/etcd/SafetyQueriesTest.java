@@ -7,11 +7,11 @@ import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.modules.SafetyQuery;
 import dev.rappel.modules.ScriptFactory;
-import dev.rappel.modules.etcd.database.HostDatabase;
-import dev.rappel.modules.etcd.host.member.MemberScripts;
-import dev.rappel.modules.etcd.host.member.V2KeysCheck;
-import dev.rappel.modules.etcd.host.mount.Mounts;
-import dev.rappel.modules.etcd.probe.ProbeScripts;
+import dev.rappel.modules.etcd.access.database.HostDatabase;
+import dev.rappel.modules.etcd.access.probe.ProbeScripts;
+import dev.rappel.modules.etcd.member.discovery.MemberScripts;
+import dev.rappel.modules.etcd.member.discovery.V2KeysCheck;
+import dev.rappel.modules.etcd.member.mount.Mounts;
 import dev.rappel.modules.systemd.ProcessFinder;
 import dev.rappel.testkit.QueryFaults;
 import java.nio.file.Path;
@@ -75,12 +75,17 @@ final class SafetyQueriesTest {
     /** Each row has a name, a fixture, a query, a pattern of its answer, and whether its programs are killed too. */
     static Stream<Arguments> queries() {
         return Stream.of(
-                row("moved WAL", MEMBER, script("host/member/places.sh", "7", "/other"), "log /data/member/wal", true),
+                row(
+                        "moved WAL",
+                        MEMBER,
+                        script("member/discovery/places.sh", "7", "/other"),
+                        "log /data/member/wal",
+                        true),
                 row(
                         "listeners",
                         NETWORK,
                         script(
-                                "host/member/places.sh",
+                                "member/discovery/places.sh",
                                 "7",
                                 "",
                                 "192.0.2.1",
@@ -93,25 +98,25 @@ final class SafetyQueriesTest {
                                 "1"),
                         "taken 2379 nginx\nabsent 192.0.2.2\ntaken 2380 nginx",
                         true),
-                row("clients", NETWORK, script("urls/connected.sh", "2379"), "192.0.2.9", true),
+                row("clients", NETWORK, script("job/urls/connected.sh", "2379"), "192.0.2.9", true),
                 row(
                         "clients by ss",
                         NETWORK + "tool ss 'echo 0 0 192.0.2.1:2379 192.0.2.9:40000'",
-                        script("urls/connected.sh", "2379"),
+                        script("job/urls/connected.sh", "2379"),
                         "192.0.2.9",
                         true),
                 row("sockets", NETWORK, script("guard/sockets.sh", "8"), "0A 094B.*", false),
-                row("addresses", NETWORK, script("cluster/addresses.sh"), "192.0.2.1\n2001:db8::1", true),
-                row("names", NETWORK, script("restore/addresses.sh", "a"), "own 192.*name a 192.0.2.1", true),
-                row("routes", NETWORK, script("cluster/routes.sh", "a"), "192.0.2.1 local .*", true),
+                row("addresses", NETWORK, script("access/survey/addresses.sh"), "192.0.2.1\n2001:db8::1", true),
+                row("names", NETWORK, script("job/restore/addresses.sh", "a"), "own 192.*name a 192.0.2.1", true),
+                row("routes", NETWORK, script("access/survey/routes.sh", "a"), "192.0.2.1 local .*", true),
                 row(
                         "mounts",
                         MOUNTS,
                         Mounts.query("etcd.service", List.of("disk/data"))::output,
                         "directory disk/data.*fstab /disk bind /source.*source /disk other\nbind /disk /source.*mounted /disk xfs .*container no",
                         true),
-                row("copy", "put a/db x; put b/db x", script("host/start/same-data.sh", "a", "b"), "same", true),
-                row("old copy", "put a/db x; put b/db y", script("host/start/same-data.sh", "a", "b"), "", true),
+                row("copy", "put a/db x; put b/db x", script("member/start/same-data.sh", "a", "b"), "same", true),
+                row("old copy", "put a/db x; put b/db y", script("member/start/same-data.sh", "a", "b"), "", true),
                 row(
                         "conflicts",
                         "mkdir -p run/systemd/system; tool systemctl 'echo Conflicts=etcd.service shutdown.target; echo ConflictedBy=a.service'",
@@ -121,20 +126,20 @@ final class SafetyQueriesTest {
                 row(
                         "stores",
                         MEMBER,
-                        script("host/start/stores.sh", "data", "data/member/wal", "data"),
+                        script("member/start/stores.sh", "data", "data/member/wal", "data"),
                         "database yes\nwal yes\nprevious same",
                         true),
                 row(
                         "binary",
                         "put ./etcd '#!/bin/sh' 'echo bad flag; exit 2'; chmod +x etcd",
-                        after("set -- \"$PWD/etcd\"\n", "host/start/try-binary.sh"),
+                        after("set -- \"$PWD/etcd\"\n", "member/start/try-binary.sh"),
                         "bad flag",
                         true),
                 row(
                         "unit needs",
                         MEMBER,
                         script(
-                                "host/start/unit-needs.sh",
+                                "member/start/unit-needs.sh",
                                 "user",
                                 "root",
                                 "user",
@@ -150,7 +155,7 @@ final class SafetyQueriesTest {
                 row(
                         "staging directory",
                         "mkdir -m 777 opt; tool findmnt 'echo rw,noexec'",
-                        host -> script("host/member/staging-directory.sh", "opt/new")
+                        host -> script("member/discovery/staging-directory.sh", "opt/new")
                                 .answer(host)
                                 .replaceAll("free \\d+", "free"),
                         "directory opt\nproblem noexec\nproblem shared\nfree",
@@ -184,20 +189,25 @@ final class SafetyQueriesTest {
                         SafetyQueriesTest::search,
                         "database no\nwal no",
                         true),
-                row("changed files", MEMBER, script("host/start/changed-since.sh", "1", "opt/etcd"), "opt/etcd", true),
+                row(
+                        "changed files",
+                        MEMBER,
+                        script("member/start/changed-since.sh", "1", "opt/etcd"),
+                        "opt/etcd",
+                        true),
                 row(
                         "unwritable",
                         MEMBER + OTHER_USER,
                         after(
                                 "set -- etcd nobody written \"$PWD/data/member/snap/db\"\n"
                                         + MemberScripts.DIRECTORY_FUNCTIONS,
-                                "host/start/denied.sh"),
+                                "member/start/denied.sh"),
                         "written /data/member/snap/db",
                         true),
                 row(
                         "v2 request",
                         "put wal/0-0.wal " + "x".repeat(40) + "PUT",
-                        script("host/member/last-request.sh", "wal", "PUT", "0"),
+                        script("member/discovery/last-request.sh", "wal", "PUT", "0"),
                         "(78\\s*){40}",
                         true),
                 row(
@@ -209,7 +219,7 @@ final class SafetyQueriesTest {
                 row(
                         "raft snapshots",
                         "put data/member/snap/02-00000000000000ff.snap",
-                        script("downgrade/raft-snapshots.sh", "data"),
+                        script("job/downgrade/raft-snapshots.sh", "data"),
                         "0+ff",
                         true),
                 row(
@@ -222,12 +232,12 @@ final class SafetyQueriesTest {
                 row(
                         "logged password",
                         MEMBER + "put data/member/wal/1.wal JDJhJDEw",
-                        script("auth/password-log.sh", "data", "data/member/wal"),
+                        script("member/passwords/password-log.sh", "data", "data/member/wal"),
                         "replayed",
                         true),
-                row("WAL ahead", WALS, script("host/start/wal-continues.sh", "a", "b"), "ahead", true),
-                row("WAL behind", WALS, script("host/start/wal-continues.sh", "b", "a"), "", true),
-                row("new segment", WALS, script("host/start/wal-continues.sh", "a", "c"), "ahead", true),
+                row("WAL ahead", WALS, script("member/start/wal-continues.sh", "a", "b"), "ahead", true),
+                row("WAL behind", WALS, script("member/start/wal-continues.sh", "b", "a"), "", true),
+                row("new segment", WALS, script("member/start/wal-continues.sh", "a", "c"), "ahead", true),
                 row(
                         "database",
                         MEMBER,
@@ -245,12 +255,12 @@ final class SafetyQueriesTest {
                         after("set -- '' $(/usr/bin/stat -c %i /var/lib/rappel/backup/x)\n", "guard/set-aside.sh"),
                         ".*/backup/x",
                         true),
-                row("held data", MEMBER, script("membership/holds.sh", "data", ""), "data/member", true),
+                row("held data", MEMBER, script("job/membership/holds.sh", "data", ""), "data/member", true),
                 row(
                         "needs",
                         "put etc/passwd; tool systemctl 'echo LoadState=not-found'; tool stat 'echo 1 2'",
                         script(
-                                "membership/needs.sh",
+                                "job/membership/needs.sh",
                                 "USER",
                                 "no-such-user",
                                 "0",
@@ -268,77 +278,87 @@ final class SafetyQueriesTest {
                 row(
                         "present files",
                         "put etc/passwd root:x:0:0",
-                        script("membership/present.sh", "root", "etc/passwd"),
+                        script("job/membership/present.sh", "root", "etc/passwd"),
                         "user root\nfile .*",
                         false),
-                row("owners", MEMBER, script("membership/source.sh", "", "", "data"), "path .* data", false),
+                row("owners", MEMBER, script("job/membership/source.sh", "", "", "data"), "path .* data", false),
                 row(
                         "denied",
                         OTHER_USER,
-                        after(WITH_KEY, "membership/denied.sh", "nobody", "none", "r"),
+                        after(WITH_KEY, "job/membership/denied.sh", "nobody", "none", "r"),
                         "other /data/key",
                         true),
-                row("closed", MEMBER + OTHER_USER, after(WITH_KEY, "host/member/closed.sh", "7"), "/data/key", true),
+                row(
+                        "closed",
+                        MEMBER + OTHER_USER,
+                        after(WITH_KEY, "member/discovery/closed.sh", "7"),
+                        "/data/key",
+                        true),
                 row(
                         "unreadable",
                         OTHER_USER,
-                        after(WITH_KEY + MemberScripts.DIRECTORY_FUNCTIONS, "host/member/unreadable.sh", "etcd"),
+                        after(WITH_KEY + MemberScripts.DIRECTORY_FUNCTIONS, "member/discovery/unreadable.sh", "etcd"),
                         "/data/key",
                         true),
                 row(
                         "restore target",
                         OTHER_USER,
-                        after(MemberScripts.DIRECTORY_FUNCTIONS, "restore/directory-problems.sh", "etcd", "data", ""),
+                        after(
+                                MemberScripts.DIRECTORY_FUNCTIONS,
+                                "job/restore/directory-problems.sh",
+                                "etcd",
+                                "data",
+                                ""),
                         "denied /data",
                         false),
                 row(
                         "restore state",
                         MEMBER + "tool df 'echo; echo a 1 1 5'",
-                        script("restore/look.sh", "data", "", ""),
+                        script("job/restore/look.sh", "data", "", ""),
                         "free=5.*db_size=9.*",
                         false),
                 row(
                         "restore history",
                         "put data/member/restored x",
-                        script("cluster/restore-history.sh", "data"),
+                        script("access/survey/restore-history.sh", "data"),
                         "token=x.*",
                         false),
                 row(
                         "new member's paths",
                         MEMBER + "tool getent 'exit 2'; tool findmnt 'echo 5 rw /'",
-                        script("creation/paths.sh", "data", "data"),
+                        script("job/creation/paths.sh", "data", "data"),
                         "entry:data member.*mount:data 5 rw /.*",
                         false),
-                row("traces", MEMBER, script("creation/traces.sh", "data", "", "data"), "data data.*", false),
+                row("traces", MEMBER, script("job/creation/traces.sh", "data", "", "data"), "data data.*", false),
                 row(
                         "packages",
                         "put var/lib/dpkg/info/a.list /a; tool dpkg-query 'echo etcd: /a'",
-                        script("host/member/packages.sh", "/a"),
+                        script("member/discovery/packages.sh", "/a"),
                         "dpkg free etcd /a",
                         true),
                 row(
                         "newer file",
                         "put proc/stat 'btime 1'",
-                        script("cluster/newer.sh", "1", "proc/stat"),
+                        script("access/survey/newer.sh", "1", "proc/stat"),
                         "newer",
                         false),
-                row("certificates", "put ./ca x", script("certificates/files.sh", "ca"), ".* eAo= /ca", false),
+                row("certificates", "put ./ca x", script("job/certificates/files.sh", "ca"), ".* eAo= /ca", false),
                 row(
                         "replaced CA",
                         "put ./.ca.rappel-before '-----BEGIN CERTIFICATE-----'",
-                        script("certificates/replaced.sh", "./ca", "1"),
+                        script("job/certificates/replaced.sh", "./ca", "1"),
                         "-+BEGIN.*",
                         false),
                 row(
                         "dependent clients",
                         API_SERVER,
-                        after(ProcessFinder.SCRIPT, "urls/clients.sh"),
+                        after(ProcessFinder.SCRIPT, "cluster/clients/clients.sh"),
                         "apiserver etcd-servers=https://a:2379",
                         false),
                 row(
                         "API server",
                         API_SERVER + "tool date 'echo 1000.090000000'",
-                        after(ProcessFinder.SCRIPT, "certificates/api-server.sh"),
+                        after(ProcessFinder.SCRIPT, "job/certificates/api-server.sh"),
                         "etcd-servers.*started=905.01",
                         false),
                 row(
@@ -379,7 +399,8 @@ final class SafetyQueriesTest {
 
     /** A search that says that it is unfinished has given no answer. */
     private static String search(HostAccess host) throws Failure, InterruptedException {
-        String answer = after(MemberScripts.HIDDEN_DATA_FUNCTIONS, "diagnosis/find-data.sh", "disk", "disk/wal", "60")
+        String answer = after(
+                        MemberScripts.HIDDEN_DATA_FUNCTIONS, "cluster/diagnosis/find-data.sh", "disk", "disk/wal", "60")
                 .answer(host);
         if (answer.lines().anyMatch("unfinished yes"::equals)) {
             throw Failure.of(Failure.Kind.FAILED, "the search is unfinished");

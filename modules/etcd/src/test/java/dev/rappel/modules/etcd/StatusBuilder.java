@@ -1,6 +1,6 @@
 package dev.rappel.modules.etcd;
 
-import dev.rappel.modules.etcd.rpc.MemberStatus;
+import dev.rappel.modules.etcd.access.rpc.MemberStatus;
 import java.util.List;
 import java.util.Optional;
 

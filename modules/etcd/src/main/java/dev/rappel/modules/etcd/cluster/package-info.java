@@ -1,9 +1,5 @@
 /**
- * Queries a cluster through its hosts: which member runs where, what its problems are, and whether
- * a member can be stopped safely.
- *
- * <p>Members are queried in parallel. This package is read-only and must not depend on tasks or
- * their arguments.
+ * The layer that judges a cluster from what its members report. Nothing here changes a host.
  */
 @NullMarked
 package dev.rappel.modules.etcd.cluster;

@@ -9,8 +9,8 @@ import dev.rappel.engine.module.UpcomingStart;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.modules.SafetyQuery;
 import dev.rappel.modules.ScriptFactory;
-import dev.rappel.modules.etcd.cluster.MemberAccess;
-import dev.rappel.modules.etcd.host.member.PlannedMemberStart;
+import dev.rappel.modules.etcd.access.survey.MemberAccess;
+import dev.rappel.modules.etcd.member.discovery.PlannedMemberStart;
 import java.util.List;
 import java.util.stream.Stream;
 

@@ -4,10 +4,10 @@ import dev.rappel.engine.module.GuardVerdict;
 import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.module.ModuleCall;
 import dev.rappel.engine.text.Failure;
-import dev.rappel.modules.etcd.database.BackendProgress;
-import dev.rappel.modules.etcd.database.BackendSummary;
-import dev.rappel.modules.etcd.database.HostDatabase;
-import dev.rappel.modules.etcd.host.start.WalComparison;
+import dev.rappel.modules.etcd.access.database.BackendProgress;
+import dev.rappel.modules.etcd.access.database.BackendSummary;
+import dev.rappel.modules.etcd.access.database.HostDatabase;
+import dev.rappel.modules.etcd.member.start.WalComparison;
 import java.util.Optional;
 
 /**

@@ -2,10 +2,10 @@ package dev.rappel.modules.etcd.guard;
 
 import dev.rappel.engine.module.Disruption;
 import dev.rappel.engine.module.ShutdownState;
+import dev.rappel.modules.etcd.access.probe.ProbeOutput;
 import dev.rappel.modules.etcd.guard.HostMembers.Kind;
 import dev.rappel.modules.etcd.guard.HostMembers.Server;
 import dev.rappel.modules.etcd.guard.HostMembers.State;
-import dev.rappel.modules.etcd.probe.ProbeOutput;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;

@@ -4,7 +4,7 @@ import dev.rappel.engine.module.GuardVerdict;
 import dev.rappel.engine.module.ServiceMember;
 import dev.rappel.engine.value.Value;
 import dev.rappel.modules.ResultBuilder;
-import dev.rappel.modules.etcd.cluster.MemberReason;
+import dev.rappel.modules.etcd.access.survey.MemberReason;
 import java.util.List;
 import java.util.stream.Stream;
 

@@ -3,10 +3,10 @@ package dev.rappel.modules.etcd.guard;
 import dev.rappel.engine.module.GuardVerdict;
 import dev.rappel.engine.module.ModuleCall;
 import dev.rappel.engine.value.VersionNumber;
-import dev.rappel.modules.etcd.cluster.ClusterState;
-import dev.rappel.modules.etcd.rpc.MemberStatus;
-import dev.rappel.modules.etcd.version.EtcdVersions;
-import dev.rappel.modules.etcd.version.MinorVersion;
+import dev.rappel.modules.etcd.access.rpc.MemberStatus;
+import dev.rappel.modules.etcd.access.survey.ClusterState;
+import dev.rappel.modules.etcd.format.version.EtcdVersions;
+import dev.rappel.modules.etcd.format.version.MinorVersion;
 import java.util.Optional;
 import java.util.stream.Stream;
 

@@ -1,11 +1,11 @@
 package dev.rappel.modules.etcd.guard;
 
 import dev.rappel.engine.module.GuardSettings;
-import dev.rappel.modules.etcd.auth.KeptAuthentication;
-import dev.rappel.modules.etcd.cluster.MemberAccess;
-import dev.rappel.modules.etcd.host.mount.MountSettings;
-import dev.rappel.modules.etcd.host.start.Waivers;
-import dev.rappel.modules.etcd.impact.ImpactSettings;
+import dev.rappel.modules.etcd.access.survey.MemberAccess;
+import dev.rappel.modules.etcd.cluster.impact.ImpactSettings;
+import dev.rappel.modules.etcd.member.mount.MountSettings;
+import dev.rappel.modules.etcd.member.passwords.KeptAuthentication;
+import dev.rappel.modules.etcd.member.start.Waivers;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.stream.Stream;

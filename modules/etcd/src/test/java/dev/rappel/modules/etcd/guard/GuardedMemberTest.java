@@ -3,7 +3,7 @@ package dev.rappel.modules.etcd.guard;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rappel.modules.etcd.StatusBuilder;
-import dev.rappel.modules.etcd.rpc.MemberStatus;
+import dev.rappel.modules.etcd.access.rpc.MemberStatus;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 

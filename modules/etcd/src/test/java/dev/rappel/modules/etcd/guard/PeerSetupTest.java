@@ -2,7 +2,7 @@ package dev.rappel.modules.etcd.guard;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.rappel.modules.etcd.rpc.ListedMember;
+import dev.rappel.modules.etcd.access.rpc.ListedMember;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.params.ParameterizedTest;

@@ -1,0 +1,5 @@
+/** Reads etcd's database, in a snapshot or in a member's data directory. */
+@NullMarked
+package dev.rappel.modules.etcd.access.database;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,11 @@
+/**
+ * Queries a cluster through its hosts: which member runs where, what its problems are, and whether
+ * a member can be stopped safely.
+ *
+ * <p>Members are queried in parallel. This package is read-only and must not depend on tasks or
+ * their arguments.
+ */
+@NullMarked
+package dev.rappel.modules.etcd.access.survey;
+
+import org.jspecify.annotations.NullMarked;

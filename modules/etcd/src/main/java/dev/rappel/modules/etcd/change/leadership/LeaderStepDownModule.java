@@ -1,0 +1,105 @@
+package dev.rappel.modules.etcd.change.leadership;
+
+import dev.rappel.engine.module.Act;
+import dev.rappel.engine.module.Change;
+import dev.rappel.engine.module.HostAccess;
+import dev.rappel.engine.module.Module;
+import dev.rappel.engine.module.ModuleCall;
+import dev.rappel.engine.module.ModuleSpec;
+import dev.rappel.engine.module.ObservationMethod;
+import dev.rappel.engine.module.Undo;
+import dev.rappel.engine.text.Failure;
+import dev.rappel.engine.value.Value;
+import dev.rappel.modules.Outputs;
+import dev.rappel.modules.ResultBuilder;
+import dev.rappel.modules.etcd.access.rpc.EtcdClient;
+import dev.rappel.modules.etcd.access.rpc.MemberStatus;
+import dev.rappel.modules.etcd.access.survey.ClusterQuery;
+import dev.rappel.modules.etcd.access.survey.MemberAccessByHost;
+import dev.rappel.modules.etcd.access.survey.MemberConnector;
+import dev.rappel.modules.etcd.cluster.impact.ImpactSettings;
+import java.util.List;
+import java.util.Set;
+
+/** Transfers leadership away from the member on a host. */
+public final class LeaderStepDownModule implements Module<LeaderStepDownArguments, LeaderStepDownModule.State> {
+    /**
+     * The member's role.
+     *
+     * @param leads whether the host's member is the leader
+     * @param others the number of other voters
+     */
+    public record State(boolean leads, int others) {}
+
+    public static final ModuleSpec<LeaderStepDownArguments> SPEC = ModuleSpec.of(
+                    "etcd.leader", LeaderStepDownArguments.class, """
+                    Ensures that this host's member is not the leader. If it is, \
+                    leadership is transferred to the most up-to-date voter, preferring \
+                    one that already runs the target version. A cluster's only voter is \
+                    left alone. With the variable `etcd_hold_clients`, the clients' \
+                    packets are held back for that moment.\
+                    """, """
+                    - name: Transfer leadership
+                      etcd.leader:
+                        to_version: 3.6.14
+                      become: true
+                    """)
+            .results(Outputs.text("handed_to", "The host of the new leader; empty if nothing was done."));
+
+    @Override
+    public ModuleSpec<LeaderStepDownArguments> spec() {
+        return SPEC;
+    }
+
+    @Override
+    public ObservationMethod<State> observe(ModuleCall<LeaderStepDownArguments> call) {
+        return new ObservationMethod.Direct<>(host -> {
+            MemberStatus status = ClusterQuery.status(host, call.args().access());
+            if (!status.isLeader()) {
+                return new State(false, 0);
+            }
+            try (EtcdClient rpc = MemberConnector.open(host, call.args().access())) {
+                return new State(true, (int) rpc.members().stream()
+                        .filter(m -> !m.learner() && m.id() != status.id())
+                        .count());
+            }
+        });
+    }
+
+    @Override
+    public Change<State> diff(State state, ModuleCall<LeaderStepDownArguments> call) {
+        if (!state.leads || state.others == 0) {
+            return new Change.None<>();
+        }
+        return new Change.Some<>(
+                List.of(LeadershipTransfer.act(call.args().toVersion())),
+                new State(false, state.others),
+                Set.of("handed_to"));
+    }
+
+    @Override
+    public Value.MapValue act(HostAccess host, ModuleCall<LeaderStepDownArguments> call, Act act)
+            throws Failure, InterruptedException {
+        return new LeadershipTransfer(
+                        MemberAccessByHost.of(call, LeaderStepDownArguments::access),
+                        call.args().toVersion(),
+                        ImpactSettings.of(call))
+                .from(host)
+                .map(successor ->
+                        new ResultBuilder().put("handed_to", successor).fields())
+                .orElseGet(ModuleCall::nothing);
+    }
+
+    @Override
+    public Undo undo(State before, ModuleCall<LeaderStepDownArguments> call, Change.Some<State> change) {
+        return new Undo.Nothing(); // it does not matter which member leads
+    }
+
+    @Override
+    public Value.MapValue result(State state, ModuleCall<LeaderStepDownArguments> call) {
+        Value.MapValue given = call.done().orElseGet(ModuleCall::nothing);
+        return new ResultBuilder()
+                .put("handed_to", ResultBuilder.field(given, "handed_to", new Value.Text("")))
+                .fields();
+    }
+}

@@ -1,9 +1,0 @@
-package dev.rappel.modules.etcd.cluster;
-
-/**
- * Module arguments that include the member connection settings. The quorum check that runs before a member is stopped
- * uses the same settings.
- */
-public interface WithMemberAccess {
-    MemberAccess access();
-}

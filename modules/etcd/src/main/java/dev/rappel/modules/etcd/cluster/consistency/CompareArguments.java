@@ -1,0 +1,20 @@
+package dev.rappel.modules.etcd.cluster.consistency;
+
+import dev.rappel.engine.value.DefaultFromVariable;
+import dev.rappel.engine.value.DefaultValue;
+import dev.rappel.engine.value.Doc;
+import dev.rappel.engine.value.ExampleValue;
+import dev.rappel.engine.value.FlattenedRecord;
+import dev.rappel.modules.etcd.access.survey.MemberAccess;
+
+/** Arguments of {@code etcd.compare}. */
+public record CompareArguments(
+        @Doc("Only warn if no comparison is possible. An active alarm implies this, so that the cluster can recover."
+                + " A proven difference always blocks.")
+        @DefaultFromVariable("etcd_comparison_optional")
+        @DefaultValue("false")
+        @ExampleValue("true")
+        boolean optional,
+
+        @FlattenedRecord HashTimeout hash,
+        @FlattenedRecord MemberAccess access) {}

@@ -1,0 +1,149 @@
+package dev.rappel.modules.etcd.cluster.consistency;
+
+import dev.rappel.engine.module.HostAccess;
+import dev.rappel.engine.module.Parallel;
+import dev.rappel.engine.text.Failure;
+import dev.rappel.modules.etcd.access.rpc.DataHash;
+import dev.rappel.modules.etcd.access.rpc.EtcdClient;
+import dev.rappel.modules.etcd.access.rpc.EtcdError;
+import dev.rappel.modules.etcd.access.rpc.TimeLimitHelp;
+import dev.rappel.modules.etcd.access.survey.ClusterProblem;
+import dev.rappel.modules.etcd.access.survey.ClusterState;
+import dev.rappel.modules.etcd.access.survey.ClusterSurvey;
+import dev.rappel.modules.etcd.access.survey.MemberAccessByHost;
+import dev.rappel.modules.etcd.access.survey.MemberReport;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.SequencedMap;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
+
+/**
+ * One attempt to hash the data of some voters at a common revision. A member applies no writes while it hashes, which
+ * takes seconds for a few gigabytes, so they hash one at a time, leader last.
+ *
+ * @param timeout how long each member may take
+ */
+record HashRound(HostAccess host, MemberAccessByHost connections, ClusterState cluster, Duration timeout) {
+    /**
+     * The revision number that requests a hash of all of a member's data, which etcd always recomputes. For the
+     * revision of a compaction, a member may instead return the hash that it cached then, and a member that has
+     * restarted since no longer has that hash (server/storage/mvcc/hash.go, HashByRev, since 3.5.5).
+     */
+    private static final long NEWEST = 0;
+
+    /** Reads the voters' databases into the page cache. Doing so during {@link #run} would give compactions more time to interfere. */
+    void prefetch(List<MemberReport.Answered> voters) throws InterruptedException {
+        for (MemberReport.Answered voter : voters) {
+            Optional<HostAccess> own = ClusterState.hostOf(voter, host);
+            if (own.isPresent()) {
+                DatabasePrefetch.run(own.get(), connections, voter.status().dbSize(), timeout);
+            }
+        }
+    }
+
+    /** Returns the comparison; empty if a compaction or a write has made the hashes incomparable. */
+    Optional<DataComparison> run(List<MemberReport.Answered> voters) throws InterruptedException {
+        List<ClusterProblem> obstacles = new ArrayList<>();
+        SequencedMap<MemberReport.Answered, Long> revisions = new LinkedHashMap<>();
+        Map<MemberReport.Answered, Failure> failures = new ConcurrentHashMap<>();
+        List<Long> hashable = new Parallel(voters.size()).each(voters, voter -> {
+            try (EtcdClient rpc = connect(voter)) {
+                long current = rpc.linearizableRead(EtcdClient.CALL_TIMEOUT);
+                return rpc.isCompacted(current - 1) ? NEWEST : current;
+            } catch (Failure failure) {
+                failures.put(voter, failure);
+                return NEWEST;
+            }
+        });
+        for (MemberReport.Answered voter : voters) {
+            Optional.ofNullable(failures.get(voter))
+                    .ifPresentOrElse(
+                            failure -> obstacles.add(obstacle(voter, failure)),
+                            () -> revisions.put(voter, hashable.get(voters.indexOf(voter))));
+        }
+        long revision = revisions.values().stream().min(Long::compare).orElse(NEWEST);
+        SequencedMap<MemberReport.Answered, DataHash> hashes = new LinkedHashMap<>();
+        for (MemberReport.Answered voter : leaderLast(revisions.keySet())) {
+            try {
+                hashes.put(voter, hash(voter, revision));
+            } catch (Failure failure) {
+                if (failure.is(EtcdError.COMPACTED)) {
+                    return Optional.empty();
+                }
+                obstacles.add(obstacle(voter, TimeLimitHelp.of(failure, timeout, "etcd_hash_timeout")));
+            }
+            if (!areComparable(hashes.values(), revision)) {
+                return Optional.empty();
+            }
+        }
+        return Optional.of(new DataComparison(cluster, groups(hashes, revision), obstacles));
+    }
+
+    private DataHash hash(MemberReport.Answered voter, long revision) throws Failure, InterruptedException {
+        try (EtcdClient rpc = connect(voter)) {
+            DataHash hash = rpc.hash(revision, timeout);
+            requireSameMember(voter, hash.member());
+            return hash;
+        }
+    }
+
+    /** An advertised URL may lead to a load balancer, and so to any member. */
+    static void requireSameMember(MemberReport.Answered voter, long answering) throws Failure {
+        if (answering != voter.status().id()) {
+            throw Failure.of(Failure.Kind.FAILED, "another member answered at its address")
+                    .help("include its host in the play, and set etcd_endpoint to the address of its own member");
+        }
+    }
+
+    private EtcdClient connect(MemberReport.Answered voter) throws Failure, InterruptedException {
+        return ClusterSurvey.connect(host, connections, cluster, voter);
+    }
+
+    private static ClusterProblem obstacle(MemberReport.Answered voter, Failure failure) {
+        return new ClusterProblem(voter.host(), failure.getMessage(), failure.help());
+    }
+
+    private static List<MemberReport.Answered> leaderLast(Collection<MemberReport.Answered> voters) {
+        return voters.stream()
+                .sorted(Comparator.comparing(voter -> voter.status().isLeader()))
+                .toList();
+    }
+
+    /** Whether the hashes cover the same range of revisions. */
+    static boolean areComparable(Collection<DataHash> hashes, long requested) {
+        return hashes.stream()
+                        .map(hash -> List.of(hash.compactRevision(), hashedRevision(hash, requested)))
+                        .distinct()
+                        .count()
+                <= 1;
+    }
+
+    /** Divides the members by their comparable hashes. */
+    static List<DataComparison.Group> groups(SequencedMap<MemberReport.Answered, DataHash> hashes, long requested) {
+        return hashes.entrySet().stream()
+                .collect(Collectors.groupingBy(
+                        entry -> entry.getValue().hash(), LinkedHashMap::new, Collectors.toList()))
+                .values()
+                .stream()
+                .map(same -> new DataComparison.Group(
+                        same.stream()
+                                .map(Map.Entry::getKey)
+                                .sorted(Comparator.comparing(MemberReport::host))
+                                .toList(),
+                        hashedRevision(same.getFirst().getValue(), requested),
+                        OptionalInt.of(same.getFirst().getValue().hash())))
+                .toList();
+    }
+
+    private static long hashedRevision(DataHash hash, long requested) {
+        return requested == NEWEST ? hash.revision() : requested;
+    }
+}

@@ -1,0 +1,14 @@
+/**
+ * Compares the data of a cluster's members, and says what to do if it differs.
+ *
+ * <p>Removing a member is left to {@code job.membership}.
+ *
+ * <p>{@code DataComparator} is the only code that compares the members' data. It returns a {@code DataComparison}, on
+ * which {@code Diagnosis} and {@code DivergenceRules} decide without I/O. It tries {@code GentleHashes} before a
+ * {@code HashRound} where that would stall the members. The tasks of a run share one
+ * comparison through {@code HostAccess.runScoped}.
+ */
+@NullMarked
+package dev.rappel.modules.etcd.cluster.consistency;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,104 @@
+package dev.rappel.modules.etcd.cluster.diagnosis;
+
+import dev.rappel.engine.module.HostAccess;
+import dev.rappel.engine.module.Parallel;
+import dev.rappel.engine.text.Failure;
+import dev.rappel.modules.etcd.access.survey.ClusterQuery;
+import dev.rappel.modules.etcd.access.survey.ClusterSplit;
+import dev.rappel.modules.etcd.access.survey.ClusterState;
+import dev.rappel.modules.etcd.access.survey.ClusterSurvey;
+import dev.rappel.modules.etcd.access.survey.MemberAccessByHost;
+import dev.rappel.modules.etcd.access.survey.MemberReason;
+import dev.rappel.modules.etcd.access.survey.MemberReport;
+import dev.rappel.modules.etcd.access.survey.RestoreHistory;
+import dev.rappel.modules.etcd.member.discovery.BinaryVersionCache;
+import dev.rappel.modules.etcd.member.discovery.MemberDiscovery;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
+
+/**
+ * The state of a cluster, checked for a {@link ClusterSplit}. {@link ClusterQuery#at} refuses a split among the members
+ * that answer; this check also finds a restored member that is stopped, does not answer, or is on an unreachable host.
+ */
+public record SplitCheck(ClusterState cluster, Optional<ClusterSplit> split) {
+    private static final Set<MemberReason> NOTHING_TO_READ =
+            EnumSet.of(MemberReason.UNIT_NOT_FOUND, MemberReason.HOST_UNREACHABLE);
+
+    /** Runs a query of the host's partition. It costs nothing more if all hosts answer for one cluster. */
+    public static SplitCheck of(HostAccess host, MemberAccessByHost connections, ClusterQuery.StateQuery query)
+            throws Failure, InterruptedException {
+        ClusterState cluster;
+        try {
+            cluster = query.query();
+        } catch (Failure failure) {
+            if (!failure.is(ClusterSplit.Reason.SPLIT_BY_RESTORE)) {
+                throw failure;
+            }
+            cluster = ClusterQuery.of(host.partitionHosts(), connections);
+            return new SplitCheck(
+                    cluster, Optional.of(find(host, connections, cluster).orElseThrow(() -> failure)));
+        }
+        return new SplitCheck(cluster, find(host, connections, cluster));
+    }
+
+    /** Like {@link ClusterQuery#at}, but refuses every split that this check finds. */
+    public static ClusterState requireUnsplit(HostAccess host, MemberAccessByHost connections)
+            throws Failure, InterruptedException {
+        SplitCheck check = of(host, connections, () -> ClusterQuery.at(host, connections));
+        if (check.split.isPresent()) {
+            throw check.split.get().failure();
+        }
+        return check.cluster;
+    }
+
+    private static Optional<ClusterSplit> find(HostAccess host, MemberAccessByHost connections, ClusterState cluster)
+            throws Failure, InterruptedException {
+        ClusterState all = host.unreachableHosts().isEmpty()
+                ? cluster
+                : ClusterSurvey.withForeignMembers(host, connections, cluster);
+        Set<String> silent = all.unresponsive().stream()
+                .filter(report -> !NOTHING_TO_READ.contains(report.reason()))
+                .map(MemberReport::host)
+                .collect(Collectors.toSet());
+        if (all.answered().isEmpty()) {
+            return Optional.empty();
+        }
+        Map<String, RestoreHistory> histories = new ConcurrentHashMap<>();
+        var _ = Parallel.all(
+                host.partitionHosts().stream()
+                        .filter(each -> silent.contains(each.name()))
+                        .toList(),
+                each -> {
+                    RestoreHistory history =
+                            configuredHistory(each, connections.of(each).unit());
+                    histories.put(each.name(), history);
+                    return history;
+                });
+        if (all.isOneCluster() && histories.values().stream().allMatch(RestoreHistory.NONE::equals)) {
+            return Optional.empty();
+        }
+        histories.putAll(RestoreHistory.ofRunning(
+                host.partitionHosts().stream()
+                        .filter(each -> all.on(each.name()).isPresent())
+                        .toList(),
+                connections));
+        return ClusterSplit.in(all, histories);
+    }
+
+    /** Reads the data directory that the member would start with. */
+    private static RestoreHistory configuredHistory(HostAccess host, String unit) throws InterruptedException {
+        try {
+            Optional<String> dataDir = new MemberDiscovery(BinaryVersionCache.persistent())
+                    .on(host, unit)
+                    .hostPath("data-dir");
+            return dataDir.isEmpty() ? RestoreHistory.NONE : RestoreHistory.read(host, List.of(dataDir.get()));
+        } catch (Failure unreadable) {
+            return RestoreHistory.NONE;
+        }
+    }
+}

@@ -1,0 +1,134 @@
+package dev.rappel.modules.etcd.cluster.impact;
+
+import dev.rappel.engine.module.HostAccess;
+import dev.rappel.engine.module.Parallel;
+import dev.rappel.engine.text.Failure;
+import dev.rappel.modules.Countdown;
+import dev.rappel.modules.etcd.access.probe.MemberControls;
+import dev.rappel.modules.etcd.access.rpc.EtcdClient;
+import dev.rappel.modules.etcd.access.rpc.MetricSamples;
+import dev.rappel.modules.etcd.access.survey.ClusterState;
+import dev.rappel.modules.etcd.access.survey.ClusterSurvey;
+import dev.rappel.modules.etcd.access.survey.MemberAccessByHost;
+import dev.rappel.modules.etcd.access.survey.MemberConnector;
+import dev.rappel.modules.etcd.access.survey.MemberDisk;
+import dev.rappel.modules.etcd.access.survey.MemberReport;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * What an estimate rests on.
+ *
+ * @param entriesPerSecond the rate at which the raft log grows
+ * @param streams the clients' open watch and keep-alive streams, on all members
+ */
+public record ClusterFacts(List<Member> members, double entriesPerSecond, long streams, long watchers) {
+    /** The write rate is measured over at least this time. */
+    private static final Duration SAMPLE_TIME = Duration.ofMillis(250);
+
+    private static final String STREAMING = "grpc_type=\"bidi_stream\"";
+
+    public ClusterFacts {
+        members = List.copyOf(members);
+    }
+
+    /**
+     * The facts about one member.
+     *
+     * @param wal empty if its host is not in the play, or its files cannot be read
+     */
+    public record Member(
+            String host,
+            long databaseBytes,
+            HashCost hash,
+            MemberTuning tuning,
+            Optional<WalScan> wal,
+            boolean isStaticPod) {}
+
+    private record Reading(Member member, long streams, long watchers) {}
+
+    /** Queries the members that have answered. */
+    public static ClusterFacts read(HostAccess host, MemberAccessByHost connections, ClusterState cluster)
+            throws Failure, InterruptedException {
+        try (EtcdClient rpc = MemberConnector.open(cluster.voterHost(host), connections)) {
+            long firstIndex = rpc.status().raftIndex();
+            Countdown sample = new Countdown(host, SAMPLE_TIME);
+            List<Reading> readings =
+                    Parallel.all(cluster.answered(), member -> read(host, connections, cluster, member));
+            if (!sample.isOver()) {
+                host.pause(sample.remaining());
+            }
+            long entries = rpc.status().raftIndex() - firstIndex;
+            return new ClusterFacts(
+                    readings.stream().map(Reading::member).toList(),
+                    entries
+                            * 1e9
+                            / Math.max(SAMPLE_TIME.toNanos(), sample.elapsed().toNanos()),
+                    readings.stream().mapToLong(Reading::streams).sum(),
+                    readings.stream().mapToLong(Reading::watchers).sum());
+        }
+    }
+
+    private static Reading read(
+            HostAccess host, MemberAccessByHost connections, ClusterState cluster, MemberReport.Answered member)
+            throws Failure, InterruptedException {
+        MetricSamples metrics = metrics(host, connections, cluster, member);
+        MemberTuning tuning = tuning(host, connections, member);
+        Optional<WalScan> wal = Optional.empty();
+        Optional<HostAccess> own = ClusterState.hostOf(member, host);
+        if (own.isPresent()) {
+            try {
+                wal = Optional.of(
+                        WalScan.read(own.get(), connections, member.status().raftApplied(), tuning));
+            } catch (Failure unreadable) {
+                // The estimate says so where it matters.
+            }
+        }
+        long streams = Math.max(
+                metrics.whole("etcd_debugging_mvcc_watch_stream_total").orElse(0),
+                metrics.sum("grpc_server_started_total", STREAMING)
+                        - metrics.sum("grpc_server_handled_total", STREAMING));
+        HashCost hash = hashCost(host, connections, member, metrics);
+        return new Reading(
+                new Member(
+                        member.host(),
+                        member.status().dbSize(),
+                        hash,
+                        tuning,
+                        wal,
+                        cluster.controlsOn(member.host())
+                                .filter(MemberControls::isStaticPod)
+                                .isPresent()),
+                streams,
+                metrics.whole("etcd_debugging_mvcc_watcher_total").orElse(0));
+    }
+
+    public static MetricSamples metrics(
+            HostAccess host, MemberAccessByHost connections, ClusterState cluster, MemberReport.Answered member)
+            throws Failure, InterruptedException {
+        try (EtcdClient rpc = ClusterSurvey.connect(host, connections, cluster, member)) {
+            return MetricSamples.parse(rpc.metrics(), "etcd_debugging_mvcc_", "etcd_server_quota_", "grpc_server_");
+        }
+    }
+
+    public static HashCost hashCost(
+            HostAccess host, MemberAccessByHost connections, MemberReport.Answered member, MetricSamples metrics)
+            throws InterruptedException {
+        Optional<HostAccess> own =
+                ClusterState.hostOf(member, host).filter(_ -> !HashCost.isNegligible(List.of(member)));
+        return HashCost.of(
+                member.status(), metrics, own.isPresent() ? MemberDisk.of(own.get(), connections) : List.of());
+    }
+
+    /** Returns a member's options, or the defaults if it is reached only at its client URL. */
+    public static MemberTuning tuning(HostAccess host, MemberAccessByHost connections, MemberReport.Answered member)
+            throws InterruptedException {
+        Optional<HostAccess> own = ClusterState.hostOf(member, host);
+        try {
+            return own.isPresent() ? MemberTuning.read(own.get(), connections, member.status()) : MemberTuning.DEFAULTS;
+        } catch (Failure unreadable) {
+            return MemberTuning.DEFAULTS;
+        }
+    }
+}

@@ -1,0 +1,151 @@
+package dev.rappel.modules.etcd.cluster.impact;
+
+import dev.rappel.engine.module.ClientForecast;
+import dev.rappel.engine.text.QuantityText;
+import dev.rappel.engine.value.DurationText;
+import dev.rappel.engine.value.Value;
+import dev.rappel.modules.ResultBuilder;
+import dev.rappel.modules.etcd.cluster.impact.ClientEstimate.Absence;
+import dev.rappel.modules.etcd.cluster.impact.ClientEstimate.Cause;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/** Words an estimate in at most three lines: the stalls, the restarts, and the leadership transfer. */
+public record ForecastText(ClusterFacts facts, PlannedWork work, ImpactSettings settings) {
+    /** Below this rate a transfer, which takes some 10 ms, rarely meets a write. */
+    private static final double BUSY_ENTRIES_PER_SECOND = 10;
+
+    public ClientForecast forecast(String cluster) {
+        ClientEstimate estimate = ClientEstimate.of(facts, work, settings);
+        Optional<Cause> excessive =
+                estimate.worst().filter(cause -> estimate.stall(cause).compareTo(estimate.limit()) > 0);
+        List<String> lines = new ArrayList<>();
+        if (excessive.isEmpty()) {
+            stalls(estimate).ifPresent(lines::add);
+        }
+        absences(estimate.absences()).ifPresent(lines::add);
+        transfer().ifPresent(lines::add);
+        Optional<String> warning =
+                excessive.map(cause -> "above etcd_max_stall (" + DurationText.print(estimate.limit()) + ")"
+                        + hint(cause) + "; " + stalls(estimate).orElseThrow());
+        return new ClientForecast(cluster, warning, lines, figures(estimate));
+    }
+
+    private Optional<String> stalls(ClientEstimate estimate) {
+        List<String> parts = Arrays.stream(Cause.values())
+                .filter(estimate.stalls()::containsKey)
+                .sorted(Comparator.comparing(estimate::stall).reversed())
+                .map(cause -> name(cause) + " "
+                        + (estimate.unknown().contains(cause) ? "unknown" : seconds(estimate.stall(cause))))
+                .collect(Collectors.toCollection(ArrayList::new));
+        if (estimate.copies()) {
+            parts.add("hashing none (copies are streamed to this machine)");
+        }
+        return parts.isEmpty() ? Optional.empty() : Optional.of("stalls, at most: " + String.join(", ", parts));
+    }
+
+    private static String name(Cause cause) {
+        return switch (cause) {
+            case HASH -> "hashing";
+            case WAL_SCAN -> "enabling the downgrade";
+            case HOLD -> "the transfer";
+            case RESTART -> "a restart";
+            case QUIET_WATCH -> "moving a quiet watch";
+            case START_CHECK -> "a starting member's corruption check";
+        };
+    }
+
+    private String hint(Cause cause) {
+        if (cause == Cause.HASH) {
+            return ", because a member is too close to its quota or a full disk to send a copy";
+        }
+        return cause == Cause.WAL_SCAN && !settings.shortenWal() ? ", because etcd_shorten_wal is off" : "";
+    }
+
+    private Optional<String> absences(List<Absence> absences) {
+        if (absences.isEmpty()) {
+            return Optional.of("a member answers nobody while it is defragmented; that time is not estimated")
+                    .filter(_ -> work.steps().contains(NoticeableStep.DEFRAGMENT));
+        }
+        Duration longest = absences.stream()
+                .map(Absence::time)
+                .max(Comparator.naturalOrder())
+                .orElseThrow();
+        List<String> behind = absences.stream()
+                .filter(Absence::needsDatabase)
+                .map(Absence::host)
+                .toList();
+        String line = (absences.size() == 1 ? absences.getFirst().host() : "each member") + " is down for at most "
+                + (long) Math.ceil(longest.toMillis() / 1e3) + "s"
+                + switch (work.interruption()) {
+                    case RESTART -> "";
+                    case REBOOT -> " plus its host's reboot";
+                    case STOP -> " plus the time that the playbook leaves it stopped";
+                };
+        if (!behind.isEmpty()) {
+            long bytes = facts.members().stream()
+                    .mapToLong(ClusterFacts.Member::databaseBytes)
+                    .max()
+                    .orElse(0);
+            line += "; longer if " + (behind.size() == absences.size() ? "it" : String.join(" or ", behind))
+                    + " then needs the whole database (" + QuantityText.size(bytes)
+                    + "), which is possible at this write rate";
+        }
+        return Optional.of(line);
+    }
+
+    private Optional<String> transfer() {
+        if (!work.steps().contains(NoticeableStep.TRANSFER_LEADERSHIP)) {
+            return Optional.empty();
+        } else if (settings.holdClients()) {
+            return Optional.of(
+                    work.holdObstacle()
+                            .map(why ->
+                                    "the leadership transfer can fail writes, because clients cannot be held: " + why)
+                            .orElse(
+                                    "the clients' packets are held back during the leadership transfer, by an nftables rule on each host"));
+        } else if (facts.entriesPerSecond() < BUSY_ENTRIES_PER_SECOND) {
+            return Optional.empty();
+        }
+        return Optional.of("the leadership transfer can fail a few of the " + Math.round(facts.entriesPerSecond())
+                + " writes a second; -e etcd_hold_clients=true delays them instead");
+    }
+
+    /** Formats an upper estimate, rounded up to a tenth of a second. */
+    public static String seconds(Duration time) {
+        return String.format(Locale.ROOT, "%.1fs", Math.max(1, Math.ceil(time.toMillis() / 100.0)) / 10);
+    }
+
+    private Value.MapValue figures(ClientEstimate estimate) {
+        ResultBuilder stalls = new ResultBuilder();
+        for (Cause cause : Cause.values()) {
+            if (estimate.stalls().containsKey(cause) && !estimate.unknown().contains(cause)) {
+                stalls.put(
+                        cause.name().toLowerCase(Locale.ROOT),
+                        estimate.stall(cause).toMillis());
+            }
+        }
+        ResultBuilder absences = new ResultBuilder();
+        estimate.absences()
+                .forEach(absence -> absences.put(absence.host(), absence.time().toMillis()));
+        return new ResultBuilder()
+                .put("max_stall_ms", estimate.limit().toMillis())
+                .put("stalls_ms", stalls.fields())
+                .put("absences_ms", absences.fields())
+                .put(
+                        "may_need_database",
+                        estimate.absences().stream()
+                                .filter(Absence::needsDatabase)
+                                .map(Absence::host)
+                                .toList())
+                .put("hashes_copies", estimate.copies())
+                .put("writes_per_second", Math.round(facts.entriesPerSecond()))
+                .fields();
+    }
+}

@@ -1,0 +1,72 @@
+package dev.rappel.modules.etcd.cluster.impact;
+
+import dev.rappel.modules.etcd.access.rpc.MemberStatus;
+import dev.rappel.modules.etcd.access.rpc.MetricSamples;
+import dev.rappel.modules.etcd.access.survey.MemberDisk;
+import dev.rappel.modules.etcd.access.survey.MemberReport;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.List;
+
+/**
+ * What comparing a member's data costs. While etcd hashes, the member applies no writes (server/storage/mvcc/kvstore.go,
+ * hashByRev). Sending a snapshot stalls nothing, but the member cannot reuse free pages meanwhile, so its database grows.
+ *
+ * @param revisions how many key revisions the database holds
+ * @param hasSpaceToGrow whether both its quota and its disk leave ample space for that growth
+ * @param maxBytes the size at which copying must stop
+ */
+public record HashCost(long bytesInUse, long revisions, boolean hasSpaceToGrow, long maxBytes) {
+    private static final double NANOS_PER_BYTE = 0.6;
+    private static final long NANOS_PER_REVISION = 1_500;
+
+    /** Beyond this size, a byte has been measured to cost half as much again. */
+    private static final long LARGE_BYTES = 2_000_000_000;
+
+    /** Even with the smallest keys, this much is hashed within a heartbeat or two. */
+    private static final long NEGLIGIBLE_BYTES = 16 << 20;
+
+    private static final long DEFAULT_QUOTA_BYTES = 2L << 30;
+
+    /** Whether the members are too small to be worth any further query. */
+    public static boolean isNegligible(List<MemberReport.Answered> members) {
+        return members.stream().allMatch(member -> member.status().dbInUse() < NEGLIGIBLE_BYTES);
+    }
+
+    /** @param disks those of the member that could be read */
+    public static HashCost of(MemberStatus status, MetricSamples metrics, List<MemberDisk> disks) {
+        long keys = metrics.whole("etcd_debugging_mvcc_keys_total").orElse(0);
+        long compacted = metrics.whole("etcd_debugging_mvcc_compact_revision").orElse(0);
+        // A restore may have raised the revision by far more than the database can hold.
+        long revisions = Math.min(keys + Math.max(0, status.revision() - compacted), status.dbInUse() / 64);
+        long quota = metrics.whole("etcd_server_quota_backend_bytes").orElse(DEFAULT_QUOTA_BYTES);
+        // A negative quota disables it. The clients' own writes also count, for the minutes that the copies take.
+        long headroom = quota < 0 ? Long.MAX_VALUE : quota - status.dbSize();
+        boolean belowQuota = headroom > status.dbInUse() / 3;
+        boolean diskHasSpace = disks.stream().noneMatch(disk -> disk.isNearlyFull(status.dbSize()));
+        return new HashCost(status.dbInUse(), revisions, belowQuota && diskHasSpace, status.dbSize() + headroom / 2);
+    }
+
+    /** Returns an upper estimate of the time for which etcd's own hash stalls the member. */
+    public Duration stall() {
+        long weightedBytes = bytesInUse + Math.max(0, bytesInUse - LARGE_BYTES) / 2;
+        // The size decides for values of a few KB, and the number of revisions for smaller ones.
+        return Duration.ofNanos(Math.max((long) (weightedBytes * NANOS_PER_BYTE), revisions * NANOS_PER_REVISION));
+    }
+
+    long bytesPerRevision() {
+        return bytesInUse / Math.max(1, revisions);
+    }
+
+    public static Duration longestStall(List<HashCost> members) {
+        return members.stream()
+                .map(HashCost::stall)
+                .max(Comparator.naturalOrder())
+                .orElse(Duration.ZERO);
+    }
+
+    /** Whether the members are compared by copies of their data. */
+    public static boolean prefersCopies(List<HashCost> members, Duration limit) {
+        return longestStall(members).compareTo(limit) > 0 && members.stream().allMatch(HashCost::hasSpaceToGrow);
+    }
+}

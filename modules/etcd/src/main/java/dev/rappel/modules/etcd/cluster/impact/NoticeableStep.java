@@ -1,0 +1,18 @@
+package dev.rappel.modules.etcd.cluster.impact;
+
+import dev.rappel.engine.module.Act;
+import dev.rappel.engine.module.ClientForecast;
+import dev.rappel.engine.module.Effect;
+import java.util.List;
+
+/** Marks the acts that clients may notice although no member restarts. */
+public enum NoticeableStep implements Effect {
+    HASH,
+    DEFRAGMENT,
+    ENABLE_DOWNGRADE,
+    TRANSFER_LEADERSHIP;
+
+    public Act mark(Act act) {
+        return act.withAddedEffects(List.of(this, new ClientForecast.Noticeable("etcd")));
+    }
+}

@@ -1,0 +1,45 @@
+package dev.rappel.modules.etcd.cluster.report;
+
+import dev.rappel.engine.value.DefaultFromVariable;
+import dev.rappel.engine.value.DefaultValue;
+import dev.rappel.engine.value.Doc;
+import dev.rappel.engine.value.ExampleValue;
+import dev.rappel.engine.value.FlattenedRecord;
+import dev.rappel.engine.value.VersionNumber;
+import dev.rappel.modules.etcd.access.survey.MemberAccess;
+import java.time.Duration;
+import java.util.Optional;
+
+/** Arguments of {@code etcd.verify}. */
+public record VerifyArguments(
+        @Doc("The version that every member must run: a full version or a minor version.") @ExampleValue("3.6.14")
+        VersionNumber version,
+
+        @Doc("The earlier revision, as returned by etcd.health. Every write increases it, so a lower revision means"
+                + " lost writes.")
+        @DefaultValue("0")
+        @ExampleValue("48211")
+        long revision,
+
+        @Doc("The earlier number of keys. A lower count is reported but does not fail, because keys are deleted and"
+                + " expire in a live cluster.")
+        @DefaultValue("0")
+        @ExampleValue("10000")
+        long keys,
+
+        @Doc("The exact set of expected members: comma-separated hexadecimal ids, as returned by etcd.health.")
+        @ExampleValue("\"{{health.ids}}\"")
+        Optional<String> members,
+
+        @Doc("How long to wait for all checks to pass.") @DefaultValue("60s") @ExampleValue("2m")
+        Duration timeout,
+
+        @Doc(
+                "How long each member may take to hash its data, or to send a copy if hashing would stall it for longer than"
+                        + " `etcd_max_stall`.")
+        @DefaultFromVariable("etcd_hash_timeout")
+        @DefaultValue("10m")
+        @ExampleValue("30m")
+        Duration hashTimeout,
+
+        @FlattenedRecord MemberAccess access) {}

@@ -1,0 +1,194 @@
+package dev.rappel.modules.etcd.cluster.report;
+
+import dev.rappel.engine.module.Act;
+import dev.rappel.engine.module.AwaitsHosts;
+import dev.rappel.engine.module.Change;
+import dev.rappel.engine.module.HostAccess;
+import dev.rappel.engine.module.ModuleCall;
+import dev.rappel.engine.module.ModuleSpec;
+import dev.rappel.engine.module.ObservationMethod;
+import dev.rappel.engine.text.Failure;
+import dev.rappel.engine.text.QuantityText;
+import dev.rappel.engine.value.Value;
+import dev.rappel.modules.ReadOnlyModule;
+import dev.rappel.modules.ResultBuilder;
+import dev.rappel.modules.etcd.access.rpc.EtcdClient;
+import dev.rappel.modules.etcd.access.survey.ClusterHealthCheck;
+import dev.rappel.modules.etcd.access.survey.ClusterProblem;
+import dev.rappel.modules.etcd.access.survey.ClusterQuery;
+import dev.rappel.modules.etcd.access.survey.ClusterState;
+import dev.rappel.modules.etcd.access.survey.MemberAccessByHost;
+import dev.rappel.modules.etcd.access.survey.MemberConnector;
+import dev.rappel.modules.etcd.access.survey.Poller;
+import dev.rappel.modules.etcd.cluster.consistency.DataComparator;
+import dev.rappel.modules.etcd.cluster.consistency.DataComparison;
+import dev.rappel.modules.etcd.cluster.consistency.HashSettings;
+import dev.rappel.modules.etcd.cluster.impact.HashCost;
+import dev.rappel.modules.etcd.cluster.impact.NoticeableStep;
+import dev.rappel.modules.etcd.member.peer.PeerConnections;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Collectors;
+import net.schmizz.sshj.common.Message;
+
+/**
+ * Waits until the cluster is healthy, runs one version everywhere and holds the same data on all
+ * members. Divergent or lost data fails immediately, because waiting cannot fix it.
+ */
+public final class VerifyModule implements ReadOnlyModule<VerifyArguments, VerifyModule.State> {
+    private static final String KEYS = "keys";
+
+    /** The remaining problems, the number of keys in the cluster, and the hosts that run another version. */
+    public record State(List<ClusterProblem> findings, long keys, List<String> outdated) {
+        public State {
+            findings = List.copyOf(findings);
+            outdated = List.copyOf(outdated);
+        }
+
+        State(List<ClusterProblem> findings, long keys) {
+            this(findings, keys, List.of());
+        }
+    }
+
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
+
+    @Override
+    public ModuleSpec<VerifyArguments> spec() {
+        return HealthSpecs.VERIFY;
+    }
+
+    @Override
+    public ObservationMethod<State> observe(ModuleCall<VerifyArguments> call) {
+        // Hashing stalls a member's clients, so reuse the act's result instead of hashing again.
+        Optional<Value> keys = call.done().map(d -> d.fields().get(KEYS));
+        return keys.isPresent() && keys.get() instanceof Value.Int(long number, var _)
+                ? new ObservationMethod.Known<>(new State(List.of(), number))
+                : new ObservationMethod.Direct<>(host -> observe(host, call));
+    }
+
+    private static State observe(HostAccess host, ModuleCall<VerifyArguments> call)
+            throws Failure, InterruptedException {
+        ClusterQuery.anew(host);
+        ClusterState cluster = ClusterQuery.at(host, MemberAccessByHost.of(call, VerifyArguments::access));
+        if (HashCost.isNegligible(cluster.answered())) {
+            return inspect(host, call, cluster);
+        }
+        // A plan observes too, and must neither stall the members nor copy their data.
+        return new State(
+                List.of(new ClusterProblem("the cluster", "its data has not been compared yet", "")),
+                0,
+                MemberVersionCheck.hostsNotRunning(cluster, call.args().version()));
+    }
+
+    private static State inspect(HostAccess host, ModuleCall<VerifyArguments> call, ClusterState cluster)
+            throws Failure, InterruptedException {
+        VerifyArguments args = call.args();
+        MemberAccessByHost connections = MemberAccessByHost.of(call, VerifyArguments::access);
+        List<ClusterProblem> findings = new ArrayList<>(ClusterHealthCheck.findings(cluster));
+        findings.addAll(MemberVersionCheck.findings(cluster, args.version()));
+        args.members().ifPresent(before -> findings.addAll(MemberVersionCheck.others(cluster, before)));
+        if (findings.isEmpty()) {
+            findings.addAll(PeerConnections.isolatedVoters(host, connections, cluster));
+        }
+        if (!findings.isEmpty()) {
+            return new State(findings, 0, MemberVersionCheck.hostsNotRunning(cluster, args.version()));
+        }
+        // Hashing is expensive, so it runs only after all cheap checks pass.
+        DataComparison data = new DataComparator(host, connections)
+                .hashes(HashSettings.of(call, args.hashTimeout()), DataComparator.Coverage.UP_TO_COMPACTION);
+        data.requireNoDifference(Failure.Kind.FAILED);
+        if (!data.whyInconclusive().isEmpty()) {
+            return new State(data.whyInconclusive(), 0);
+        }
+        long revision = data.groups().getFirst().revision();
+        requireNoLostWrites(revision, args.revision());
+        long keys;
+        try (EtcdClient rpc = MemberConnector.open(cluster.voterHost(host), connections)) {
+            keys = rpc.countKeys();
+        }
+        host.reportOutcome("%s healthy on %s, %s (%s, revision %d)%s"
+                .formatted(
+                        QuantityText.count(cluster.answered().size(), "member"),
+                        cluster.answered().stream()
+                                .map(member -> member.status().version())
+                                .distinct()
+                                .sorted()
+                                .collect(Collectors.joining(" and ")),
+                        data.verdict(),
+                        QuantityText.count(keys, "key"),
+                        revision,
+                        data.noteSuffix()));
+        return new State(List.of(), keys);
+    }
+
+    /** Fails if the revision is lower than before, which means that writes were lost. */
+    static void requireNoLostWrites(long revision, long before) throws Failure {
+        if (revision < before) {
+            throw Failure.of(Failure.Kind.FAILED, "writes are lost")
+                    .why("the cluster: its data is at revision " + revision + ", but was at " + before)
+                    .help("compare with the snapshot before continuing");
+        }
+    }
+
+    @Override
+    public Change<State> diff(State state, ModuleCall<VerifyArguments> call) {
+        if (state.findings.isEmpty()) {
+            return new Change.None<>();
+        }
+        return new Change.Some<>(
+                List.of(NoticeableStep.HASH.mark(Act.quiet(
+                                Act.Kind.CHECK,
+                                "cluster",
+                                "at " + call.args().version() + ", healthy, data identical on all members")
+                        .withEffects(List.of(new AwaitsHosts(state.outdated))))),
+                state,
+                Set.of(KEYS));
+    }
+
+    @Override
+    public Value.MapValue act(HostAccess host, ModuleCall<VerifyArguments> call, Act act)
+            throws Failure, InterruptedException {
+        VerifyArguments args = call.args();
+        AtomicLong keys = new AtomicLong();
+        Poller.until(
+                host,
+                args.timeout(),
+                POLL_INTERVAL,
+                "a healthy cluster on " + args.version(),
+                "the cluster is not at " + args.version(),
+                () -> {
+                    ClusterQuery.anew(host);
+                    State now = inspect(
+                            host, call, ClusterQuery.at(host, MemberAccessByHost.of(call, VerifyArguments::access)));
+                    keys.set(now.keys());
+                    return now.findings();
+                });
+        return new ResultBuilder().put(KEYS, keys.get()).fields();
+    }
+
+    /**
+     * Reports a drop in the key count. That is not an error, since leases expire and clients delete
+     * keys.
+     */
+    @Override
+    public Optional<Message> message(State state, ModuleCall<VerifyArguments> call) {
+        long before = call.args().keys();
+        return state.findings.isEmpty() && state.keys < before
+                ? Optional.of(new Message(
+                        new Value.Text(state.keys
+                                + " keys, down from "
+                                + before
+                                + ": the missing keys were deleted or have expired; no write was lost"),
+                        0))
+                : Optional.empty();
+    }
+
+    @Override
+    public Value.MapValue result(State state, ModuleCall<VerifyArguments> call) {
+        return new ResultBuilder().put(KEYS, state.keys).fields();
+    }
+}

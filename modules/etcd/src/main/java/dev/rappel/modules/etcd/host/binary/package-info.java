@@ -1,5 +1,0 @@
-/** Reads releases, and replaces a member's binaries or container image. */
-@NullMarked
-package dev.rappel.modules.etcd.host.binary;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Describes the file systems above a member's directories, and finds what could hide or lose its data. Changes nothing. */
-@NullMarked
-package dev.rappel.modules.etcd.host.mount;
-
-import org.jspecify.annotations.NullMarked;

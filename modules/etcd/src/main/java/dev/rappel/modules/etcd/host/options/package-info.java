@@ -1,5 +1,0 @@
-/** Sets a member's options, and translates its configuration for another minor version. */
-@NullMarked
-package dev.rappel.modules.etcd.host.options;
-
-import org.jspecify.annotations.NullMarked;

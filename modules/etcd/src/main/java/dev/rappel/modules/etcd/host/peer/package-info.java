@@ -1,5 +1,0 @@
-/** The connections between members: their peer URLs, TLS handshakes and reachability. */
-@NullMarked
-package dev.rappel.modules.etcd.host.peer;
-
-import org.jspecify.annotations.NullMarked;

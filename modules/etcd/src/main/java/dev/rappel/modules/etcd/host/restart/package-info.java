@@ -1,5 +1,0 @@
-/** Stops, restarts and reboots a member, with the checks before and after. */
-@NullMarked
-package dev.rappel.modules.etcd.host.restart;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,182 @@
+package dev.rappel.modules.etcd.job.certificates;
+
+import dev.rappel.engine.module.Act;
+import dev.rappel.engine.module.Change;
+import dev.rappel.engine.module.HostAccess;
+import dev.rappel.engine.module.LocalFileReader;
+import dev.rappel.engine.module.ModuleCall;
+import dev.rappel.engine.module.ModuleSpec;
+import dev.rappel.engine.module.ObservationMethod;
+import dev.rappel.engine.module.Parallel;
+import dev.rappel.engine.text.Failure;
+import dev.rappel.engine.value.Value;
+import dev.rappel.modules.Outputs;
+import dev.rappel.modules.ReadOnlyModule;
+import dev.rappel.modules.ResultBuilder;
+import dev.rappel.modules.etcd.access.survey.ClusterProblem;
+import dev.rappel.modules.etcd.access.survey.MemberAccessByHost;
+import dev.rappel.modules.etcd.member.discovery.MemberDiscovery;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/** Validates the new certificates of all members of a cluster, and determines the next renewal step. */
+public record RenewalPreflightModule(MemberDiscovery discovery)
+        implements ReadOnlyModule<RenewalPreflightArguments, RenewalPreflightModule.State>,
+                LocalFileReader<RenewalPreflightArguments, RenewalPreflightModule.State> {
+    /**
+     * The state of the renewal.
+     *
+     * @param unused the local files that replace no file on a host
+     */
+    record State(RenewalPlan renewal, List<String> unused) {}
+
+    private static final int MAX_UNUSED_SHOWN = 12;
+
+    public static final ModuleSpec<RenewalPreflightArguments> SPEC = ModuleSpec.of(
+                    "etcd.renewal_preflight", RenewalPreflightArguments.class, """
+                    Validates new certificates for the members of the play. Each must \
+                    match its key, cover the member's addresses, allow server and client \
+                    use, be currently valid, and be signed by a CA that the other \
+                    members trust or will trust. Returns the next step for \
+                    `etcd.certificate_files`: all members must trust a new CA before any \
+                    presents a certificate signed by it.\
+                    """, """
+                    - name: Check the new certificates
+                      etcd.renewal_preflight:
+                        folder: certificates/prod
+                      become: true
+                      run_once: true
+                      register: renewal
+                    """)
+            .results(
+                    Outputs.text(
+                            "step",
+                            "`trust`: members start trusting the new CA too; `certificates`: new certificates are installed; `drop`: the old CA is removed; `replace`: the CA has expired or `at_once` is set, and"
+                                    + " everything is replaced at once; `none`: nothing is left to do."),
+                    Outputs.bool("restarts", "Whether the next step requires a rolling restart."),
+                    Outputs.bool("working", "Whether all members are running with unexpired certificates."),
+                    Outputs.bool("expired", "Whether a member had an expired certificate when the renewal began."),
+                    Outputs.text("excluded", "The hosts that the play leaves out, separated by commas."),
+                    Outputs.text("next", "The action required after the next step; empty if there is none."));
+
+    @Override
+    public ModuleSpec<RenewalPreflightArguments> spec() {
+        return SPEC;
+    }
+
+    @Override
+    public Optional<Path> localInput(ModuleCall<RenewalPreflightArguments> call) {
+        return Optional.of(call.args().folder());
+    }
+
+    @Override
+    public boolean readsGeneratedFiles() {
+        return false;
+    }
+
+    @Override
+    public ObservationMethod<State> observe(ModuleCall<RenewalPreflightArguments> call) {
+        return new ObservationMethod.Direct<>(host -> planRenewal(host, call));
+    }
+
+    @Override
+    public boolean choosesPhase() {
+        return true;
+    }
+
+    private State planRenewal(HostAccess host, ModuleCall<RenewalPreflightArguments> call)
+            throws Failure, InterruptedException {
+        MemberAccessByHost connections = MemberAccessByHost.of(call, RenewalPreflightArguments::access);
+        Path directory = call.args().folder();
+        // The refusal of a container comes first, so that nobody prepares certificates in vain.
+        List<MemberTlsFiles> files = Parallel.all(
+                host.partitionHosts(),
+                h -> MemberTlsFiles.on(h, discovery, connections.of(h).unit()));
+        if (!Files.isDirectory(directory)) {
+            throw Failure.of(Failure.Kind.INVALID, "no such directory: " + directory.toAbsolutePath())
+                    .help("specify the directory with the new certificates: -e etcd_certificates=…");
+        }
+        List<RenewedMember> members = Parallel.all(files, each -> RenewedMember.of(each, directory));
+        RenewalPlan renewal = RenewalPlan.of(
+                members,
+                call.args().dropOldAuthority(),
+                call.args().atOnce(),
+                call.resumedText("step").map(RenewalStep::of),
+                call.excludedHosts().get().keySet(),
+                Instant.now());
+        List<ClusterProblem> problems = new ArrayList<>(renewal.problems());
+        for (int i = 0; i < members.size(); i++) {
+            OwnAccessCheck.problem(
+                            members.get(i),
+                            renewal.step(),
+                            connections.of(host.partitionHosts().get(i)))
+                    .ifPresent(problems::add);
+        }
+        if (problems.isEmpty()) {
+            problems.addAll(PatroniAccessCheck.problems(host.partitionHosts(), members, renewal.step()));
+        }
+        if (problems.isEmpty() && renewal.step() == RenewalStep.CERTIFICATES) {
+            List<HostAccess> hosts = host.partitionHosts();
+            Parallel.all(
+                            members,
+                            member -> NewCertificateTrial.problem(hosts.get(members.indexOf(member)), member, members))
+                    .forEach(problem -> problem.ifPresent(problems::add));
+        }
+        Set<Path> used = members.stream()
+                .flatMap(member -> member.newFiles().values().stream())
+                .map(file -> Path.of(file.name()))
+                .collect(Collectors.toSet());
+        return new State(
+                renewal.with(problems), new LocalCertificateDirectory(Optional.of(directory)).unusedFiles(used));
+    }
+
+    @Override
+    public Change<State> diff(State state, ModuleCall<RenewalPreflightArguments> call) {
+        List<ClusterProblem> problems = state.renewal.problems();
+        if (!problems.isEmpty()) {
+            return new Change.Blocked<>(ClusterProblem.seen(problems), ClusterProblem.help(problems));
+        }
+        List<Act> checks = new ArrayList<>();
+        if (state.renewal.step() != RenewalStep.NONE) {
+            checks.add(Act.quiet(Act.Kind.CHECK, "step", state.renewal.description()));
+        }
+        if (!state.unused.isEmpty()) {
+            checks.add(Act.quiet(Act.Kind.CHECK, "not used:", abbreviated(state.unused)));
+        }
+        return checks.isEmpty() || call.done().isPresent()
+                ? new Change.None<>()
+                : new Change.Some<>(checks, state, Set.of());
+    }
+
+    private static String abbreviated(List<String> files) {
+        int omitted = files.size() - MAX_UNUSED_SHOWN;
+        return omitted <= 0
+                ? String.join(", ", files)
+                : String.join(", ", files.subList(0, MAX_UNUSED_SHOWN)) + " and " + omitted + " more";
+    }
+
+    @Override
+    public Value.MapValue result(State state, ModuleCall<RenewalPreflightArguments> call) {
+        RenewalStep step = state.renewal.step();
+        return new ResultBuilder()
+                .put("step", step.toString())
+                .put("restarts", state.renewal.restarts())
+                .put("working", state.renewal.working())
+                .put(
+                        "expired",
+                        state.renewal.expired()
+                                || call.resumed()
+                                        .filter(earlier -> new Value.Bool(true)
+                                                .equals(earlier.fields().get("expired")))
+                                        .isPresent())
+                .put("excluded", String.join(", ", call.excludedHosts().get().keySet()))
+                .put("next", state.renewal.next())
+                .fields();
+    }
+}

@@ -1,0 +1,178 @@
+package dev.rappel.modules.etcd.job.certificates;
+
+import dev.rappel.engine.module.FileContent;
+import dev.rappel.engine.module.Sha256;
+import dev.rappel.engine.text.Failure;
+import dev.rappel.engine.value.Value;
+import dev.rappel.modules.etcd.format.tls.TlsFile;
+import dev.rappel.modules.etcd.format.tls.Validity;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.security.cert.CertificateEncodingException;
+import java.security.cert.X509Certificate;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Base64;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SequencedMap;
+import java.util.stream.Stream;
+
+/**
+ * A member's current TLS files and their replacements.
+ *
+ * @param newFiles the new local files, by option name
+ */
+record RenewedMember(MemberTlsFiles current, SequencedMap<String, TlsFile> newFiles) {
+    private static final int PEM_LINE_LENGTH = 64;
+
+    /**
+     * Matches the member's TLS files with their replacements in the local directory. Each file is looked up by its
+     * configured path, or by that path with symbolic links resolved.
+     */
+    static RenewedMember of(MemberTlsFiles now, Path directory) throws Failure {
+        SequencedMap<String, TlsFile> given = new LinkedHashMap<>();
+        LocalCertificateDirectory all = new LocalCertificateDirectory(Optional.of(directory));
+        for (Map.Entry<String, HostFile> file : now.files().entrySet()) {
+            Optional<Path> found = Stream.concat(
+                            now.option(file.getKey()).stream(),
+                            Stream.of(file.getValue().path()))
+                    .flatMap(path -> all.find(now.host(), path).stream())
+                    .findFirst();
+            if (found.isPresent()
+                    && KubernetesClients.isReplaceable(
+                            file.getKey(), file.getValue().path())) {
+                given.put(file.getKey(), TlsFile.supplied(found.get()));
+            }
+        }
+        return new RenewedMember(now, given);
+    }
+
+    Optional<TlsFile> newFiles(String option) {
+        return Optional.ofNullable(newFiles.get(option));
+    }
+
+    /**
+     * Returns the certificates that an option will have after the renewal; empty if it is not set.
+     */
+    List<X509Certificate> certificates(String option) throws Failure {
+        Optional<TlsFile> file = newFiles(option);
+        return file.isPresent() ? certificatesIn(file.get(), option) : currentCertificates(option);
+    }
+
+    /** Returns both the current and the new CAs of an option. */
+    List<X509Certificate> caCertificates(String option) throws Failure {
+        List<X509Certificate> all = new ArrayList<>(currentCertificates(option));
+        all.addAll(certificates(option));
+        return all;
+    }
+
+    private List<X509Certificate> currentCertificates(String option) throws Failure {
+        Optional<HostFile> old = current.file(option);
+        return old.isPresent() ? certificatesIn(old.get().parsed(), option) : List.of();
+    }
+
+    private static List<X509Certificate> certificatesIn(TlsFile file, String option) throws Failure {
+        return MemberTlsFiles.CA_OPTIONS.contains(option) ? file.cas() : file.chain();
+    }
+
+    /** Returns the distinct files that a step changes. */
+    List<RenewedFile> changes(RenewalStep step) throws Failure {
+        SequencedMap<String, RenewedFile> changes = new LinkedHashMap<>();
+        for (String option : newFiles.keySet()) {
+            boolean isCa = MemberTlsFiles.CA_OPTIONS.contains(option);
+            Optional<RenewedFile> change = switch (step) {
+                case REPLACE -> isCa ? addNewCas(option, true) : replacement(option);
+                case TRUST -> isCa ? addNewCas(option, false) : Optional.empty();
+                case CERTIFICATES -> isCa ? Optional.empty() : replacement(option);
+                case DROP -> isCa ? dropOldCas(option) : Optional.empty();
+                case NONE -> Optional.empty();
+            };
+            change.ifPresent(c -> changes.putIfAbsent(c.old().path(), c));
+        }
+        return List.copyOf(changes.values());
+    }
+
+    /**
+     * Returns the change that appends the new CAs to a CA file, if any are missing.
+     *
+     * @param dropExpired whether to remove expired CAs from the file
+     */
+    private Optional<RenewedFile> addNewCas(String option, boolean dropExpired) throws Failure {
+        HostFile old = current.file(option).orElseThrow();
+        List<X509Certificate> missing = new ArrayList<>(certificates(option));
+        missing.removeAll(old.parsed().cas());
+        if (missing.isEmpty()) {
+            return Optional.empty();
+        }
+        if (!Sha256.of(old.text().getBytes(StandardCharsets.ISO_8859_1)).equals(old.sha256())) {
+            throw Failure.of(Failure.Kind.REFUSED, "cannot add a CA to " + old.path() + " on " + current.host())
+                    .why("the file also contains a private key")
+                    .help("point " + option + " to a file with only certificates");
+        }
+        StringBuilder text = new StringBuilder();
+        if (dropExpired) {
+            old.parsed().cas().stream()
+                    .filter(ca -> !Validity.hasExpired(ca, Instant.now()))
+                    .forEach(ca -> text.append(pem(ca)));
+        } else {
+            text.append(old.text()).append(old.text().endsWith("\n") ? "" : "\n");
+        }
+        missing.forEach(c -> text.append(pem(c)));
+        return Optional.of(new RenewedFile(
+                old,
+                FileContent.Inline.of(new Value.Text(text.toString())),
+                (dropExpired ? "drops expired CAs, and trusts " : "also trusts ") + names(missing),
+                true));
+    }
+
+    private Optional<RenewedFile> dropOldCas(String option) throws Failure {
+        List<X509Certificate> removed = new ArrayList<>(currentCertificates(option));
+        removed.removeAll(certificates(option));
+        return removed.isEmpty() ? Optional.empty() : Optional.of(upload(option, "no longer trusts " + names(removed)));
+    }
+
+    private Optional<RenewedFile> replacement(String option) throws Failure {
+        RenewedFile file = upload(
+                option,
+                option.endsWith("key-file")
+                        ? "its new key"
+                        : "a new certificate, valid until "
+                                + certificates(option).getFirst().getNotAfter().toInstant());
+        return file.content().sha256().equals(file.old().sha256()) ? Optional.empty() : Optional.of(file);
+    }
+
+    private RenewedFile upload(String option, String description) {
+        TlsFile file = newFiles(option).orElseThrow();
+        byte[] bytes = file.text().getBytes(StandardCharsets.ISO_8859_1);
+        HostFile old = current.file(option).orElseThrow();
+        return new RenewedFile(
+                old,
+                new FileContent.Local(Path.of(file.name()), Sha256.of(bytes), bytes.length),
+                description,
+                MemberTlsFiles.CA_OPTIONS.contains(option)
+                        || current.copiedKeyPairs().contains(old));
+    }
+
+    private static String names(List<X509Certificate> caCertificates) {
+        return String.join(
+                "; ",
+                caCertificates.stream()
+                        .map(a -> a.getSubjectX500Principal().getName()
+                                + ", valid until "
+                                + a.getNotAfter().toInstant())
+                        .toList());
+    }
+
+    private static String pem(X509Certificate certificate) {
+        try {
+            return "-----BEGIN CERTIFICATE-----\n"
+                    + Base64.getMimeEncoder(PEM_LINE_LENGTH, new byte[] {'\n'}).encodeToString(certificate.getEncoded())
+                    + "\n-----END CERTIFICATE-----\n";
+        } catch (CertificateEncodingException e) {
+            throw new IllegalStateException(e); // cannot happen: it was parsed from this encoding
+        }
+    }
+}

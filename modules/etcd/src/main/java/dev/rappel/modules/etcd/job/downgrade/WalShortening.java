@@ -1,0 +1,175 @@
+package dev.rappel.modules.etcd.job.downgrade;
+
+import dev.rappel.engine.module.Act;
+import dev.rappel.engine.module.Approval;
+import dev.rappel.engine.module.HostAccess;
+import dev.rappel.engine.module.Parallel;
+import dev.rappel.engine.text.Failure;
+import dev.rappel.engine.text.QuantityText;
+import dev.rappel.modules.Countdown;
+import dev.rappel.modules.etcd.access.rpc.MemberStatus;
+import dev.rappel.modules.etcd.access.survey.ClusterProblem;
+import dev.rappel.modules.etcd.access.survey.ClusterQuery;
+import dev.rappel.modules.etcd.access.survey.ClusterState;
+import dev.rappel.modules.etcd.access.survey.EmptyEntries;
+import dev.rappel.modules.etcd.access.survey.MemberAccessByHost;
+import dev.rappel.modules.etcd.access.survey.Poller;
+import dev.rappel.modules.etcd.cluster.impact.ForecastText;
+import dev.rappel.modules.etcd.cluster.impact.ImpactSettings;
+import dev.rappel.modules.etcd.cluster.impact.MemberTuning;
+import dev.rappel.modules.etcd.cluster.impact.WalScan;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/**
+ * Gets the members to write a raft snapshot right before a downgrade is enabled, so that their {@link WalScan} is short.
+ *
+ * <p>It appends entries that change nothing until {@code snapshot-count} is reached. That needs no restart, and can be
+ * interrupted at any point.
+ */
+record WalShortening(HostAccess host, MemberAccessByHost connections, ImpactSettings settings) {
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(50);
+
+    /** @param entries how many to append; 0 if none is needed, or none helps */
+    private record Need(Map<String, WalScan> scans, Duration limit, long entries) {
+        boolean exists() {
+            return scans.values().stream().anyMatch(scan -> scan.needsSnapshot(limit));
+        }
+
+        /** Fails if a scan is too long even after these entries. */
+        void requireAttainable() throws Failure {
+            List<String> hosts = scans.keySet().stream()
+                    .filter(host -> Objects.requireNonNull(scans.get(host)).needsSnapshotAfter(entries, limit))
+                    .sorted()
+                    .toList();
+            if (!hosts.isEmpty()) {
+                throw Failure.of(
+                                Failure.Kind.FAILED,
+                                "the WAL scan of " + String.join(", ", hosts) + " cannot be shortened enough")
+                        .why(
+                                entries == 0
+                                        ? "the next raft snapshot is too many log entries away"
+                                        : "the members write their raft snapshots at different log entries");
+            }
+        }
+    }
+
+    /** Returns the act unless the WAL is known to be short enough. */
+    Optional<Act> plan(ClusterState cluster) throws InterruptedException {
+        if (!settings.shortenWal()) {
+            return Optional.empty();
+        }
+        Need need;
+        try {
+            need = measure(cluster);
+        } catch (Failure unreadable) {
+            return Optional.of(act("if the WAL is long; it could not be measured: " + unreadable.getMessage()));
+        }
+        if (!need.exists()) {
+            return Optional.empty();
+        }
+        WalScan longest = Collections.max(need.scans().values(), Comparator.comparing(WalScan::stall));
+        String risk = "a member could stall for %s on %s of WAL"
+                .formatted(ForecastText.seconds(longest.stall()), QuantityText.size(longest.bytes()));
+        String description = need.entries() == 0
+                ? "needed, but probably too many log entries away; " + risk
+                : String.format(Locale.ROOT, "forced by up to %,d empty log entries, or %s", need.entries(), risk);
+        return Optional.of(act(description));
+    }
+
+    private static Act act(String description) {
+        return Act.quiet(Act.Kind.CHANGE, "raft snapshots", description).withEffects(List.of(Approval.PRECAUTION));
+    }
+
+    private Need measure(ClusterState cluster) throws Failure, InterruptedException {
+        record Measured(String host, MemberTuning tuning, WalScan scan) {}
+        List<HostAccess> hosts = host.partitionHosts().stream()
+                .filter(each -> cluster.on(each.name()).isPresent())
+                .toList();
+        List<Measured> members = Parallel.all(hosts, each -> {
+            MemberStatus status = cluster.on(each.name()).orElseThrow().status();
+            MemberTuning tuning = MemberTuning.read(each, connections, status);
+            return new Measured(each.name(), tuning, WalScan.read(each, connections, status.raftApplied(), tuning));
+        });
+        Map<String, WalScan> scans = members.stream().collect(Collectors.toMap(Measured::host, Measured::scan));
+        Duration limit = settings.limit(members.stream().map(Measured::tuning).toList());
+        return new Need(scans, limit, WalScan.emptyEntriesNeeded(scans.values(), limit));
+    }
+
+    /**
+     * Performs the act. Its failure is only a warning, unless the operator has set a limit.
+     *
+     * @throws Failure if the members have not written their snapshots, and {@code etcd_max_stall} is set
+     */
+    void run(Duration timeout) throws Failure, InterruptedException {
+        try {
+            host.reportOutcome(shorten(timeout));
+        } catch (Failure failure) {
+            if (settings.maxStall().isPresent()) {
+                throw Failure.of(
+                                failure.kind() == Failure.Kind.UNREACHABLE ? failure.kind() : Failure.Kind.REFUSED,
+                                "the downgrade was not enabled, because it could stall a member for longer than etcd_max_stall")
+                        .why(failure.getMessage())
+                        .help("to accept the stall: -e etcd_shorten_wal=false")
+                        .cause(failure);
+            }
+            host.reportOutcome("warning: enabling the downgrade may stall the members: " + failure.getMessage());
+        }
+    }
+
+    private String shorten(Duration timeout) throws Failure, InterruptedException {
+        Countdown countdown = new Countdown(host, timeout);
+        ClusterState cluster = ClusterQuery.at(host, connections);
+        Need need = measure(cluster);
+        if (!need.exists()) {
+            return "no raft snapshot is needed any more";
+        } else if (need.entries() == 0 || settings.maxStall().isPresent()) {
+            need.requireAttainable(); // otherwise a shorter stall is still worth having
+        }
+        List<HostAccess> due = host.partitionHosts().stream()
+                .filter(each -> Optional.ofNullable(need.scans().get(each.name()))
+                        .filter(scan -> scan.entriesUntilSnapshot() <= need.entries())
+                        .isPresent())
+                .toList();
+        long target = 0;
+        for (HostAccess member : due) {
+            WalScan scan = Objects.requireNonNull(need.scans().get(member.name()));
+            target = Math.max(target, scan.snapshotIndex() + scan.snapshotCount() + 1);
+        }
+        long appended = new EmptyEntries(host, connections, cluster).appendUntil(target, countdown);
+        // A member that runs with another snapshot-count than its files say never gets there.
+        Duration grace = Collections.min(List.of(countdown.remaining(), Duration.ofSeconds(10)));
+        Poller.until(
+                host,
+                grace,
+                POLL_INTERVAL,
+                "raft snapshots",
+                "not every member has written a raft snapshot",
+                () -> withoutSnapshot(due, need.scans()));
+        need.requireAttainable();
+        return String.format(
+                Locale.ROOT,
+                "raft snapshots written on %s, after %,d empty log entries",
+                due.stream().map(HostAccess::name).collect(Collectors.joining(", ")),
+                appended);
+    }
+
+    private List<ClusterProblem> withoutSnapshot(List<HostAccess> due, Map<String, WalScan> before)
+            throws Failure, InterruptedException {
+        List<NewestRaftSnapshot> now = Parallel.all(due, each -> NewestRaftSnapshot.of(each, connections));
+        return now.stream()
+                .filter(newest -> newest.index()
+                        <= Objects.requireNonNull(before.get(newest.host().name()))
+                                .snapshotIndex())
+                .map(newest -> new ClusterProblem(
+                        newest.host().name(), "its newest is still at log entry " + newest.index(), ""))
+                .toList();
+    }
+}

@@ -1,0 +1,138 @@
+package dev.rappel.modules.etcd.job.preflight;
+
+import dev.rappel.engine.module.HostAccess;
+import dev.rappel.engine.module.Parallel;
+import dev.rappel.engine.text.Failure;
+import dev.rappel.modules.etcd.access.rpc.AuthStatus;
+import dev.rappel.modules.etcd.access.rpc.EtcdClient;
+import dev.rappel.modules.etcd.access.survey.ClusterProblem;
+import dev.rappel.modules.etcd.access.survey.ClusterQuery;
+import dev.rappel.modules.etcd.access.survey.MemberAccessByHost;
+import dev.rappel.modules.etcd.format.version.EtcdVersions;
+import dev.rappel.modules.etcd.format.version.MinorVersion;
+import dev.rappel.modules.etcd.member.discovery.HostProblem;
+import dev.rappel.modules.etcd.member.discovery.Member;
+import dev.rappel.modules.etcd.member.discovery.MemberDiscovery;
+import dev.rappel.modules.etcd.member.discovery.VersionChangeCheck;
+import dev.rappel.modules.etcd.member.passwords.KeptAuthentication;
+import dev.rappel.modules.etcd.member.start.MemberStart;
+import dev.rappel.modules.etcd.member.start.StartCheck;
+import dev.rappel.modules.etcd.member.start.StartChecks;
+import dev.rappel.modules.etcd.member.start.StartFindings;
+import dev.rappel.modules.etcd.member.start.Waivers;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/**
+ * Finds problems that would block a later step of a change across several minor versions, so that they are reported
+ * before the first step starts. The first step has its own preflight.
+ */
+final class LaterSteps {
+
+    private LaterSteps() {}
+
+    /** Whether a step after the first one goes from 3.5 to 3.4. */
+    static boolean reach34(MinorVersion from, MinorVersion target) {
+        return EtcdVersions.DOWNGRADE_BY_OPTION.includes(target) && from.compareTo(target.next()) > 0;
+    }
+
+    /**
+     * Checks authentication and the members' options; queries nothing if there is no later step.
+     */
+    static List<ClusterProblem> ofCluster(
+            HostAccess host,
+            MemberAccessByHost connections,
+            MemberDiscovery discovery,
+            MinorVersion from,
+            MinorVersion target,
+            KeptAuthentication kept,
+            Waivers waivers)
+            throws Failure, InterruptedException {
+        List<ClusterProblem> problems = new ArrayList<>();
+        if (from.towards(target).equals(target)) {
+            return problems;
+        }
+        if (reach34(from, target) && !kept.keepAuthentication() && hasAuthentication(host, connections)) {
+            problems.add(PreflightChecks.AUTHENTICATION_ACROSS_34);
+        }
+        Parallel.all(host.partitionHosts(), each -> ofHost(each, connections, discovery, target, waivers))
+                .forEach(problems::addAll);
+        return problems;
+    }
+
+    private static boolean hasAuthentication(HostAccess host, MemberAccessByHost connections)
+            throws InterruptedException {
+        try (EtcdClient rpc = ClusterQuery.voter(host, connections)) {
+            return rpc.authStatus() == AuthStatus.ON;
+        } catch (Failure unavailable) {
+            return false; // The first step's preflight reports why.
+        }
+    }
+
+    private static List<ClusterProblem> ofHost(
+            HostAccess host,
+            MemberAccessByHost connections,
+            MemberDiscovery discovery,
+            MinorVersion target,
+            Waivers waivers)
+            throws InterruptedException {
+        try {
+            Member member = discovery.on(host, connections.of(host).unit());
+            // In the middle of a step, the files may already be written for the next minor.
+            if (member.hasPendingRestart()) {
+                return List.of();
+            }
+            Optional<MinorVersion> running = member.runningMinor();
+            if (running.isEmpty()) {
+                return List.of();
+            }
+            List<HostProblem> problems =
+                    new ArrayList<>(VersionChangeCheck.ofLaterSteps(member, running.get(), target));
+            problems.addAll(
+                    ofFiles(host, connections, member, running.get(), target).blockers(waivers));
+            return problems.stream()
+                    .map(problem -> new ClusterProblem(
+                            host.name(), "a later step would be refused: " + problem.what(), problem.help()))
+                    .toList();
+        } catch (Failure unavailable) {
+            return List.of(); // The first step's preflight reports why.
+        }
+    }
+
+    /** Checks the files that an upgrade beyond the next minor version must be able to read. */
+    private static StartFindings ofFiles(
+            HostAccess host, MemberAccessByHost connections, Member member, MinorVersion running, MinorVersion target)
+            throws Failure, InterruptedException {
+        if (running.next().compareTo(target) >= 0) {
+            return StartFindings.NONE;
+        }
+        // The first step's preflight reports what it finds too.
+        Set<StartCheck> failing =
+                StartChecks.run(host, MemberStart.ofPreflight(member, running.next()), connections).all().stream()
+                        .map(StartFindings.Finding::check)
+                        .collect(Collectors.toSet());
+        return new StartFindings(
+                StartChecks.run(host, MemberStart.ofPreflight(member, target), connections).all().stream()
+                        .filter(finding -> !failing.contains(finding.check()))
+                        .toList());
+    }
+
+    /** Checks the release of each step, given in order. */
+    static List<ClusterProblem> ofReleases(List<ReleaseDirectory.Archive> releases, boolean anyPatch) {
+        List<ClusterProblem> problems = new ArrayList<>();
+        ReleaseDirectory.Archive first = releases.getFirst();
+        for (ReleaseDirectory.Archive release : releases.subList(1, releases.size())) {
+            MinorVersion minor = MinorVersion.of(release.version());
+            if (!anyPatch) {
+                VersionStep.tooOld(minor.towards(MinorVersion.of(first.version())), release.version())
+                        .map(problem -> new ClusterProblem("the step to " + minor, problem.seen(), problem.help()))
+                        .ifPresent(problems::add);
+            }
+        }
+
+        return problems;
+    }
+}

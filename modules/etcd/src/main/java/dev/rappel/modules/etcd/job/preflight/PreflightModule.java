@@ -1,0 +1,264 @@
+package dev.rappel.modules.etcd.job.preflight;
+
+import dev.rappel.engine.module.Act;
+import dev.rappel.engine.module.Change;
+import dev.rappel.engine.module.HostAccess;
+import dev.rappel.engine.module.Module;
+import dev.rappel.engine.module.ModuleCall;
+import dev.rappel.engine.module.ModuleSpec;
+import dev.rappel.engine.module.ObservationMethod;
+import dev.rappel.engine.module.Parallel;
+import dev.rappel.engine.module.Undo;
+import dev.rappel.engine.text.Failure;
+import dev.rappel.engine.value.Value;
+import dev.rappel.modules.Outputs;
+import dev.rappel.modules.ResultBuilder;
+import dev.rappel.modules.etcd.access.rpc.AuthStatus;
+import dev.rappel.modules.etcd.access.survey.ClusterProblem;
+import dev.rappel.modules.etcd.access.survey.ClusterQuery;
+import dev.rappel.modules.etcd.access.survey.MemberAccessByHost;
+import dev.rappel.modules.etcd.access.survey.MembersOutsidePlay;
+import dev.rappel.modules.etcd.change.binary.ArchiveRequest;
+import dev.rappel.modules.etcd.change.binary.LocalReleaseCache;
+import dev.rappel.modules.etcd.format.version.EtcdVersions;
+import dev.rappel.modules.etcd.member.discovery.Member;
+import dev.rappel.modules.etcd.member.discovery.MemberDiscovery;
+import dev.rappel.modules.etcd.member.discovery.MemberTimeouts;
+import dev.rappel.modules.etcd.member.discovery.V2KeysCheck;
+import dev.rappel.modules.etcd.member.peer.PeerConnections;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
+import net.schmizz.sshj.common.Message;
+
+/** Checks that nothing blocks a change of version, and reports all problems at once. */
+public record PreflightModule(MemberDiscovery discovery, LocalReleaseCache releases)
+        implements Module<PreflightArguments, PreflightModule.State> {
+    /** The observed state, opaque to other classes. */
+    public static final class State {
+        private final PreflightContext situation;
+
+        /** The size of the largest member's v2 data; empty if there is none or it does not matter to the step. */
+        private final OptionalLong v2Bytes;
+
+        /** The voters that accept no new peer connections, beside which the guard restarts no other. */
+        private final List<ClusterProblem> isolated;
+
+        State(PreflightContext situation, OptionalLong v2Bytes, List<ClusterProblem> isolated) {
+            this.isolated = isolated;
+            this.v2Bytes = v2Bytes;
+            this.situation = situation;
+        }
+
+        @Override
+        public boolean equals(Object other) {
+            return other instanceof State state
+                    && state.situation.equals(situation)
+                    && state.v2Bytes.equals(v2Bytes)
+                    && state.isolated.equals(isolated);
+        }
+
+        @Override
+        public int hashCode() {
+            return Objects.hash(situation, v2Bytes, isolated);
+        }
+    }
+
+    public static final ModuleSpec<PreflightArguments> SPEC = ModuleSpec.of(
+                    "etcd.preflight", PreflightArguments.class, """
+                    Checks that nothing blocks a version change. The checks run on all hosts in parallel \
+                    and cover: one minor version at a time, patches with known bugs, authentication, \
+                    learners, a downgrade in progress, alarms, members that are down, agreement between \
+                    the member list and the inventory, free space, the release's architecture, clocks, \
+                    units, and options that the target version lacks. All problems are reported at once, \
+                    before anything is changed. An interrupted change may resume, and a completed one \
+                    passes. The plan also names the metrics that the target version does not export, and \
+                    what v2 data means for a change between 3.4 and 3.5.\
+                    """, """
+                    - name: Run the preflight checks
+                      etcd.preflight:
+                        to: 3.6.14
+                        archive: etcd-v3.6.14-linux-amd64.tar.gz
+                      become: true
+                      run_once: true
+                    """)
+            .results(
+                    Outputs.texts("rewrites", "The rewrites that will be applied to the members' configuration."),
+                    Outputs.integer("left", "How many members do not run the target version yet."),
+                    Outputs.text("version", "The target version, with the release's patch if it is known."),
+                    Outputs.bool("authentication", "False if authentication is known to be disabled."),
+                    Outputs.texts(
+                            "removed_metrics", "The Prometheus metrics that the target version does not export."));
+
+    @Override
+    public ModuleSpec<PreflightArguments> spec() {
+        return SPEC;
+    }
+
+    private static ArchiveRequest archiveRequest(ModuleCall<PreflightArguments> call) {
+        return ArchiveRequest.of(
+                call,
+                call.args().archive().orElse(""),
+                call.args().archiveOptions(),
+                call.args().back());
+    }
+
+    @Override
+    public List<Path> downloadedFiles(ModuleCall<PreflightArguments> call) {
+        return releases.archives().downloaded(archiveRequest(call));
+    }
+
+    @Override
+    public ObservationMethod<State> observe(ModuleCall<PreflightArguments> call) {
+        return new ObservationMethod.Direct<>(host -> {
+            // First, so that the observation does not age during a download.
+            var _ = releases.archives().get(host, archiveRequest(call));
+            // The run of a saved plan has locked its hosts before it checked the plan, and starts with that
+            // observation.
+            return host.share(
+                    List.of(
+                            call.args(),
+                            host.name(),
+                            host.partitionHosts().stream().map(HostAccess::name).toList()),
+                    MemberDiscovery.LIFETIME,
+                    () -> inspect(host, call));
+        });
+    }
+
+    private State inspect(HostAccess host, ModuleCall<PreflightArguments> call) throws Failure, InterruptedException {
+        PreflightArguments args = call.args();
+        MemberAccessByHost connections = MemberAccessByHost.of(call, PreflightArguments::access);
+        // In a run the guard makes these probes, right before each restart. A rollback must work on a degraded cluster.
+        boolean probesPeers = host.isPlanning() && !args.back();
+        try (Parallel.Pending<List<ClusterProblem>> isolated = Parallel.start(() -> probesPeers
+                ? PeerConnections.isolatedVoters(host, connections, ClusterQuery.at(host, connections))
+                : List.of())) {
+            PreflightContext context = PreflightContext.at(host, connections, call, discovery, releases);
+            return new State(
+                    context,
+                    v2Bytes(host, context, VersionStep.of(context, args)),
+                    PreflightChecks.left(context, args) > 0 ? isolated.get() : List.of());
+        }
+    }
+
+    private static OptionalLong v2Bytes(HostAccess host, PreflightContext context, VersionStep step)
+            throws Failure, InterruptedException {
+        if (!step.involves34()) {
+            return OptionalLong.empty();
+        }
+        Map<String, Member> members = new HashMap<>();
+        context.hosts().forEach(report -> report.member().ifPresent(member -> members.put(report.host(), member)));
+        return Parallel.all(host.partitionHosts(), each -> {
+                    Member member = members.get(each.name());
+                    return member == null ? OptionalLong.empty() : V2KeysCheck.size(each, member);
+                })
+                .stream()
+                .flatMapToLong(OptionalLong::stream)
+                .max();
+    }
+
+    private static Duration startDeadline(State state, PreflightArguments args) {
+        return state.situation.hosts().stream()
+                .flatMap(report -> report.member().stream())
+                .map(member -> MemberTimeouts.of(member, args.startDeadline()).start())
+                .min(Comparator.naturalOrder())
+                .orElseThrow();
+    }
+
+    private static RemovedMetrics removedMetrics(State state, PreflightArguments args) {
+        VersionStep step = VersionStep.of(state.situation, args);
+        return RemovedMetrics.between(step.from(), step.to());
+    }
+
+    @Override
+    public Change<State> diff(State state, ModuleCall<PreflightArguments> call) {
+        List<ClusterProblem> findings = new ArrayList<>(PreflightChecks.of(
+                state.situation,
+                call.args(),
+                MembersOutsidePlay.excluding(call.excludedHosts().get().keySet())));
+        findings.addAll(state.isolated);
+        if (!findings.isEmpty()) {
+            return new Change.Blocked<>(ProblemsText.seen(findings), ProblemsText.help(findings));
+        }
+        List<Act> warnings = new ArrayList<>();
+        if (PreflightChecks.left(state.situation, call.args()) > 0) {
+            state.situation.releases().archives().forEach(archive -> warnings.add(archive.notice()));
+        }
+        state.situation
+                .hosts()
+                .forEach(report -> warnings.addAll(
+                        report.start().notices(report.host(), call.args().waivers())));
+        PreflightChecks.outage(state.situation, call.args())
+                .ifPresent(outage -> warnings.add(Act.quiet(Act.Kind.CHECK, "clients", outage)));
+        if (PreflightChecks.keepsAuthentication(state.situation, call.args())) {
+            warnings.add(Act.quiet(
+                    Act.Kind.CHECK,
+                    "authentication",
+                    "stays on, which etcd does not support between 3.4 and 3.5; nobody may add a user or set a"
+                            + " password until all members run one version"));
+        }
+        List<String> oneWay = PreflightChecks.oneWay(state.situation, call.args());
+        if (!oneWay.isEmpty()) {
+            warnings.add(
+                    Act.quiet(
+                            Act.Kind.CHECK,
+                            "way back",
+                            "no safe rollback for "
+                                    + String.join(", ", oneWay)
+                                    + ", which run a release older than 3.4.32; a member that fails remains on the new version"));
+        }
+        state.v2Bytes.ifPresent(bytes -> warnings.add(V2DataNotice.of(bytes, startDeadline(state, call.args()))));
+        removedMetrics(state, call.args()).notice().ifPresent(warnings::add);
+        VersionStep change = VersionStep.of(state.situation, call.args());
+        if (EtcdVersions.RANGE_STREAM.includes(change.from()) && !EtcdVersions.RANGE_STREAM.includes(change.to())) {
+            warnings.add(Act.quiet(
+                    Act.Kind.CHECK, "API", change.to() + " lacks the call RangeStream; its clients must use Range"));
+        }
+        // Warnings appear once, in the plan, and block nothing.
+        return warnings.isEmpty() || call.done().isPresent()
+                ? new Change.None<>()
+                : new Change.Some<>(warnings, state, Set.of());
+    }
+
+    @Override
+    public Value.MapValue act(HostAccess host, ModuleCall<PreflightArguments> call, Act act) {
+        return ModuleCall.nothing();
+    }
+
+    @Override
+    public Undo undo(State before, ModuleCall<PreflightArguments> call, Change.Some<State> change) {
+        return new Undo.Nothing();
+    }
+
+    @Override
+    public Value.MapValue result(State state, ModuleCall<PreflightArguments> call) {
+        return new ResultBuilder()
+                .put("rewrites", rewrites(state, call))
+                .put("left", PreflightChecks.left(state.situation, call.args()))
+                .put("version", state.situation.target(call.args().to()).written())
+                .put("authentication", state.situation.authStatus() != AuthStatus.OFF)
+                .put("removed_metrics", removedMetrics(state, call.args()).names())
+                .fields();
+    }
+
+    private static Value.ListValue rewrites(State state, ModuleCall<PreflightArguments> call) {
+        return new Value.ListValue(PreflightChecks.rewrites(state.situation, call.args()).stream()
+                .<Value>map(Value.Text::new)
+                .toList());
+    }
+
+    /** Reports the configuration changes with {@code -v}. The plan of {@code etcd.config} shows them line by line. */
+    @Override
+    public Optional<Message> message(State state, ModuleCall<PreflightArguments> call) {
+        Value.ListValue rewrites = rewrites(state, call);
+        return rewrites.items().isEmpty() ? Optional.empty() : Optional.of(new Message(rewrites, 1));
+    }
+}

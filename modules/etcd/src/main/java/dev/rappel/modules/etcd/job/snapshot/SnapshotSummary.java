@@ -1,0 +1,91 @@
+package dev.rappel.modules.etcd.job.snapshot;
+
+import dev.rappel.engine.module.FileContent;
+import dev.rappel.engine.module.MachineIdentity;
+import dev.rappel.engine.text.Failure;
+import dev.rappel.modules.etcd.access.database.BackendSummary;
+import dev.rappel.modules.etcd.format.version.EtcdVersions;
+import dev.rappel.modules.etcd.format.version.MinorVersion;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * A verified snapshot and its metadata.
+ *
+ * @param content the uncompressed file, which is sent to the hosts
+ * @param hasHash false for a copy of a member's database file
+ * @param sha256 the hash of the database
+ * @param revision the latest revision
+ * @param time when it was taken; empty without a metadata file
+ * @param modified the file's modification time, which is that of the copy if the file was copied
+ * @param minor the version of the member that it was taken from; empty without a metadata file
+ * @param cluster the ID of the cluster that it was taken from; empty without a metadata file
+ * @param machines those of its members' hosts; empty if they were not recorded
+ * @param omitsV2Keys whether its cluster is known to have had v2 keys
+ */
+public record SnapshotSummary(
+        FileContent.Local content,
+        boolean hasHash,
+        String sha256,
+        long revision,
+        Optional<Instant> time,
+        Instant modified,
+        Optional<MinorVersion> minor,
+        Optional<String> cluster,
+        List<MachineIdentity> machines,
+        boolean omitsV2Keys,
+        BackendSummary backend) {
+    /**
+     * Returns the minor version of its data, which is older than that of its member during a version change; empty
+     * without a metadata file.
+     */
+    public Optional<MinorVersion> dataMinor() {
+        return minor.map(source -> !EtcdVersions.STORAGE_VERSION.includes(source)
+                ? source
+                // A member removes the storage version when it converts its data for 3.5.
+                : backend.storage()
+                        .filter(format -> format.compareTo(source) <= 0)
+                        .orElseGet(() -> new MinorVersion(3, 5)));
+    }
+
+    /** Returns a copy that counts as a snapshot of this version. */
+    public SnapshotSummary restoredBy(Optional<MinorVersion> version) {
+        return new SnapshotSummary(
+                content, hasHash, sha256, revision, time, modified, version, cluster, machines, omitsV2Keys, backend);
+    }
+
+    /** Verifies and reads a snapshot.
+     *
+     * @param given the file that the user named
+     * @param content that file, or its decompressed copy
+     */
+    static SnapshotSummary of(Path given, FileContent.Local content) throws Failure, IOException {
+        SnapshotMetadataFile metadata = new SnapshotMetadataFile(given);
+        if (!Files.exists(metadata.file())) {
+            metadata = new SnapshotMetadataFile(Path.of(given.toString().replaceFirst("\\.gz$", "")));
+        }
+        metadata.requireReadable();
+        // A snapshot that Rappel took always ends with a hash, so one without it is truncated.
+        SnapshotFile file = metadata.sha256().isEmpty()
+                ? SnapshotFile.verifiedOrDatabase(content.file())
+                : SnapshotFile.verified(content.file());
+        BackendSummary backend = file.backend();
+        boolean describesIt = metadata.sha256().equals(file.sha256());
+        return new SnapshotSummary(
+                content,
+                file.hasHash(),
+                file.sha256(),
+                Math.max(backend.revision(), metadata.revision()),
+                metadata.time().filter(_ -> describesIt),
+                Files.getLastModifiedTime(given).toInstant(),
+                MinorVersion.parse(metadata.serverVersion()),
+                metadata.cluster().filter(_ -> describesIt),
+                describesIt ? metadata.machines() : List.of(),
+                describesIt && metadata.omitsV2Keys(),
+                backend);
+    }
+}

@@ -1,0 +1,57 @@
+package dev.rappel.modules.etcd.job.snapshot;
+
+import dev.rappel.engine.module.HostAccess;
+import dev.rappel.engine.text.Failure;
+import dev.rappel.modules.etcd.access.rpc.Endpoint;
+import dev.rappel.modules.etcd.access.rpc.MemberStatus;
+import dev.rappel.modules.etcd.access.survey.CertificateExpiryCheck;
+import dev.rappel.modules.etcd.access.survey.MemberAccess;
+import dev.rappel.modules.etcd.access.survey.MemberAccessByHost;
+import dev.rappel.modules.etcd.access.survey.MemberConnector;
+import dev.rappel.modules.etcd.format.tls.ExpiringCertificate;
+import dev.rappel.modules.etcd.format.version.EtcdVersions;
+import dev.rappel.modules.etcd.format.version.MinorVersion;
+import dev.rappel.modules.etcd.member.discovery.V2KeysCheck;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** What the operator must know about the member that a snapshot is taken from. */
+record SourceWarnings(boolean hasV2Keys, List<String> messages) {
+    /** Queries the host only if its version can have v2 keys, or a certificate has expired. */
+    static SourceWarnings of(HostAccess host, MemberAccessByHost connections, MemberStatus status, Endpoint endpoint)
+            throws Failure, InterruptedException {
+        List<String> messages = new ArrayList<>();
+        boolean hasV2Keys = false;
+        try {
+            hasV2Keys = MinorVersion.parse(status.version())
+                            .filter(EtcdVersions.V2_STORE::includes)
+                            .isPresent()
+                    && V2KeysCheck.isIn(
+                            host,
+                            MemberConnector.dataDir(host, connections),
+                            MemberConnector.walDir(host, connections));
+        } catch (Failure unknown) {
+            messages.add("cannot check for v2 keys, which no snapshot holds: " + unknown.getMessage());
+        }
+        if (hasV2Keys) {
+            messages.add("the cluster has v2 keys, which the snapshot does not hold: back them up separately");
+        }
+        Instant now = Instant.now();
+        if (endpoint.tls().stream()
+                .flatMap(tls -> tls.trusted().stream())
+                .anyMatch(certificate -> certificate.getNotAfter().toInstant().isBefore(now))) {
+            MemberAccess access = connections.of(host);
+            Optional<String> unit = MemberConnector.controls(host, access).unit();
+            CertificateExpiryCheck.Certificates certificates = CertificateExpiryCheck.read(host, access);
+            certificates.earliest().stream()
+                    .filter(ExpiringCertificate::hasExpired)
+                    .forEach(expired -> certificates
+                            .autoTlsDirectory(expired)
+                            .ifPresent(directory -> messages.add(
+                                    expired + "; " + CertificateExpiryCheck.autoTlsHelp(directory, unit))));
+        }
+        return new SourceWarnings(hasV2Keys, messages);
+    }
+}

@@ -1,0 +1,7 @@
+package dev.rappel.modules.etcd.job.space;
+
+import dev.rappel.engine.value.FlattenedRecord;
+import dev.rappel.modules.etcd.access.survey.MemberAccess;
+
+/** Arguments of {@code etcd.quota}. */
+public record QuotaArguments(@FlattenedRecord MemberAccess access) {}

@@ -1,0 +1,231 @@
+package dev.rappel.modules.etcd.job.users;
+
+import dev.rappel.engine.module.Act;
+import dev.rappel.engine.module.Change;
+import dev.rappel.engine.module.HostAccess;
+import dev.rappel.engine.module.Module;
+import dev.rappel.engine.module.ModuleCall;
+import dev.rappel.engine.module.ModuleSpec;
+import dev.rappel.engine.module.ObservationMethod;
+import dev.rappel.engine.module.Parallel;
+import dev.rappel.engine.module.Undo;
+import dev.rappel.engine.text.Failure;
+import dev.rappel.engine.value.Value;
+import dev.rappel.modules.Outputs;
+import dev.rappel.modules.ResultBuilder;
+import dev.rappel.modules.etcd.access.rpc.EtcdClient;
+import dev.rappel.modules.etcd.access.survey.ClusterHealthCheck;
+import dev.rappel.modules.etcd.access.survey.ClusterProblem;
+import dev.rappel.modules.etcd.access.survey.ClusterQuery;
+import dev.rappel.modules.etcd.access.survey.ClusterState;
+import dev.rappel.modules.etcd.access.survey.MemberAccessByHost;
+import dev.rappel.modules.etcd.access.survey.MemberConnector;
+import dev.rappel.modules.etcd.access.survey.MemberReason;
+import dev.rappel.modules.etcd.cluster.clients.ClientCheck;
+import dev.rappel.modules.etcd.cluster.clients.ClientFinder;
+import dev.rappel.modules.etcd.cluster.clients.DependentClient;
+import dev.rappel.modules.etcd.cluster.clients.MemberService;
+import dev.rappel.modules.etcd.format.version.MinorVersion;
+import dev.rappel.modules.etcd.member.passwords.PasswordLog;
+import dev.rappel.modules.etcd.member.passwords.StoredAuth;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/** Brings the users and roles into their declared state, with one request for each act. */
+public final class AuthModule implements Module<AuthArguments, AuthModule.State> {
+
+    /**
+     * @param warnings those about turning authentication on or off
+     * @param has34 whether a member runs 3.4
+     */
+    record State(List<AuthStep> steps, List<ClusterProblem> problems, List<String> warnings, boolean has34) {}
+
+    private record MemberAuth(StoredAuth stored, MemberService service, List<DependentClient> clients) {}
+
+    public static final ModuleSpec<AuthArguments> SPEC = ModuleSpec.of("etcd.auth", AuthArguments.class, """
+            Ensures that a healthy cluster has the declared users and roles, and that authentication is on or off. \
+            It is blocked if it would lock out Rappel, or an API server or a Patroni on a member's host, and sets \
+            no password while 3.4 and 3.5 are mixed. Its changes are not rolled back: take a snapshot if a call with \
+            `read_only` returns `deletes`, as `etcd-auth.yml` does.\
+            """, """
+            - name: Let the certificate of `app` use its keys
+              etcd.auth:
+                roles: {app: [{prefix: /app/, access: readwrite}]}
+                users: {app: {roles: [app], no_password: true}}
+              become: true
+              run_once: true
+            """)
+            .results(Outputs.bool("deletes", "Whether a user, a role or a permission remains to be taken away."));
+
+    @Override
+    public ModuleSpec<AuthArguments> spec() {
+        return SPEC;
+    }
+
+    @Override
+    public ObservationMethod<State> observe(ModuleCall<AuthArguments> call) {
+        return new ObservationMethod.Direct<>(host -> inspect(host, call));
+    }
+
+    private State inspect(HostAccess host, ModuleCall<AuthArguments> call) throws Failure, InterruptedException {
+        AuthArguments args = call.args();
+        ClusterState cluster = ClusterQuery.at(host, connections(call));
+        if (cluster.answered().isEmpty()
+                && cluster.unresponsive().stream().allMatch(member -> member.reason() == MemberReason.LOGIN_NEEDED)) {
+            throw Failure.of(Failure.Kind.REFUSED, "etcd rejects Rappel's login")
+                    .help("set etcd_auth_user and etcd_auth_password to a user that has the role root now; to change"
+                            + " that user's password, declare a second such user, and log in as that one");
+        }
+        // A member that is down, or not among the hosts, may run 3.4 and may have clients.
+        List<ClusterProblem> unhealthy = ClusterHealthCheck.findings(cluster);
+        if (!unhealthy.isEmpty()) {
+            throw ClusterProblem.failure(
+                    Failure.Kind.REFUSED, "users are changed only in a healthy cluster", unhealthy);
+        }
+        List<MemberAuth> members = Parallel.all(host.partitionHosts(), each -> member(each, call));
+        AuthDifference change =
+                new AuthDifference(members.stream().map(MemberAuth::stored).toList(), args);
+        List<AuthStep> steps = change.steps();
+        List<ClusterProblem> problems = new ArrayList<>(change.problems());
+        // A new password is exempt: the client's file must have it first, and the client can restart only afterwards.
+        boolean needsKnownSettings = change.after().enabled()
+                && steps.stream().anyMatch(step -> step.deletes() || step.operation() == AuthStep.Operation.ENABLE);
+        List<String> warnings = new ArrayList<>();
+        for (ClientCheck check : clientChecks(members, change)) {
+            (needsKnownSettings ? check.problemsOrUnknownSettings() : check.problems())
+                    .stream()
+                            .map(problem -> withOverride(problem, check.client()))
+                            .forEach(problems::add);
+            warnings.addAll(check.warnings());
+        }
+        if (change.after().enabled()
+                && members.stream().anyMatch(member -> member.service().has(MemberService.Feature.V2_API))) {
+            warnings.add("the v2 API has users of its own, so its keys stay open to any client");
+        }
+        boolean has34 = PasswordLog.isAppliedBy34(cluster);
+        boolean mixed = cluster.answered().stream()
+                        .map(member -> MinorVersion.parse(member.status().version()))
+                        .distinct()
+                        .count()
+                > 1;
+        if (has34 && mixed && steps.stream().anyMatch(step -> step.setsPassword(args))) {
+            problems.add(new ClusterProblem(
+                    "the cluster",
+                    "no password is set while 3.4 and 3.5 are mixed, because 3.4 may store an empty one",
+                    "finish the version change first"));
+        }
+
+        return new State(
+                steps,
+                problems.stream().distinct().toList(),
+                warnings.stream().distinct().toList(),
+                has34);
+    }
+
+    /** A client on a member's host is taken to use this cluster, even through a proxy. */
+    private static List<ClientCheck> clientChecks(List<MemberAuth> members, AuthDifference change) {
+        MemberService.Users before = new MemberService.Users(change.before(), change::accepts);
+        MemberService.Users after = new MemberService.Users(change.after(), change::willAccept);
+        List<ClientCheck> checks = new ArrayList<>();
+        for (MemberAuth local : members) {
+            for (DependentClient client : local.clients()) {
+                // Patroni reads the member list, and then turns to any member.
+                List<MemberService> used = (client.usesGrpc() ? Stream.of(local) : members.stream())
+                        .map(MemberAuth::service)
+                        .toList();
+                checks.add(new ClientCheck(
+                        client,
+                        client.endpoints().stream()
+                                .flatMap(endpoint -> used.stream()
+                                        .map(service -> new ClientCheck.Route(
+                                                endpoint, service.withUsers(before), service.withUsers(after))))
+                                .toList()));
+            }
+        }
+        return checks;
+    }
+
+    private static ClusterProblem withOverride(ClusterProblem problem, DependentClient client) {
+        return client.kind() == DependentClient.Kind.RAPPEL
+                ? problem
+                : new ClusterProblem(
+                        problem.who(),
+                        problem.seen(),
+                        problem.help() + "; if it uses another cluster, set etcd_auth_ignore_clients=true");
+    }
+
+    private static MemberAuth member(HostAccess host, ModuleCall<AuthArguments> call)
+            throws Failure, InterruptedException {
+        MemberAccessByHost connections = connections(call);
+        List<DependentClient> clients = new ArrayList<>();
+        try (EtcdClient rpc = MemberConnector.open(host, connections)) {
+            clients.add(DependentClient.rappel(connections.of(host), rpc.endpoint()));
+            if (!call.args().ignoreClients()) {
+                clients.addAll(ClientFinder.on(host, call.args().clients()));
+            }
+            return new MemberAuth(
+                    CommittedAuth.await(host, rpc, connections, call.args().timeout()),
+                    MemberService.running(host, connections, rpc.status().version()),
+                    clients);
+        }
+    }
+
+    @Override
+    public Change<State> diff(State state, ModuleCall<AuthArguments> call) {
+        AuthArguments args = call.args();
+        if (args.readOnly()) {
+            return new Change.None<>();
+        } else if (!state.problems.isEmpty()) {
+            return new Change.Blocked<>(ClusterProblem.seen(state.problems), ClusterProblem.help(state.problems));
+        }
+        List<Act> acts =
+                state.steps.stream().map(step -> toAct(step, state, args)).toList();
+        return acts.isEmpty()
+                ? new Change.None<>()
+                : new Change.Some<>(acts, new State(List.of(), List.of(), List.of(), state.has34), Set.of());
+    }
+
+    private static Act toAct(AuthStep step, State state, AuthArguments args) {
+        Act act = step.toAct(args);
+        boolean switches =
+                step.operation() == AuthStep.Operation.ENABLE || step.operation() == AuthStep.Operation.DISABLE;
+        if (switches && !state.warnings.isEmpty()) {
+            return act.withNote("warning: " + String.join("; ", state.warnings));
+        }
+        return state.has34 && step.setsPassword(args)
+                ? act.withNote("etcd 3.4 writes the password into every member's WAL in clear text")
+                : act;
+    }
+
+    @Override
+    public Value.MapValue act(HostAccess host, ModuleCall<AuthArguments> call, Act act)
+            throws Failure, InterruptedException {
+        try (EtcdClient rpc = ClusterQuery.voter(host, connections(call))) {
+            AuthStep.of(act).send(rpc.auth(), call.args());
+        }
+        return ModuleCall.nothing();
+    }
+
+    private static MemberAccessByHost connections(ModuleCall<AuthArguments> call) {
+        return MemberAccessByHost.of(call, AuthArguments::access);
+    }
+
+    @Override
+    public boolean mayChangeHost(ModuleCall<AuthArguments> call) {
+        return !call.args().readOnly();
+    }
+
+    @Override
+    public Undo undo(State before, ModuleCall<AuthArguments> call, Change.Some<State> change) {
+        return new Undo.Impossible("declare the earlier users and roles instead");
+    }
+
+    @Override
+    public Value.MapValue result(State state, ModuleCall<AuthArguments> call) {
+        return new ResultBuilder()
+                .put("deletes", state.steps.stream().anyMatch(AuthStep::deletes))
+                .fields();
+    }
+}

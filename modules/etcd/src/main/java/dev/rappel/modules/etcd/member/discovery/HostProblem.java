@@ -1,0 +1,17 @@
+package dev.rappel.modules.etcd.member.discovery;
+
+import dev.rappel.engine.module.Change;
+
+/** A problem on one host that blocks a change, and its remedy. */
+public record HostProblem(String what, String help) {
+    /** Returns the problem and the remedy on one line. */
+    @Override
+    public String toString() {
+        return what + "; " + help;
+    }
+
+    /** Converts the problem to a blocked change. */
+    public <S> Change.Blocked<S> blocked() {
+        return new Change.Blocked<>(what, help);
+    }
+}

@@ -1,0 +1,141 @@
+package dev.rappel.modules.etcd.member.start;
+
+import dev.rappel.engine.text.Failure;
+import dev.rappel.modules.SafetyQuery;
+import dev.rappel.modules.etcd.format.config.ConfigSetting;
+import dev.rappel.modules.etcd.member.discovery.ContainerDataCheck;
+import dev.rappel.modules.etcd.member.discovery.HostProblem;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * Checks that a member finds its latest data. On an empty directory etcd bootstraps again: a single member then serves
+ * without its keys, and any other exits or forms a cluster of its own. A changed setting alone proves nothing, because
+ * the data may have been moved or restored, or the member added again.
+ */
+final class DataDirectoryRule implements StartRule {
+    @Override
+    public List<SafetyQuery> queries(MemberStart start) {
+        return NextData.query(start).stream().toList();
+    }
+
+    @Override
+    public List<Fault> evaluate(MemberStart start, StartProbe probe) throws Failure, InterruptedException {
+        Optional<NextData> next = probe.nextData();
+        boolean hadData = start.hasProcess() || start.previousData().isPresent();
+        Optional<HostProblem> unmounted = outsideHostPaths(start);
+        if (unmounted.isPresent()) {
+            // A manifest with neither a directory nor a volume leaves both to the image, which Rappel does not read.
+            boolean declared = start.config().value("data-dir").isPresent()
+                    || start.member().manifest().orElseThrow().text().contains("volumes");
+            return List.of(Fault.harmIf(hadData && declared, unmounted.get()));
+        }
+        Optional<HostProblem> remounted = ContainerDataCheck.ofRestart(start.member());
+        // Where the host shows the next container's directory, its content tells a move from a loss.
+        boolean visible =
+                next.filter(data -> !data.directories().wal().isEmpty()).isPresent();
+        if (remounted.isPresent() && (!visible || start.has(MemberStart.Trait.STRICT))) {
+            return List.of(Fault.harmIf(
+                    hadData && ContainerDataCheck.loss(start.member()).isPresent(), remounted.get()));
+        }
+        if (next.isEmpty() || next.get().isSame()) {
+            return List.of();
+        }
+        return (next.get().hasDatabase()
+                        ? ofOtherDatabase(start, probe, next.get())
+                        : ofEmptyDirectory(start, probe, next.get()))
+                .stream().toList();
+    }
+
+    /** Finds a directory of a static pod that a new pod would not keep. Only the kubelet can expand subPathExpr. */
+    private static Optional<HostProblem> outsideHostPaths(MemberStart start) {
+        return start.member()
+                .manifest()
+                .filter(pod ->
+                        start.config().parseError().isEmpty() && !pod.text().contains("subPathExpr"))
+                .flatMap(pod -> Stream.concat(
+                                Stream.of(start.config().value("data-dir").orElse("the default data directory")),
+                                start.option("wal-dir").stream())
+                        .filter(path -> ConfigSetting.isLiteral(path)
+                                && pod.hostPath(path).isEmpty())
+                        .findFirst())
+                .map(path -> new HostProblem(
+                        "the pod would have " + path
+                                + " on no hostPath volume, so the member would start without its data",
+                        "correct the directory or the volumes in the manifest"));
+    }
+
+    private static Optional<Fault> ofEmptyDirectory(MemberStart start, StartProbe probe, NextData next)
+            throws Failure, InterruptedException {
+        StartProbe.Standing standing = probe.standing();
+        boolean joins = start.option("initial-cluster-state").equals(Optional.of("existing"));
+        if (joins && !start.member().isRunning() && standing != StartProbe.Standing.STARTED) {
+            return Optional.empty(); // It gets the data from its peers, or exits if it has not been added.
+        } else if (standing == StartProbe.Standing.ADDED
+                && (joins || next.abandoned().isEmpty())) {
+            return Optional.empty();
+        }
+        Fault fault;
+        if (next.abandoned().isPresent()) {
+            // A package may have started a member with default options, which has nothing to lose.
+            boolean unused = probe.database(next.abandoned().get())
+                    .map(StartProbe.Database::summary)
+                    .filter(stored -> stored.revision() <= 1 && stored.members().size() <= 1 && !stored.auth())
+                    .isPresent();
+            fault = Fault.harmIf(!unused, elsewhere(start, next, ", which has no data"));
+        } else if (standing == StartProbe.Standing.STARTED || start.has(MemberStart.Trait.WAS_SERVING)) {
+            fault = Fault.harmIf(
+                    !start.has(MemberStart.Trait.OUTAGE_ALLOWED),
+                    new HostProblem(
+                            next.directories().data() + " has no database, so the member would start without its data",
+                            "check that the right file system is mounted there; otherwise put the data there, or set data-dir to where it is; if it is lost, replace the member: etcd-replace-member.yml"));
+        } else {
+            return Optional.empty(); // its first start
+        }
+        return Optional.of(joins ? fault.restingOn(StartInput.CLUSTER) : fault);
+    }
+
+    private static Optional<Fault> ofOtherDatabase(MemberStart start, StartProbe probe, NextData next)
+            throws Failure, InterruptedException {
+        // The guard compares the two directories of a rollback with its checkpoint, which shows which one is the copy.
+        if (next.abandoned().isEmpty() || start.occasion() == Occasion.ROLLBACK) {
+            return Optional.empty();
+        }
+        Optional<StartProbe.Database> current = probe.database(next.abandoned().get());
+        Optional<StartProbe.Database> other = probe.nextDatabase();
+        if (current.isPresent() && other.isPresent() && !start.has(MemberStart.Trait.OUTAGE_ALLOWED)) {
+            boolean hasPeers = current.get().summary().members().size() > 1;
+            if (next.isFreshlyRestored(other.get())) {
+                if (hasPeers && probe.witness().isPresent()) {
+                    return Optional.of(Fault.harm(
+                                    new HostProblem(
+                                            next.directories().data()
+                                                    + " holds a restored snapshot, on which the member would leave its serving cluster",
+                                            "restore all members with etcd-restore.yml, or in a play with `allow_outage: true`"))
+                            .restingOn(StartInput.CLUSTER));
+                }
+            } else if (other.get().summary().revision()
+                            < current.get().summary().revision()
+                    // The leader does not send entries again that a member has acknowledged.
+                    || (hasPeers
+                            && (start.member().isRunning()
+                                    || other.get().progress().index()
+                                            < current.get().progress().index()))) {
+                return Optional.of(Fault.harm(elsewhere(start, next, ", which lacks its latest writes")));
+            }
+        }
+        return Optional.of(Fault.risk(elsewhere(start, next, ""))).filter(_ -> start.hasProcess());
+    }
+
+    private static HostProblem elsewhere(MemberStart start, NextData next, String state) {
+        String previous = start.previousData().orElseThrow();
+        return new HostProblem(
+                "the member's data is in " + previous + ", but after a restart the member would use "
+                        + next.directories().data() + state,
+                (start.member().accountUnit().isEmpty()
+                                ? "restore its data-dir and its mount"
+                                : "set its data-dir to " + previous)
+                        + "; to move the data, stop the member first");
+    }
+}

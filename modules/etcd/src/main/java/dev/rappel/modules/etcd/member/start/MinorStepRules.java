@@ -1,0 +1,207 @@
+package dev.rappel.modules.etcd.member.start;
+
+import dev.rappel.engine.module.HostAccess;
+import dev.rappel.engine.text.Failure;
+import dev.rappel.engine.value.VersionNumber;
+import dev.rappel.modules.etcd.access.survey.ClusterQuery;
+import dev.rappel.modules.etcd.format.version.EtcdVersions;
+import dev.rappel.modules.etcd.format.version.MinimumPatches;
+import dev.rappel.modules.etcd.format.version.MinorVersion;
+import dev.rappel.modules.etcd.member.discovery.HostProblem;
+import dev.rappel.modules.etcd.member.discovery.UnreadableWalEntries;
+import dev.rappel.modules.etcd.member.discovery.V2KeysCheck;
+import dev.rappel.modules.etcd.member.passwords.KeptAuthentication;
+import dev.rappel.modules.etcd.member.passwords.PasswordLog;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** The conditions of single steps between minor versions. */
+final class MinorStepRules {
+
+    private static final String SNAPSHOT_HELP =
+            "first run the task `etcd.raft_snapshot: {version: \"3.4\"}` on the cluster";
+
+    private MinorStepRules() {}
+
+    /** Returns the minor version that the member leaves with this start. */
+    private static Optional<MinorVersion> leftMinor(MemberStart start, StartProbe probe)
+            throws Failure, InterruptedException {
+        return start.minor().isEmpty()
+                ? Optional.empty()
+                : probe.previousMinor()
+                        .filter(from -> !from.equals(start.minor().get()));
+    }
+
+    /** Whether the start would replay a matching v2 request from the WAL. */
+    static boolean replays(StartProbe probe, String request) throws Failure, InterruptedException {
+        Optional<NextData> data = probe.nextData().filter(NextData::hasWal);
+        return data.isPresent()
+                && UnreadableWalEntries.newest(
+                                probe.host(),
+                                data.get().directories().wal(),
+                                request,
+                                data.get().snapshotIndex())
+                        > data.get().snapshotIndex();
+    }
+
+    /** See {@link V2KeysCheck}. */
+    static List<Fault> v2Data(MemberStart start, StartProbe probe) throws Failure, InterruptedException {
+        Optional<MinorVersion> from =
+                start.minor().filter(to -> !EtcdVersions.V2_STORE.includes(to)).isPresent()
+                        ? leftMinor(start, probe).filter(EtcdVersions.V2_STORE::includes)
+                        : Optional.empty();
+        if (from.isEmpty()) {
+            return List.of();
+        }
+        Optional<NextData> data =
+                probe.nextData().filter(next -> !next.snapshot().isEmpty());
+        boolean found = (data.isPresent()
+                        && V2KeysCheck.isInSnapshot(
+                                probe.host(),
+                                data.get().directories().data(),
+                                data.get().snapshot()))
+                // The WAL of 3.4 may have been purged by the time that the step from 3.5 begins.
+                || (from.get().equals(EtcdVersions.V2_STORE.lastMinor()) && replays(probe, V2KeysCheck.IN_LOG));
+        boolean skipped = start.option("v2-deprecation").equals(Optional.of("write-only-skip-check"));
+        return found
+                ? List.of(
+                        skipped && start.occasion() != Occasion.PREFLIGHT
+                                ? Fault.advice(V2KeysCheck.PROBLEM)
+                                : Fault.harm(V2KeysCheck.PROBLEM))
+                : List.of();
+    }
+
+    /** See {@link UnreadableWalEntries}. A member that has run the same minor version has replayed that WAL already. */
+    static List<Fault> walEntries(MemberStart start, StartProbe probe) throws Failure, InterruptedException {
+        Optional<VersionNumber> affected = start.version().filter(UnreadableWalEntries::isAffected);
+        return affected.isPresent()
+                        && leftMinor(start, probe).isPresent()
+                        && replays(probe, UnreadableWalEntries.METADATA)
+                ? List.of(Fault.harm(new HostProblem(
+                        "etcd " + affected.get().written() + " crashes on WAL entries written by 3.5 members",
+                        "install 3.7.4 or later; or run "
+                                + MinorVersion.of(affected.get()).rollbackPlaybook()
+                                + ", which works around those entries and restarts the members")))
+                : List.of();
+    }
+
+    /** 3.4 does not know the field in which 3.5 logs a password, nor the keys of 3.5 that restrict certificates. */
+    static List<Fault> accessControl(MemberStart start, StartProbe probe) throws Failure, InterruptedException {
+        if (start.minor().filter(EtcdVersions.PLAINTEXT_PASSWORD_LOG::includes).isPresent()
+                && probe.nextData().filter(data -> !data.hasWal()).isPresent()) {
+            return replayedPasswords(probe);
+        }
+        if (start.minor()
+                        .filter(EtcdVersions.ACCESS_CONTROL_TRANSITION::includes)
+                        .isEmpty()
+                || leftMinor(start, probe)
+                        .filter(EtcdVersions.ACCESS_CONTROL_TRANSITION::includes)
+                        .isEmpty()) {
+            return List.of();
+        }
+        boolean down =
+                EtcdVersions.PLAINTEXT_PASSWORD_LOG.includes(start.minor().get())
+                        && start.occasion() != Occasion.ROLLBACK;
+        List<Fault> faults = new ArrayList<>();
+        // The database is read, because 3.4 before 3.4.31 crashes when a 3.5 peer is asked for this.
+        if (probe.nextDatabase().filter(database -> database.summary().auth()).isPresent()) {
+            faults.add(authentication(start, down));
+        }
+        Optional<MemberStart.Directories> own = start.directories();
+        // An earlier task may write the snapshot.
+        if (down
+                && own.isPresent()
+                && start.certaintyOf(Stream.of(StartInput.CLUSTER)) != StartInput.Certainty.UNKNOWN
+                && PasswordLog.isReplayed(
+                        probe.host(), own.get().data(), own.get().wal())) {
+            faults.add(Fault.advice(new HostProblem(
+                    "if the cluster has users, a member that joins later would give them empty passwords",
+                    SNAPSHOT_HELP)));
+        }
+        start.config().settings().stream()
+                .filter(key -> down
+                        && key.name().matches(".*-transport-security\\.allowed-.*")
+                        && !key.value().matches("|\\[]"))
+                .map(key -> new HostProblem(
+                        "etcd 3.4 ignores " + key.location().at() + ", and would accept any certificate of the CA",
+                        "configure the member with flags or variables instead of a file"))
+                .forEach(problem -> faults.add(Fault.harm(problem).restingOn(StartInput.OPTIONS)));
+        return faults;
+    }
+
+    private static Fault authentication(MemberStart start, boolean down) {
+        String what =
+                "authentication is enabled, and a 3.4 member that applies a password from the log of 3.5 stores an empty one";
+        if (!start.has(MemberStart.Trait.KEEPS_AUTHENTICATION)) {
+            return down
+                    ? Fault.harm(new HostProblem(what, KeptAuthentication.CHOICES))
+                            .restingOn(StartInput.CLUSTER)
+                    : Fault.advice(new HostProblem(what, "set no password while the versions are mixed"));
+        }
+        boolean compared = Stream.concat(start.version().stream(), start.member().runningVersion().stream())
+                .filter(release -> release.parts().size() > 2)
+                .allMatch(EtcdVersions.MATCHING_PERMISSION_CHECKS::includes);
+        return compared
+                ? Fault.advice(new HostProblem(
+                        what, "set no password meanwhile; the bundled playbooks check that with etcd.password_watch"))
+                : Fault.harm(new HostProblem(
+                        "authentication can stay on only with " + KeptAuthentication.RELEASES,
+                        "use such releases, or run etcdctl auth disable first"));
+    }
+
+    /** Judges the first start of a 3.4 member by its peers in the play; see {@link PasswordLog}. */
+    private static List<Fault> replayedPasswords(StartProbe probe) throws Failure, InterruptedException {
+        List<HostAccess> others = probe.host().partitionHosts().stream()
+                .filter(other -> !other.name().equals(probe.host().name()))
+                .toList();
+        List<String> unsafe = probe.witness().isEmpty()
+                ? List.of()
+                : new PasswordLog(probe.host(), probe.connections())
+                        .unsafeHosts(ClusterQuery.ofBriefly(others, probe.connections()));
+        return unsafe.isEmpty()
+                ? List.of()
+                : List.of(Fault.harm(new HostProblem(
+                                "the new member would replay the log of 3.5 from " + String.join(" or ", unsafe)
+                                        + ", and accept empty passwords",
+                                SNAPSHOT_HELP))
+                        .restingOn(StartInput.CLUSTER));
+    }
+
+    /** Gives the advice of etcd's upgrade and downgrade guides. */
+    static List<Fault> release(MemberStart start, StartProbe probe) throws Failure, InterruptedException {
+        // The plan of an etcd module has known the version, and has given this advice.
+        boolean repeated = start.has(MemberStart.Trait.STRICT) && !probe.host().isPlanning();
+        Optional<MinorVersion> left = repeated || start.has(MemberStart.Trait.KEPT_BINARY)
+                ? Optional.empty()
+                : leftMinor(start, probe)
+                        .filter(from -> from.isNextTo(start.minor().orElseThrow()));
+        if (left.isEmpty()) {
+            return List.of();
+        }
+        MinorVersion from = left.get();
+        VersionNumber version = start.version().orElseThrow();
+        MinorVersion to = MinorVersion.of(version);
+        MinimumPatches minimums = MinimumPatches.of(from, to);
+        List<HostProblem> advice = new ArrayList<>();
+        if (version.parts().size() > 2 && version.patch() < minimums.target()) {
+            advice.add(new HostProblem(
+                    version + " is too old a patch of " + to + ": " + minimums.fault(),
+                    "use " + to + "." + minimums.target() + " or newer"));
+        }
+        start.member()
+                .runningVersion()
+                .filter(running -> running.patch() < minimums.members())
+                .ifPresent(running -> advice.add(new HostProblem(
+                        "etcd does not support the step from " + running + " to " + to,
+                        "upgrade to " + from + "." + minimums.members() + " or newer first")));
+        if (probe.host().isPlanning() && !start.has(MemberStart.Trait.SNAPSHOT_TAKEN)) {
+            advice.add(new HostProblem(
+                    "the member changes from %s to %s, and this plan takes no snapshot first".formatted(from, to),
+                    "take one with etcd-backup.yml, or use etcd-%s-%s-to-%s.yml"
+                            .formatted(to.compareTo(from) > 0 ? "upgrade" : "downgrade", from, to)));
+        }
+        return advice.stream().map(Fault::advice).toList();
+    }
+}

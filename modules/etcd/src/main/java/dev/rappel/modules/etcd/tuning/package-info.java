@@ -1,8 +1,0 @@
-/**
- * Measures a cluster's network and disks, recommends timers, and sets host priorities for members
- * (etcd.io/docs: tuning). etcd's own options are set by the {@code host} package.
- */
-@NullMarked
-package dev.rappel.modules.etcd.tuning;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,9 +1,0 @@
-/**
- * etcd's minor versions, the unit of upgrades and downgrades.
- *
- * <p>Must not depend on hosts, configuration or clusters.
- */
-@NullMarked
-package dev.rappel.modules.etcd.version;
-
-import org.jspecify.annotations.NullMarked;
