@@ -77,11 +77,12 @@ public final class PackageBuild {
         FileTree files = FileTree.of(image, time).without("lib/rappel/rappel.aot");
         String machine = System.getProperty("os.arch").equals("aarch64") ? "aarch64" : "x86_64";
         String name = String.format(Locale.ROOT, "rappel-%s-linux-%s", version, machine);
+        String release = PackageRelease.of(project);
         List<Callable<Path>> writers = List.of(
                 () -> TarArchive.write(files, name, directory.resolve(name + ".tar.gz")),
                 () -> ContainerImage.write(image, files, version, machine, directory.resolve(name + ".oci.tar")),
-                () -> DebPackage.write(files, version, machine, directory),
-                () -> RpmPackage.write(files, version, machine, directory),
+                () -> DebPackage.write(files, version + "-" + release, machine, directory),
+                () -> RpmPackage.write(files, version, release, machine, directory),
                 () -> Files.copy(project.resolve("cli/target/sbom.json"), directory.resolve(name + ".cdx.json")));
         List<Path> packages = new ArrayList<>();
         // Compressing takes most of the time, and each format does it on one core.

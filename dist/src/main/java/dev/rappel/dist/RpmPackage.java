@@ -15,8 +15,9 @@ import org.eclipse.packager.rpm.build.RpmBuilder;
 final class RpmPackage {
     private RpmPackage() {}
 
-    static Path write(FileTree image, String version, String machine, Path directory) throws IOException {
-        RpmVersion rpm = new RpmVersion(version, "1");
+    static Path write(FileTree image, String version, String release, String machine, Path directory)
+            throws IOException {
+        RpmVersion rpm = new RpmVersion(version, release);
         Path file = directory.resolve(String.format(Locale.ROOT, "rappel-%s.%s.rpm", rpm, machine));
         BuilderOptions options = new BuilderOptions();
         options.setOpenOptions(new OpenOption[] {StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE});

@@ -188,7 +188,9 @@ final class LocalRunTest {
         assertThat(rappel(directory, "plan", "site.yml", "--no-save"))
                 .as(output)
                 .isZero();
-        assertThat(output).containsPattern("Write .*known after").contains("1 task known later (and 1 read-only)");
+        assertThat(output)
+                .containsPattern("Write .*known once an earlier task has set first")
+                .contains("1 task known later (and 1 read-only)");
     }
 
     @Test

@@ -14,6 +14,7 @@ import java.util.function.UnaryOperator;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /**
  * Follows the code blocks of a guide. A {@code yaml} block is saved under the name in its first line. An {@code sh}
@@ -35,6 +36,17 @@ final class GuideRunner {
 
     static String read(String guide) throws IOException {
         return Files.readString(Path.of("../docs/guides", guide));
+    }
+
+    /** Returns the excerpts in the section with this heading. */
+    static String excerpts(String markdown, String heading) {
+        String section =
+                markdown.substring(markdown.indexOf("\n## " + heading) + 1).split("\n## ", 2)[0];
+        return BLOCK.matcher(section)
+                .results()
+                .filter(block -> block.group(1).isEmpty())
+                .map(block -> block.group(2))
+                .collect(Collectors.joining());
     }
 
     /** Fails at the first wrong exit code. Outdated excerpts are reported together, at the end. */
@@ -75,7 +87,7 @@ final class GuideRunner {
         return result.out();
     }
 
-    private static List<String> missingLines(String output, String excerpt) {
+    static List<String> missingLines(String output, String excerpt) {
         return excerpt.lines()
                 .filter(line ->
                         !line.isBlank() && !pattern(line).matcher(output).find())

@@ -11,6 +11,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
@@ -37,12 +38,19 @@ public final class FaultedRun {
      * @param errors where its standard error goes
      */
     public static FaultedRun start(Path directory, Path state, Path errors, List<String> arguments) throws IOException {
+        return start(directory, state, errors, arguments, Map.of());
+    }
+
+    public static FaultedRun start(
+            Path directory, Path state, Path errors, List<String> arguments, Map<String, String> environment)
+            throws IOException {
         List<String> all = new ArrayList<>(arguments);
         all.add("--json");
         ProcessBuilder builder = new ProcessBuilder(Launcher.commandLine(all.toArray(String[]::new)))
                 .directory(directory.toFile())
                 .redirectError(ProcessBuilder.Redirect.appendTo(errors.toFile()));
         builder.environment().put("RAPPEL_STATE", state.toString());
+        builder.environment().putAll(environment);
         return new FaultedRun(builder.start());
     }
 
@@ -102,7 +110,7 @@ public final class FaultedRun {
         process.toHandle().destroyForcibly();
     }
 
-    boolean isAlive() {
+    public boolean isAlive() {
         return process.isAlive();
     }
 

@@ -16,6 +16,10 @@
  * ledgers of both.
  *
  * <p>Must not depend on playbooks, plans, events or hosts.
+ *
+ * <p>Terms. <i>pinned</i>: left by a run that was killed or stopped, so that {@code resume} keeps to it.
+ * <i>settle</i>: to update the ledger at the end of a run that was neither killed nor stopped. <i>open</i>: not
+ * committed: a failure on its host reverts the entry.
  */
 @NullMarked
 package dev.rappel.engine.ledger;

@@ -8,6 +8,9 @@
  * against an independent description of a real host.
  *
  * <p>Must not depend on events or on a run.
+ *
+ * <p>Terms. <i>forecast</i>: an inspection's prediction of its undo's result. <i>inspection</i>: a read-only undo step
+ * that reports the state of its subjects, before and after a reversal.
  */
 @NullMarked
 package dev.rappel.engine.undo;

@@ -467,7 +467,11 @@ final class ResumeTest {
 
         resume(roll(COMMAND));
 
-        assertThat(plannedDescriptions()).containsExactly("runs\nruns again: its end was not recorded", "runs", "runs");
+        assertThat(plannedDescriptions())
+                .containsExactly(
+                        "runs\nruns again: its end was not recorded; if it need not, resume with --done Migrate",
+                        "runs",
+                        "runs");
     }
 
     @Test

@@ -52,17 +52,7 @@ record SweepPoint(String event, String act, int host) {
         }
     }
 
-    /**
-     * The points of a run on the first and the last host of each act, in the order in which they
-     * occur.
-     */
-    static List<SweepPoint> of(List<JsonNode> events) {
-        return onFirstAndLastHost(events.stream()
-                .filter(SweepPoint::isPoint)
-                .map(new Namer()::pointOf)
-                .toList());
-    }
-
+    /** Keeps the points on the first and the last host of each act, in the order in which they occur. */
     static List<SweepPoint> onFirstAndLastHost(List<SweepPoint> all) {
         Map<String, Integer> lastHost =
                 all.stream().collect(Collectors.toMap(SweepPoint::act, SweepPoint::host, Math::max));

@@ -4,18 +4,23 @@ import dev.rappel.e2e.etcd.Command;
 import dev.rappel.e2e.etcd.TestRoll;
 import dev.rappel.e2e.etcd.TestSite;
 import dev.rappel.lab.load.LoadSpec;
+import dev.rappel.lab.process.ProgressListener;
+import dev.rappel.lab.release.ReleaseArch;
+import dev.rappel.lab.release.ReleaseStore;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.regex.Pattern;
 
 /**
  * A situation in which the sweep runs a shipped playbook.
  *
  * @param name the playbook's name, followed by {@code /} and a variant where it has several
+ * @param races the titles of tasks whose planned acts may turn out to be unnecessary, because etcd was faster
  */
-record SweepScenario(String name, Set<Trait> traits, Preparation preparation) {
+record SweepScenario(String name, Set<Trait> traits, Preparation preparation, List<String> races) {
     /** What sets a scenario apart from a plain roll over three members. */
     enum Trait {
         /** Rappel must offer a rollback once something has changed. */
@@ -95,7 +100,32 @@ record SweepScenario(String name, Set<Trait> traits, Preparation preparation) {
     }
 
     static SweepScenario of(String name, Preparation preparation, Trait... traits) {
-        return new SweepScenario(name, Set.of(traits), preparation);
+        return new SweepScenario(name, Set.of(traits), preparation, List.of());
+    }
+
+    SweepScenario withRaces(String... titles) {
+        return new SweepScenario(name, traits, preparation, List.of(titles));
+    }
+
+    boolean isRace(String point) {
+        return races.stream().anyMatch(point::startsWith);
+    }
+
+    boolean isSelected() {
+        return Pattern.compile(System.getProperty("sweep.playbook", ""))
+                .matcher(name)
+                .find();
+    }
+
+    boolean isAvailable() throws Exception {
+        return !has(Trait.NEEDS_LAST_34)
+                || ReleaseStore.ofThisUser()
+                        .obtain(ReleaseStore.LAST_34, ReleaseArch.current(), ProgressListener.NO_OP)
+                        .isPresent();
+    }
+
+    int hosts() {
+        return has(Trait.FOURTH_HOST) ? 4 : 3;
     }
 
     boolean has(Trait trait) {

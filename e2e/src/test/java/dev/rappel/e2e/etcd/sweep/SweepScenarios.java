@@ -56,6 +56,9 @@ final class SweepScenarios {
     private static final String DOWN_TO_3_5 = "etcd-downgrade-3.6-to-3.5";
     private static final String DOWN_TO_3_4 = "etcd-downgrade-3.5-to-3.4";
 
+    /** etcd ends a downgrade by itself once all members have the target version. */
+    private static final String FINISH = "Finish the downgrade";
+
     static final List<SweepScenario> RECOVERY = List.of(
             SweepScenario.of("etcd-restore", SweepScenarios::restore, OUTAGE),
             SweepScenario.of("etcd-replace-member/lost", SweepScenarios::replaceLost, FOURTH_HOST, DEGRADED),
@@ -66,11 +69,13 @@ final class SweepScenarios {
             SweepScenario.of("etcd-renew-certificates/drop-old-ca", SweepScenarios::dropOldCa));
 
     static final List<SweepScenario> VERSIONS = List.of(
-            SweepScenario.of(DOWN_TO_3_6, step(V3_7_1, V3_6_14), ROLLS_BACK, RESTORES_BINARY),
+            SweepScenario.of(DOWN_TO_3_6, step(V3_7_1, V3_6_14), ROLLS_BACK, RESTORES_BINARY)
+                    .withRaces(FINISH),
             SweepScenario.of("downgrade-step-by-step", step(V3_7_1, V3_6_14), ROLLS_BACK, RESTORES_BINARY),
             SweepScenario.of("etcd-downgrade-cancel", back(DOWN_TO_3_6, V3_7_1, V3_6_14)),
-            SweepScenario.of("etcd-change-version", SweepScenarios::twoMinorsDown, ROLLS_BACK),
-            SweepScenario.of(DOWN_TO_3_5, step(V3_6_14, V3_5_36), ROLLS_BACK),
+            SweepScenario.of("etcd-change-version", SweepScenarios::twoMinorsDown, ROLLS_BACK)
+                    .withRaces(FINISH),
+            SweepScenario.of(DOWN_TO_3_5, step(V3_6_14, V3_5_36), ROLLS_BACK).withRaces(FINISH),
             SweepScenario.of("etcd-back-to-3.6", back(DOWN_TO_3_5, V3_6_14, V3_5_36)),
             SweepScenario.of(DOWN_TO_3_4, step(V3_5_36, V3_4_45), ROLLS_BACK, NEEDS_LAST_34),
             SweepScenario.of("etcd-back-to-3.5", back(DOWN_TO_3_4, V3_5_36, V3_4_45), NEEDS_LAST_34),

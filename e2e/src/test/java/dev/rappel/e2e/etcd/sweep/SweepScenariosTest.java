@@ -33,8 +33,12 @@ final class SweepScenariosTest {
              {"event": "act_ended", "play": 1, "host": "b", "title": "Restart"},
              {"event": "act_ended", "play": 1, "host": "c", "title": "Restart"}]
             """;
-        assertThat(SweepPoint.of(
-                        new ObjectMapper().readTree(events).valueStream().toList()))
+        assertThat(SweepPoint.onFirstAndLastHost(new ObjectMapper()
+                        .readTree(events)
+                        .valueStream()
+                        .filter(SweepPoint::isPoint)
+                        .map(new SweepPoint.Namer()::pointOf)
+                        .toList()))
                 .map(SweepPoint::toString)
                 .containsExactly(
                         "act_started 2.0 Snapshot []: , host 1",

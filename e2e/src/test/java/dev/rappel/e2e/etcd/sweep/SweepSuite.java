@@ -5,22 +5,17 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.rappel.e2e.etcd.TestSite;
 import dev.rappel.lab.host.HostOptions;
-import dev.rappel.lab.process.ProgressListener;
-import dev.rappel.lab.release.ReleaseArch;
-import dev.rappel.lab.release.ReleaseStore;
 import dev.rappel.shards.Seed;
 import dev.rappel.testkit.LabName;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
-import java.util.function.Predicate;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.TestFactory;
 
 /**
- * Interrupts shipped playbooks everywhere. Each subclass has a part of the scenarios, so that the parts can run in
+ * Interrupts shipped playbooks at random moments. Each subclass has a part of the scenarios, so that the parts can run in
  * different shards. The properties that narrow the sweep are listed in docs/developing.md.
  */
 abstract class SweepSuite {
@@ -34,17 +29,13 @@ abstract class SweepSuite {
 
     @TestFactory
     Stream<DynamicTest> no_interruption_or_slip_breaks_a_promise() {
-        String playbooks = System.getProperty("sweep.playbook", "");
-        Predicate<String> selected = Pattern.compile(playbooks).asPredicate();
-        assertThat(SweepScenarios.ALL)
-                .as("scenarios like " + playbooks)
-                .anyMatch(scenario -> selected.test(scenario.name()));
+        assertThat(SweepScenarios.ALL).as("scenarios that match sweep.playbook").anyMatch(SweepScenario::isSelected);
         Sweep.Selection selection = selection();
         Sweep sweep = new Sweep(selection);
         return scenarios.stream()
-                .filter(scenario -> selected.test(scenario.name()))
+                .filter(SweepScenario::isSelected)
                 .map(scenario -> DynamicTest.dynamicTest(scenario.name() + ", seed " + selection.seed(), () -> {
-                    assumeTrue(isAvailable(scenario), "etcd 3.4.45 is not available; see docs/reference/lab.md");
+                    assumeTrue(scenario.isAvailable(), "etcd 3.4.45 is not available; see docs/reference/lab.md");
                     runOnNewHosts(sweep, scenario);
                 }))
                 .onClose(() -> System.out.print(sweep.table()));
@@ -58,14 +49,7 @@ abstract class SweepSuite {
                 : Arrays.stream(named.toUpperCase(Locale.ROOT).split(",", -1))
                         .map(SweepMove::valueOf)
                         .toList();
-        return new Sweep.Selection(
-                Pattern.compile(System.getProperty("sweep.point", "")),
-                moves,
-                Integer.getInteger("sweep.kills", 1),
-                Stream.ofNullable(Integer.getInteger("sweep.sample"))
-                        .mapToInt(Integer::intValue)
-                        .findFirst(),
-                Seed.value());
+        return new Sweep.Selection(moves, Integer.getInteger("sweep.sample", 2), Seed.value());
     }
 
     /** A scenario may leave a service running, or replace the hosts' package sources. */
@@ -76,12 +60,5 @@ abstract class SweepSuite {
         } finally {
             site.down();
         }
-    }
-
-    private static boolean isAvailable(SweepScenario scenario) throws Exception {
-        return !scenario.has(SweepScenario.Trait.NEEDS_LAST_34)
-                || ReleaseStore.ofThisUser()
-                        .obtain(ReleaseStore.LAST_34, ReleaseArch.current(), ProgressListener.NO_OP)
-                        .isPresent();
     }
 }

@@ -43,7 +43,7 @@ final class SweepTrial {
     private final SweepOperator operator;
     private final SweepChecks checks;
     private final List<String> notes = new ArrayList<>();
-    private List<JsonNode> lastRunEvents = List.of();
+
     private int interruptions;
 
     /** False where the playbook is rightly refused in the end, so that there is no end state to check. */
@@ -56,9 +56,8 @@ final class SweepTrial {
      * What a trial found.
      *
      * @param notes deviations that are no faults, such as a point that the run did not reach
-     * @param events those of the run that completed the playbook
      */
-    record Result(int interruptions, long writes, List<String> findings, List<String> notes, List<JsonNode> events) {}
+    record Result(int interruptions, long writes, List<String> findings, List<String> notes) {}
 
     SweepTrial(TestSite site, SweepScenario scenario) throws Exception {
         SweepChecks.removeLeftovers(site.hosts());
@@ -70,8 +69,11 @@ final class SweepTrial {
         this.intended = command("run", stage.roll().inventory());
     }
 
-    /**
-     * Makes the moves, completes the playbook, and checks the promises.
+    Path directory() {
+        return stage.roll().directory();
+    }
+
+    /** Makes the moves, completes the playbook, and checks the promises.
      *
      * @param moves either continuations, one for each kill, or slips; none for an undisturbed run
      * @param moment when a move happens, for those that happen in the middle of a run
@@ -105,7 +107,7 @@ final class SweepTrial {
             checks.secondPlan(intended);
             checks.cleanUp(site);
         }
-        return new Result(interruptions, report.writes().ok(), checks.findings(), notes, lastRunEvents);
+        return new Result(interruptions, report.writes().ok(), checks.findings(), notes);
     }
 
     private void slip(List<SweepMove> slips, SweepMoment moment) throws Exception {
@@ -139,7 +141,7 @@ final class SweepTrial {
             fault.install();
         }
         while (true) {
-            FaultedRun run = operator.start(command);
+            FaultedRun run = operator.start(command, moment.environment());
             Optional<JsonNode> reached = remaining.hasNext() ? moment.await(run) : Optional.empty();
             reached.ifPresent(_ -> run.kill());
             Outcome outcome = operator.finish(command, run);
@@ -148,16 +150,16 @@ final class SweepTrial {
             }
             if (reached.isEmpty()) {
                 assertThat(outcome.exit()).withFailMessage(outcome::toString).isZero();
-                lastRunEvents = outcome.events();
+
                 return;
             }
             SweepMove move = remaining.next();
             interruptions++;
-            notes.add("killed at %s on %s (%s), then %s"
+            notes.add("killed on %s (%s: %s), then %s"
                     .formatted(
-                            reached.get().path("event").asText(),
                             reached.get().path("host").asText(),
                             reached.get().path("title").asText(),
+                            reached.get().at("/act/subject").asText(),
                             move.word()));
             Optional<List<String>> next = nextCommand(outcome, move);
             if (next.isEmpty()) {
@@ -249,7 +251,7 @@ final class SweepTrial {
         plan.addAll(List.of("--out", "saved.json"));
         succeed(plan);
         List<String> saved = List.of("run", "saved.json");
-        lastRunEvents = succeed(saved).events();
+        succeed(saved);
         Outcome second = operator.run(saved);
         assertThat(second.exit()).as(second.toString()).isIn(0, STALE_PLAN);
         assertThat(second.changedHosts() && !scenario.has(Trait.REPEATS))

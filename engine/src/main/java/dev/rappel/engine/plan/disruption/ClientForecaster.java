@@ -13,8 +13,6 @@ import dev.rappel.engine.plan.PlannedOutcome;
 import dev.rappel.engine.plan.PlayPlan;
 import dev.rappel.engine.plan.TaskPlan;
 import dev.rappel.engine.plan.observe.AffectedMember;
-import dev.rappel.engine.plan.observe.MemberFinder;
-import dev.rappel.engine.plan.order.HostPartitions;
 import dev.rappel.engine.plan.resolve.CallResolution;
 import dev.rappel.engine.text.Failure;
 import java.util.ArrayList;
@@ -23,7 +21,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** Collects the planned acts that clients may notice, by cluster and across plays, and asks the guards for a forecast. */
-public final class ClientForecaster {
+public final class ClientForecaster implements PlayReview {
     /**
      * A step that the clients of a service may notice.
      *
@@ -57,20 +55,16 @@ public final class ClientForecaster {
     }
 
     /** Notes the steps of a play that {@link DisruptionPlanner#guard} has examined. Queries no host. */
-    public void add(
-            PlayPlan plan,
-            MemberFinder finder,
-            HostPartitions partitions,
-            List<PlannedStep> steps,
-            DisruptionPlanner.Access access) {
-        for (PlannedStep step : steps) {
+    @Override
+    public PlayPlan review(PlayPlan plan, PlannedPlay play) {
+        for (PlannedStep step : play.steps()) {
             if (!step.onPath()
                     || step.call().isEmpty()
                     || !(plan.outcomeAt(step.place()) instanceof PlannedOutcome.Acts planned)) {
                 continue;
             }
             CallResolution.Ready<?, ?> call = step.call().get();
-            for (ServiceGuard guard : finder.guardsOn(call.on())) {
+            for (ServiceGuard guard : play.finder().guardsOn(call.on())) {
                 Optional<AffectedMember> member = disruptions.membersInterruptedBy(step.place()).stream()
                         .filter(affected -> affected.service().equals(guard.service()))
                         .findFirst();
@@ -82,12 +76,13 @@ public final class ClientForecaster {
                             member,
                             planned.acts(),
                             call,
-                            partitions.partitionOf(call.on()),
-                            finder.settings(step.task(), call),
-                            access));
+                            play.partitions().partitionOf(call.on()),
+                            play.finder().settings(step.task(), call),
+                            play.access()));
                 }
             }
         }
+        return plan;
     }
 
     /** Returns one forecast for each cluster whose guard has something to say; none for a blocked plan. */

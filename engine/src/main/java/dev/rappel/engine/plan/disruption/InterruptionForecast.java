@@ -36,7 +36,7 @@ import java.util.stream.Stream;
  * Lists the {@link ExpectedInterruption}s of each task and host. What a task without acts may interrupt is taken from
  * its arguments, because the host's present state says little about the state in which the run will find it.
  */
-public final class InterruptionForecast {
+public final class InterruptionForecast implements PlayReview {
     private static final Disruption.Target ANY = new Disruption.WholeHost();
 
     /** What may keep a script from reaching one of its commands. */
@@ -152,15 +152,17 @@ public final class InterruptionForecast {
     }
 
     /** Returns the current play with its interruptions, and begins the next one. Follows {@link DisruptionPlanner#guard}. */
-    public PlayPlan addTo(PlayPlan plan, MemberFinder finder, DisruptionPlanner.Access access)
-            throws InterruptedException {
+    @Override
+    public PlayPlan review(PlayPlan plan, PlannedPlay planned) throws InterruptedException {
+        // What a command is only expected to interrupt must not be noted as interrupted.
+        MemberFinder finder = new MemberFinder(calls, planned.play(), planned.values());
         Map<HostTask, List<ExpectedInterruption>> found = new ConcurrentHashMap<>();
         var _ = parallel.each(List.copyOf(entries.values()), own -> {
             for (Entry entry : own) {
                 PlannedStep step = entry.step();
                 if (!(plan.outcomeAt(step.place()) instanceof PlannedOutcome.Blocked)) {
                     found.computeIfAbsent(new HostTask(step.host(), step.number()), _ -> new ArrayList<>())
-                            .addAll(expected(entry, plan, finder, access));
+                            .addAll(expected(entry, plan, finder, planned.access()));
                 }
             }
             return true;

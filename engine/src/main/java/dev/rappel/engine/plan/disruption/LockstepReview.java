@@ -5,8 +5,6 @@ import dev.rappel.engine.module.Parallel;
 import dev.rappel.engine.plan.PlannedOutcome;
 import dev.rappel.engine.plan.PlayPlan;
 import dev.rappel.engine.plan.RewritingMember;
-import dev.rappel.engine.plan.observe.InterruptedServices;
-import dev.rappel.engine.plan.observe.MemberFinder;
 import dev.rappel.engine.plan.order.HostPartitions;
 import dev.rappel.engine.plan.resolve.CallResolver;
 import dev.rappel.engine.playbook.model.Strategy;
@@ -26,7 +24,7 @@ import java.util.stream.Stream;
  * happens, and {@link UnguardedInterruptions} warns. Where one does, it does not happen, and {@link RolledOutageCheck}
  * decides whether the play still makes sense. {@link HandoverPlanner} finds the leaders that must leave the lockstep.
  */
-public final class LockstepReview {
+public final class LockstepReview implements PlayReview {
     private final CallResolver calls;
     private final Parallel parallel;
 
@@ -42,15 +40,9 @@ public final class LockstepReview {
     }
 
     /** Returns the plan of the current play with its warnings and blocks, and begins the next play. */
-    public PlayPlan review(
-            PlayPlan plan,
-            List<PlannedStep> all,
-            MemberFinder finder,
-            InterruptedServices interrupted,
-            HostPartitions partitions,
-            DisruptionPlanner.Access access)
-            throws Failure, InterruptedException {
-        List<PlannedStep> steps = all.stream()
+    @Override
+    public PlayPlan review(PlayPlan plan, PlannedPlay planned) throws Failure, InterruptedException {
+        List<PlannedStep> steps = planned.steps().stream()
                 .filter(step -> step.onPath()
                         && step.mayChangeHost(calls)
                         && (!step.acts().isEmpty() || plan.outcomeAt(step.place()) instanceof PlannedOutcome.Later))
@@ -62,16 +54,17 @@ public final class LockstepReview {
         }
         Map<String, List<PlannedStep>> byTarget = byTarget(steps);
         Map<String, List<PlannedStep>> byHost = steps.stream().collect(Collectors.groupingBy(PlannedStep::host));
-        DowntimeFinder downtimes = new DowntimeFinder(plan, calls, finder, interrupted, access);
-        UnguardedInterruptions unguarded = new UnguardedInterruptions(calls, finder, interrupted);
+        DowntimeFinder downtimes =
+                new DowntimeFinder(plan, calls, planned.finder(), planned.interrupted(), planned.access());
+        UnguardedInterruptions unguarded = new UnguardedInterruptions(calls, planned.finder(), planned.interrupted());
         RolledOutageCheck rolled = new RolledOutageCheck(
                 calls,
-                finder,
-                access,
+                planned.finder(),
+                planned.access(),
                 host -> byTarget.getOrDefault(host, List.of()),
                 host -> pending.getOrDefault(host, List.of()));
         List<List<PlannedStep>> alone = new ArrayList<>();
-        for (List<String> batch : batches(plan, finder.play().strategy(), partitions)) {
+        for (List<String> batch : batches(plan, planned.finder().play().strategy(), planned.partitions())) {
             Map<String, List<PlannedStep>> own = byTarget(batch.stream()
                     .flatMap(host -> byHost.getOrDefault(host, List.of()).stream())
                     .sorted(Comparator.comparingInt(PlannedStep::number))
@@ -89,7 +82,8 @@ public final class LockstepReview {
         var _ = parallel.map(alone, downtimes::examine);
         steps.forEach(this::carryOver);
         List<HandoverPlanner.Result> handovers = parallel.map(
-                List.copyOf(byTarget.values()), new HandoverPlanner(calls, finder, downtimes, access)::plan);
+                List.copyOf(byTarget.values()),
+                new HandoverPlanner(calls, planned.finder(), downtimes, planned.access())::plan);
         List<RewritingMember> members =
                 handovers.stream().flatMap(host -> host.members().stream()).toList();
         List<String> earlierEdits = members.stream()
@@ -106,9 +100,10 @@ public final class LockstepReview {
         return plan.withOutcomes(blocks)
                 .withRewritingMembers(members)
                 .withAddedWarnings(earlierEdits)
-                .withAddedWarnings(
-                        Stream.concat(rolled.warnings().stream(), unguarded.warnings(plan, access, parallel).stream())
-                                .toList());
+                .withAddedWarnings(Stream.concat(
+                                rolled.warnings().stream(),
+                                unguarded.warnings(plan, planned.access(), parallel).stream())
+                        .toList());
     }
 
     private void carryOver(PlannedStep step) {

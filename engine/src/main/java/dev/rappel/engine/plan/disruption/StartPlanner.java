@@ -38,7 +38,7 @@ import java.util.stream.Collectors;
  * Asks the service guards about each planned start and restart, and tells them what the earlier tasks will have done by
  * then. That history carries over from one play to the next.
  */
-public final class StartPlanner {
+public final class StartPlanner implements PlayReview {
     private final Parallel parallel;
     private final DisruptionPlanner disruptions;
     private final UnaryOperator<String> machineOf;
@@ -66,21 +66,16 @@ public final class StartPlanner {
      *
      * @param steps those of the play, in the order of its tasks
      */
-    public PlayPlan review(
-            PlayPlan plan,
-            MemberFinder finder,
-            HostPartitions partitions,
-            List<PlannedStep> steps,
-            DisruptionPlanner.Access access)
-            throws Failure, InterruptedException {
-        List<Question> questions = questions(plan, partitions, steps);
+    @Override
+    public PlayPlan review(PlayPlan plan, PlannedPlay play) throws Failure, InterruptedException {
+        List<Question> questions = questions(plan, play.partitions(), play.steps());
         Map<Place, StartReview> reviews = new ConcurrentHashMap<>();
         Collection<List<Question>> byHost = questions.stream()
                 .collect(Collectors.groupingBy(question -> question.step().on()))
                 .values();
         var _ = parallel.map(List.copyOf(byHost), own -> {
             for (Question question : own) {
-                reviews.put(question.step().place(), ask(question, finder, access));
+                reviews.put(question.step().place(), ask(question, play.finder(), play.access()));
             }
             return true;
         });

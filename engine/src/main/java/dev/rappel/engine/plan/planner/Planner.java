@@ -20,9 +20,11 @@ import dev.rappel.engine.plan.TaskPlan;
 import dev.rappel.engine.plan.disruption.ClientForecaster;
 import dev.rappel.engine.plan.disruption.DisruptionPlanner;
 import dev.rappel.engine.plan.disruption.FailurePaths;
+import dev.rappel.engine.plan.disruption.GuardReview;
 import dev.rappel.engine.plan.disruption.InterruptionForecast;
 import dev.rappel.engine.plan.disruption.LockstepReview;
 import dev.rappel.engine.plan.disruption.PlannedStep;
+import dev.rappel.engine.plan.disruption.PlayReview;
 import dev.rappel.engine.plan.disruption.ProcessRestrictionReview;
 import dev.rappel.engine.plan.disruption.StartPlanner;
 import dev.rappel.engine.plan.disruption.TurnPlanner;
@@ -103,16 +105,16 @@ public final class Planner {
 
     private final ReservationOutlook reservations;
     private final DisruptionPlanner disruptions;
-    private final StartPlanner starts;
-    private final TurnPlanner turns;
+
     private final PredictedValues predicted;
-    private final LockstepReview lockstep;
-    private final PrematureChecks prematureChecks = new PrematureChecks();
+
     private final LocalWrites localWrites;
     private final TaskFiles files;
     private final SideEffectWork sideEffectWork;
-    private final InterruptionForecast interruptions;
+
     private final ClientForecaster clients;
+    private final InterruptionForecast interruptions;
+    private final List<PlayReview> reviews;
 
     /** The steps of the current play, in the order of its tasks. */
     private final List<PlannedStep> steps = new ArrayList<>();
@@ -159,17 +161,26 @@ public final class Planner {
         this.forks = forks;
         this.parallel = new Parallel(forks);
         this.predicted = new PredictedValues(calls, values);
-        this.lockstep = new LockstepReview(calls, parallel);
+
         this.machines = new Machines(hosts, parallel, unreachable);
         this.allowances = new AllowancePlanner(machines::of);
         this.reservations = new ReservationOutlook(hosts, parallel);
         this.disruptions = new DisruptionPlanner(calls, parallel, reservations);
-        this.starts = new StartPlanner(parallel, disruptions, machines::of);
-        this.turns = new TurnPlanner(calls, parallel);
+
         this.files = new TaskFiles(calls);
         this.sideEffectWork = new SideEffectWork(calls);
         this.clients = new ClientForecaster(parallel, disruptions);
         this.interruptions = new InterruptionForecast(calls, parallel, disruptions);
+        ProcessRestrictionReview restrictions = new ProcessRestrictionReview(calls, hosts, parallel);
+        this.reviews = List.of(
+                (plan, play) -> plan.withAddedWarnings(restrictions.warnings(play.steps())),
+                new GuardReview(new TurnPlanner(calls, parallel), disruptions),
+                new LockstepReview(calls, parallel),
+                new StartPlanner(parallel, disruptions, machines::of),
+                (plan, play) -> PredictedLedger.mark(plan, play.steps(), calls.ledger()),
+                interruptions,
+                clients,
+                new PrematureChecks());
     }
 
     /**
@@ -244,27 +255,29 @@ public final class Planner {
         MemberFinder finder = new MemberFinder(calls, play, values, Optional.of(interrupted));
         DisruptionPlanner.Access access = (host, user) ->
                 access(PrefetchedHost.empty(inventory.host(host).orElseThrow()), host, user, partitions);
+        PlayReview.PlannedPlay reviewed = new PlayReview.PlannedPlay(
+                play,
+                partitions,
+                List.copyOf(steps),
+                values,
+                finder,
+                interrupted,
+                access,
+                partition -> tiers(play, partition));
         PlayPlan plan = new PlayPlan(
-                number,
-                play.title(),
-                StrategySummary.sentence(play),
-                play.strategy().rolls(),
-                order,
-                tasks,
-                play.allowOutage(),
-                List.of());
-        TurnPlanner.Result commands = turns.plan(plan, finder, steps, access);
-        plan = plan.withTurns(commands.turns())
-                .withAddedWarnings(commands.warnings())
-                .withAddedWarnings(new ProcessRestrictionReview(calls, hosts, parallel).warnings(steps))
+                        number,
+                        play.title(),
+                        StrategySummary.sentence(play),
+                        play.strategy().rolls(),
+                        order,
+                        tasks,
+                        play.allowOutage(),
+                        List.of())
                 .withAddedWarnings(List.copyOf(warnings));
-        plan = disruptions.guard(
-                plan, finder, partitions, commands.steps(), access, partition -> tiers(play, partition));
-        plan = lockstep.review(plan, steps, finder, interrupted, partitions, access);
-        plan = PredictedLedger.mark(starts.review(plan, finder, partitions, steps, access), steps, calls.ledger());
-        plan = interruptions.addTo(plan, new MemberFinder(calls, play, values), access);
-        clients.add(plan, finder, partitions, steps, access);
-        return prematureChecks.review(plan, play.strategy(), partitions);
+        for (PlayReview review : reviews) {
+            plan = review.review(plan, reviewed);
+        }
+        return plan;
     }
 
     /** Finds the hosts that match the strategy's {@code last} condition, if that is known. */

@@ -4,8 +4,7 @@ import dev.rappel.engine.module.AwaitsHosts;
 import dev.rappel.engine.plan.PlannedOutcome;
 import dev.rappel.engine.plan.PlayPlan;
 import dev.rappel.engine.plan.TaskPlan;
-import dev.rappel.engine.plan.order.HostPartitions;
-import dev.rappel.engine.playbook.model.Strategy;
+import dev.rappel.engine.plan.disruption.PlayReview;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -14,18 +13,19 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /** Warns of a task in a roll that {@linkplain AwaitsHosts awaits} hosts of a later batch. */
-final class PrematureChecks {
+final class PrematureChecks implements PlayReview {
     /** The hosts whose services the plays so far may restart. */
     private final Set<String> restarted = new HashSet<>();
 
     /** Reviews the plays of a plan, in order. */
-    PlayPlan review(PlayPlan plan, Strategy strategy, HostPartitions partitions) {
+    @Override
+    public PlayPlan review(PlayPlan plan, PlannedPlay planned) {
         SequencedSet<String> warnings = new LinkedHashSet<>();
-        for (String partition : plan.rolls() ? partitions.names() : List.<String>of()) {
-            Set<String> later = new HashSet<>(partitions.hosts(partition));
+        for (String partition : plan.rolls() ? planned.partitions().names() : List.<String>of()) {
+            Set<String> later = new HashSet<>(planned.partitions().hosts(partition));
             List<String> order = plan.hosts().stream().filter(later::contains).toList();
             later.removeAll(restarted);
-            for (List<String> batch : strategy.batches(order)) {
+            for (List<String> batch : planned.play().strategy().batches(order)) {
                 batch.forEach(later::remove);
                 plan.tasks().stream()
                         .filter(task -> awaited(task, batch).anyMatch(later::contains))

@@ -4,10 +4,10 @@ import dev.rappel.engine.host.Hosts;
 import dev.rappel.engine.host.RunAs;
 import dev.rappel.engine.ledger.Place;
 import dev.rappel.engine.module.HostAccess;
+import dev.rappel.engine.module.LoginReason;
 import dev.rappel.engine.run.control.RunControl;
 import dev.rappel.engine.run.control.TimeSource;
 import dev.rappel.engine.run.state.RunLog;
-import dev.rappel.engine.ssh.transport.SshReason;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.value.DurationText;
 import java.time.Duration;
@@ -82,7 +82,7 @@ final class Reconnector {
 
     private void requireRetry(String on, Failure error) throws Failure {
         if (error.kind() != Failure.Kind.UNREACHABLE
-                || error.is(SshReason.REJECTED_BEFORE)
+                || error.is(LoginReason.REJECTED_BEFORE)
                 || !remainingTime(on).isPositive()) {
             throw error;
         }

@@ -20,6 +20,8 @@
  * <p>{@code WriteScope} derives from a plan whether its run may change hosts. If not, {@code PlanRunner} takes no lock
  * and {@code Approvals} refuses every act outside that scope. A module whose acts write only on the control machine
  * declares {@code writesOnlyLocally}.
+ *
+ * <p>Terms. <i>baseline</i>: what a host's remaining tasks needed when it began to wait for others.
  */
 @NullMarked
 package dev.rappel.engine.run.approval;

@@ -14,6 +14,8 @@
  * <p>An act on a {@code DownMember} is a repair. {@code DownMemberCluster} identifies its cluster through a peer. A
  * repair's claims coexist with those of the run that holds the reservation, which reads the claims again after each
  * verdict. {@code ShutdownState} is the only test of whether a host is going down.
+ *
+ * <p>Terms. <i>claim</i>: a reservation's file on one host.
  */
 @NullMarked
 package dev.rappel.engine.run.guard;

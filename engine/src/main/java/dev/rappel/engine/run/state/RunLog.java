@@ -100,6 +100,9 @@ public final class RunLog {
 
     /** Emits an event and returns once it is on disk. A run that changes no host goes on if that fails. */
     public void emitDurably(Event event) throws Failure {
+        if (event instanceof Event.ActEnded end) {
+            TestHaltPoint.before(end);
+        }
         if (scope == WriteScope.HOSTS) {
             events.emitDurably(event);
         } else {

@@ -1,5 +1,6 @@
 package dev.rappel.engine.ssh.transport;
 
+import dev.rappel.engine.module.LoginReason;
 import dev.rappel.engine.ssh.config.LocalUserAndHost;
 import dev.rappel.engine.ssh.config.LoginConsole;
 import dev.rappel.engine.ssh.config.SignOnOutput;
@@ -59,7 +60,7 @@ final class OpenSshClient {
                 SignOnOutput output = new SignOnOutput(hop.target().name(), console)) {
             Rejection earlier = rejections.get(hop.account());
             if (earlier != null && earlier.isFinal()) {
-                throw earlier.failure().reason(SshReason.REJECTED_BEFORE);
+                throw earlier.failure().reason(LoginReason.REJECTED_BEFORE);
             }
             OpenSshAttempt attempt = new OpenSshAttempt(hop, dialogue, output);
             try {

@@ -18,8 +18,7 @@ public enum SshReason implements Failure.Reason {
     /** The host key is unknown, changed or revoked, or cannot be checked. */
     HOST_KEY,
     LOGIN_DENIED,
-    /** The account is not tried again, because further failures could lock it. */
-    REJECTED_BEFORE,
+
     /** The host requires a password, and none was given. */
     PASSWORD_REQUIRED,
 }

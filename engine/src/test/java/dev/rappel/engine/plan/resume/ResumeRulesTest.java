@@ -104,6 +104,10 @@ final class ResumeRulesTest {
                                 .attempted(DONE)
                                 .with(Fact.RESULT_LOST, Fact.RESULT_NEEDED)
                                 .decide()),
+                new Row(
+                        Replay.class,
+                        Reason.DECLARED_DONE,
+                        new Call().attempted(STARTED.with(Mark.DECLARED_DONE)).decide()),
                 new Row(Confirm.class, Reason.IN_PLACE, new Call().finished().decide(NOTHING)),
                 new Row(
                         Confirm.class,

@@ -12,6 +12,7 @@ import dev.rappel.modules.etcd.access.rpc.ListedMember;
 import dev.rappel.modules.etcd.access.rpc.MemberStatus;
 import dev.rappel.modules.etcd.access.survey.ClusterState;
 import dev.rappel.modules.etcd.access.survey.ConfiguredMember;
+import dev.rappel.modules.etcd.access.survey.Majority;
 import dev.rappel.modules.etcd.access.survey.MemberAccessByHost;
 import dev.rappel.modules.etcd.access.survey.MemberConnector;
 import dev.rappel.modules.etcd.access.survey.PeerListener;
@@ -194,6 +195,6 @@ record PeerCensus(List<String> active, List<String> stopped, List<String> unknow
 
     /** Whether so many members are known to be down that no quorum can exist. */
     boolean provesNoQuorum(boolean selfActive) {
-        return size() - stopped.size() - (selfActive ? 0 : 1) < size() / 2 + 1;
+        return !Majority.isReached(size() - stopped.size() - (selfActive ? 0 : 1), size());
     }
 }

@@ -93,7 +93,7 @@ public final class ClusterHealthCheck {
     public static boolean isElecting(ClusterState state) {
         List<MemberReport.Answered> answered = state.answered();
         return state.isOneCluster()
-                && answered.size() > state.reports().size() / 2
+                && Majority.isReached(answered.size(), state.reports().size())
                 && !requiresLogin(state)
                 && (answered.stream().anyMatch(a -> !a.isHealthy())
                         || answered.stream()
@@ -172,7 +172,7 @@ public final class ClusterHealthCheck {
     /** Describes the step required before a member can be added; empty if there is none. */
     private static String afterDowngrade(ClusterState state) {
         return state.enabledDowngrade()
-                .filter(_ -> state.voters().size() != 2) // with two voters the join cancels it
+                .filter(_ -> !Majority.needsBoth(state.voters().size())) // with two voters the join cancels it
                 .map(d -> "once the downgrade is finished, or cancelled"
                         + MinorVersion.parse(d.target())
                                 .map(to -> " with " + to.next().rollbackPlaybook())

@@ -155,7 +155,7 @@ public record ClusterState(List<MemberReport> reports, Map<String, MemberControl
 
     /** Returns the number of voters that form a majority. */
     public int quorum() {
-        return voters().size() / 2 + 1;
+        return Majority.of(voters().size());
     }
 
     /** Returns the voters that have a leader and serve reads. */

@@ -173,7 +173,7 @@ public final class OptionsModule implements ResultlessModule<OptionsArguments, O
                             + member.installed().orElseThrow().written()
                             + " rejects the new options: "
                             + state.rejection().get(),
-                    "use the flag's format: sizes in bytes (8589934592), durations with a unit (5s)");
+                    "use the flag's format: sizes in bytes (8589934592), durations with a unit (5s), switches as true or false");
         }
         long database =
                 member.data().stream().mapToLong(DataDirectory::dbBytes).max().orElse(0);

@@ -3,6 +3,7 @@ package dev.rappel.modules.etcd.cluster.diagnosis;
 import dev.rappel.modules.etcd.access.rpc.ListedMember;
 import dev.rappel.modules.etcd.access.rpc.MemberAlarm;
 import dev.rappel.modules.etcd.access.survey.ClusterState;
+import dev.rappel.modules.etcd.access.survey.Majority;
 import dev.rappel.modules.etcd.access.survey.MemberReason;
 import dev.rappel.modules.etcd.access.survey.MemberReport;
 import java.util.Comparator;
@@ -33,7 +34,7 @@ public enum ClusterCondition {
                 : KnownMembers.countVoters(listed);
         List<MemberReport.Answered> voters = largestCluster(cluster);
         // A host that runs a cluster of its own proves nothing about the others.
-        boolean representative = cluster.isOneCluster() || voters.size() > members / 2;
+        boolean representative = cluster.isOneCluster() || Majority.isReached(voters.size(), members);
         if (representative && voters.stream().anyMatch(ClusterCondition::provesQuorum)) {
             return onlyLacksUnits(evidence) ? UNKNOWN : DEGRADED;
         }
@@ -47,7 +48,9 @@ public enum ClusterCondition {
                 .filter(evidence.reach().declaredLost()::contains)
                 .count();
         boolean leaderless = !voters.isEmpty() && voters.stream().allMatch(ClusterCondition::lacksLeader);
-        return (representative && leaderless) || members - stopped - lost <= members / 2 ? NO_QUORUM : UNKNOWN;
+        return (representative && leaderless) || !Majority.isReached(members - stopped - lost, members)
+                ? NO_QUORUM
+                : UNKNOWN;
     }
 
     /** Whether all that answer are well, and every other host runs a server that may be its member. */

@@ -12,6 +12,7 @@ import dev.rappel.modules.etcd.access.rpc.MemberAlarm;
 import dev.rappel.modules.etcd.access.survey.ClusterSplit;
 import dev.rappel.modules.etcd.access.survey.ClusterState;
 import dev.rappel.modules.etcd.access.survey.ExitExplainer;
+import dev.rappel.modules.etcd.access.survey.Majority;
 import dev.rappel.modules.etcd.access.survey.MemberReport;
 import dev.rappel.modules.etcd.access.survey.MembersOutsidePlay;
 import dev.rappel.modules.etcd.cluster.consistency.DataComparison;
@@ -80,7 +81,7 @@ record DataRemedies(ClusterEvidence evidence, ClusterCondition condition) {
         int candidates = evidence.hosts().size() + evidence.reach().unexamined() - abandoned.size();
         return restored.stream()
                 .anyMatch(host -> evidence.serves(host)
-                        || candidates > host.data().members().size() / 2);
+                        || Majority.isReached(candidates, host.data().members().size()));
     }
 
     /** Starting or replacing a member would silently decide between two histories. */
@@ -134,7 +135,8 @@ record DataRemedies(ClusterEvidence evidence, ClusterCondition condition) {
         if (condition != ClusterCondition.NO_QUORUM
                 || (evidence.listed().isEmpty()
                         && !stored.isEmpty()
-                        && evidence.where(host -> !isLost(host)).size() > stored.size() / 2)) {
+                        && Majority.isReached(
+                                evidence.where(host -> !isLost(host)).size(), stored.size()))) {
             return List.of();
         }
         int voters = evidence.listed().isEmpty()
@@ -144,7 +146,7 @@ record DataRemedies(ClusterEvidence evidence, ClusterCondition condition) {
                 && (evidence.listed().isEmpty()
                         || evidence.entryOf(host).map(entry -> !entry.learner()).orElse(false)))));
         missing().stream().filter(evidence.reach().declaredLost()::contains).forEach(lost::add);
-        return voters - lost.size() > voters / 2
+        return Majority.isReached(voters - lost.size(), voters)
                 ? List.of()
                 : List.of(restore(
                         "the data of " + list(List.copyOf(lost)) + " is lost, so no quorum can form again",

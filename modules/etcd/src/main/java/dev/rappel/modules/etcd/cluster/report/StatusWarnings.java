@@ -7,6 +7,7 @@ import dev.rappel.modules.etcd.access.rpc.ListedMember;
 import dev.rappel.modules.etcd.access.rpc.MemberStatus;
 import dev.rappel.modules.etcd.access.survey.CertificateExpiryCheck;
 import dev.rappel.modules.etcd.access.survey.ClusterState;
+import dev.rappel.modules.etcd.access.survey.Majority;
 import dev.rappel.modules.etcd.access.survey.PendingDowngradeProbe;
 import dev.rappel.modules.etcd.cluster.report.StatusWarning.Kind;
 import dev.rappel.modules.etcd.format.config.UnsupportedVersion;
@@ -111,7 +112,8 @@ final class StatusWarnings {
                         .filter(other ->
                                 other.status().cluster() == own.status().cluster()))
                 .count();
-        return cluster.isOneCluster() || fellows > cluster.answered().size() / 2;
+        return cluster.isOneCluster()
+                || Majority.isReached(fellows, cluster.answered().size());
     }
 
     private static Optional<StatusWarning> downgrade(StatusReport status) {

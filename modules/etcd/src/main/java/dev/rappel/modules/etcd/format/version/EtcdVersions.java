@@ -176,6 +176,9 @@ public final class EtcdVersions {
 
     private EtcdVersions() {}
 
+    /** The newest minor version whose data does not record its version. */
+    public static final MinorVersion LAST_WITHOUT_STORAGE_VERSION = new MinorVersion(3, 5);
+
     /** A defragmentation while the member receives a snapshot can corrupt its data. */
     public static final ReleaseSet DEFRAG_DURING_SNAPSHOT =
             between("3.4.0", "3.4.37").or(between("3.5.0", "3.5.22")).or(between("3.6.0", "3.6.4"));

@@ -8,6 +8,7 @@ import dev.rappel.modules.CommaSeparated;
 import dev.rappel.modules.etcd.access.rpc.Endpoint;
 import dev.rappel.modules.etcd.access.survey.ClusterProblem;
 import dev.rappel.modules.etcd.access.survey.InitialCluster;
+import dev.rappel.modules.etcd.access.survey.Majority;
 import dev.rappel.modules.etcd.format.tls.KeyType;
 import dev.rappel.modules.etcd.format.tls.TlsFault;
 import dev.rappel.modules.etcd.format.tls.TlsFile;
@@ -86,7 +87,7 @@ final class NewCertificateCheck {
         int configured = InitialCluster.peerUrls(
                         member.current().option("initial-cluster").orElse(""))
                 .size();
-        if (members.size() <= configured / 2) {
+        if (!Majority.isReached(members.size(), configured)) {
             add(
                     member,
                     "an expired CA must be replaced on all members at once, but the play includes only %d of %d"

@@ -1,5 +1,6 @@
 package dev.rappel.modules.etcd.job.creation;
 
+import dev.rappel.modules.etcd.access.survey.Majority;
 import dev.rappel.modules.etcd.format.config.BootstrapFile;
 import java.util.List;
 import java.util.Optional;
@@ -61,6 +62,7 @@ final class ResetRules {
                 .filter(host -> member.configured().contains(host.name())
                         && host.bootstrap().map(BootstrapFile::token).equals(token))
                 .count();
-        return token.isPresent() && witnesses > member.configured().size() / 2;
+        return token.isPresent()
+                && Majority.isReached(witnesses, member.configured().size());
     }
 }

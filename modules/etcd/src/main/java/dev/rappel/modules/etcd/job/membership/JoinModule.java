@@ -21,6 +21,7 @@ import dev.rappel.modules.etcd.access.rpc.ListedMember;
 import dev.rappel.modules.etcd.access.survey.ClusterProblem;
 import dev.rappel.modules.etcd.access.survey.ClusterQuery;
 import dev.rappel.modules.etcd.access.survey.ClusterState;
+import dev.rappel.modules.etcd.access.survey.Majority;
 import dev.rappel.modules.etcd.access.survey.MemberAccessByHost;
 import dev.rappel.modules.etcd.access.survey.MemberReport;
 import dev.rappel.modules.etcd.change.restart.MemberRestartModule;
@@ -181,7 +182,7 @@ public record JoinModule(MemberDiscovery discovery, MemberRestartModule start)
 
     private static List<String> warnings(MembersToRemove leaving) {
         List<String> warnings = new ArrayList<>();
-        if (leaving.stayingHosts() == 2
+        if (Majority.needsBoth(leaving.stayingHosts())
                 && leaving.cluster().voters().stream()
                                 .filter(m -> !leaving.listed().contains(m))
                                 .count()

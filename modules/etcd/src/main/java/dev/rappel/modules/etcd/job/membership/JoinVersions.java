@@ -7,6 +7,7 @@ import dev.rappel.modules.etcd.access.rpc.DowngradeAction;
 import dev.rappel.modules.etcd.access.rpc.EtcdClient;
 import dev.rappel.modules.etcd.access.survey.ClusterQuery;
 import dev.rappel.modules.etcd.access.survey.ClusterState;
+import dev.rappel.modules.etcd.access.survey.Majority;
 import dev.rappel.modules.etcd.access.survey.MemberAccessByHost;
 import dev.rappel.modules.etcd.access.survey.MemberConnector;
 import dev.rappel.modules.etcd.access.survey.MemberReport;
@@ -57,7 +58,7 @@ final class JoinVersions {
      */
     static boolean mustCancelDowngrade(ClusterState cluster, long voters) throws Failure {
         boolean enabled = cluster.enabledDowngrade().isPresent();
-        if (enabled && voters != 2) {
+        if (enabled && !Majority.needsBoth(voters)) {
             throw Failure.of(Failure.Kind.REFUSED, "a downgrade is enabled, and no member can join until it has ended")
                     .help(
                             "exclude the new host with -l, and finish the downgrade with the playbook that started it; a lost member can be removed first");

@@ -21,6 +21,7 @@ import dev.rappel.modules.etcd.access.rpc.MemberAlarm;
 import dev.rappel.modules.etcd.access.survey.ClusterProblem;
 import dev.rappel.modules.etcd.access.survey.ClusterQuery;
 import dev.rappel.modules.etcd.access.survey.ClusterState;
+import dev.rappel.modules.etcd.access.survey.Majority;
 import dev.rappel.modules.etcd.access.survey.MemberAccessByHost;
 import dev.rappel.modules.etcd.access.survey.MemberReport;
 import dev.rappel.modules.etcd.change.leadership.LeadershipTransfer;
@@ -186,7 +187,7 @@ public record LeaveModule(MemberDiscovery discovery) implements ResultlessModule
         List<ClusterProblem> divergence = serving.isPresent() ? comparator.signsOfDivergence(cluster) : List.of();
         // Only damaged data justifies leaving two voters, so this is the one plan that needs hashes.
         boolean dissents = serving.filter(m -> !m.learner()).isPresent()
-                && voters == 2
+                && Majority.needsBoth(voters)
                 && divergence.isEmpty()
                 && DivergenceRules.dissents(
                         comparator.hashesOncePerRun(
@@ -234,7 +235,7 @@ public record LeaveModule(MemberDiscovery discovery) implements ResultlessModule
                         Change.Lifted.BY_ACTS);
             }
             boolean votes = !state.member.get().learner();
-            if (votes && (state.voters == 0 || (state.voters == 2 && !state.dissents))) {
+            if (votes && (state.voters == 0 || (Majority.needsBoth(state.voters) && !state.dissents))) {
                 return new Change.Blocked<>(
                         state.voters == 0
                                 ? state.member.get().name() + " is the only voter of the cluster"
@@ -310,7 +311,7 @@ public record LeaveModule(MemberDiscovery discovery) implements ResultlessModule
     static GuardVerdict ofTwo(GuardVerdict.Denied denied, ClusterState state, String host) {
         List<ListedMember> voters = state.voters();
         boolean spare = state.isOneCluster()
-                && voters.size() == 2
+                && Majority.needsBoth(voters.size())
                 && voters.stream()
                         .allMatch(v -> state.byId(v.id())
                                 .filter(MemberReport.Answered::isHealthy)

@@ -75,10 +75,6 @@ public sealed interface LostMemberSearch {
         int unavailable = (int) others.stream()
                 .filter(m -> MembersToRemove.isUnavailable(m, cluster))
                 .count();
-        return new Named(
-                lost,
-                others.size(),
-                others.size() - unavailable,
-                cluster.voters().size() / 2 + 1);
+        return new Named(lost, others.size(), others.size() - unavailable, cluster.quorum());
     }
 }

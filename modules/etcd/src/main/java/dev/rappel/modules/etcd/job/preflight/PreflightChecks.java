@@ -8,6 +8,7 @@ import dev.rappel.modules.etcd.access.rpc.MemberStatus;
 import dev.rappel.modules.etcd.access.survey.ClusterHealthCheck;
 import dev.rappel.modules.etcd.access.survey.ClusterProblem;
 import dev.rappel.modules.etcd.access.survey.ClusterState;
+import dev.rappel.modules.etcd.access.survey.Majority;
 import dev.rappel.modules.etcd.access.survey.MemberReport;
 import dev.rappel.modules.etcd.access.survey.MembersOutsidePlay;
 import dev.rappel.modules.etcd.access.survey.PendingDowngradeProbe;
@@ -273,7 +274,7 @@ final class PreflightChecks {
                 .filter(member -> !member.status().learner())
                 .flatMap(member -> MinorVersion.parse(member.status().version()).stream())
                 .anyMatch(minor -> !minor.equals(step.to()));
-        if (cluster.voters().size() == 2 && restartsVoter) {
+        if (Majority.needsBoth(cluster.voters().size()) && restartsVoter) {
             found.add(
                     new ClusterProblem(
                             "the cluster",
@@ -283,7 +284,7 @@ final class PreflightChecks {
     }
 
     private void members() {
-        if (context.cluster().voters().size() == 2) {
+        if (Majority.needsBoth(context.cluster().voters().size())) {
             found.add(new ClusterProblem(
                     "the cluster",
                     "the quorum requires both of its two voters, so restarting either one interrupts clients",

@@ -49,7 +49,7 @@ public record SnapshotSummary(
                 // A member removes the storage version when it converts its data for 3.5.
                 : backend.storage()
                         .filter(format -> format.compareTo(source) <= 0)
-                        .orElseGet(() -> new MinorVersion(3, 5)));
+                        .orElseGet(() -> EtcdVersions.LAST_WITHOUT_STORAGE_VERSION));
     }
 
     /** Returns a copy that counts as a snapshot of this version. */

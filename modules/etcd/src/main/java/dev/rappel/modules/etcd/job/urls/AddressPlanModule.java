@@ -22,6 +22,7 @@ import dev.rappel.modules.etcd.access.survey.ClusterHealthCheck;
 import dev.rappel.modules.etcd.access.survey.ClusterProblem;
 import dev.rappel.modules.etcd.access.survey.ClusterState;
 import dev.rappel.modules.etcd.access.survey.ElectionWait;
+import dev.rappel.modules.etcd.access.survey.Majority;
 import dev.rappel.modules.etcd.access.survey.MemberAccess;
 import dev.rappel.modules.etcd.access.survey.MemberAccessByHost;
 import dev.rappel.modules.etcd.access.survey.MemberReport;
@@ -209,7 +210,8 @@ public record AddressPlanModule(MemberDiscovery discovery)
         if (evidence.hasExcludedMembers()) {
             return "include the hosts of all members, without -l";
         }
-        return Collections.frequency(Parallel.all(members, MemberUrls::hasLostAddress), false) > members.size() / 2
+        return Majority.isReached(
+                        Collections.frequency(Parallel.all(members, MemberUrls::hasLostAddress), false), members.size())
                 ? "a majority of the members must be serving first"
                 : "give the hosts their old addresses back for the move. If those are gone, write the new ones with"
                         + " `etcd-change-address.yml -e etcd_before_restore=true`, then run `etcd-restore.yml -e"

@@ -156,7 +156,7 @@ public final class PeerConnections {
                             && isHealthy(state, id)
                             && PeerIsolation.evidence(id, mesh).isEmpty())
                     .count();
-            if (others > state.voters().size() / 2) {
+            if (others >= state.quorum()) {
                 links = PeerIsolation.linksToRepair(self, mesh);
             }
         }

@@ -3,6 +3,7 @@ package dev.rappel.modules.etcd.member.start;
 import dev.rappel.engine.module.Parallel;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.modules.etcd.access.rpc.ListedMember;
+import dev.rappel.modules.etcd.access.survey.Majority;
 import dev.rappel.modules.etcd.access.survey.MemberReport;
 import dev.rappel.modules.etcd.format.config.ConfigSetting;
 import dev.rappel.modules.etcd.member.discovery.HostProblem;
@@ -69,6 +70,6 @@ final class NewClusterRule implements StartRule {
                 Parallel.all(others, voter -> PeerReachability.ofRunning(probe.host(), voter.peerUrls(), tls)).stream()
                         .filter(Optional::isEmpty)
                         .count();
-        return running + 1 > voters.size() / 2;
+        return Majority.isReached(running + 1L, voters.size());
     }
 }

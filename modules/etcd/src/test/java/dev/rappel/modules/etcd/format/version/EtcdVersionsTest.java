@@ -21,6 +21,7 @@ class EtcdVersionsTest {
             DOWNGRADE_API               3.6.0-
             DOWNGRADE_API_TARGET        3.5.0-
             HIDDEN_DOWNGRADE            3.5.0-3.5.99
+            RANGE_STREAM                3.7.0-
             NO_AUTH_STATUS              3.4.0-3.4.99
             AUTH_STATUS_CRASH           3.4.0-3.4.30
             LEARNER_UPDATE_PROMOTES     3.4.0-3.5.30 3.6.0-3.6.11
@@ -44,6 +45,7 @@ class EtcdVersionsTest {
             LEGACY_WAL_ENTRY_CRASH      3.7.0-3.7.3
             INCONSISTENT_AFTER_CRASH    3.5.0-3.5.2
             INCONSISTENT_AFTER_DEFRAG   3.5.0-3.5.5
+            DEFRAG_DURING_SNAPSHOT      3.4.0-3.4.37 3.5.0-3.5.22 3.6.0-3.6.4
             CAPNSLOG                    3.4.0-3.4.99
             WARNING_LOG_LEVEL           3.7.0-
             SUPERSEDED_OPTIONS          3.6.0-3.6.99

@@ -40,12 +40,12 @@ class MemberPowerCutTest {
         unstage.sh       | mkdir -p a/.rappel.1; : > a/.rappel.1/new | @/a
         remove-leftover.sh | echo old > f.1                  | @/f.1
         draft.sh         | echo old > etcd.yaml              | @/etcd.yaml
-        membership/folders.sh     | :                        | 750 1:1 @/a
-        membership/permissions.sh | mkdir a                  | 700 1:1 @/a
-        membership/aside.sh | mkdir -p d/member ../w; echo log > ../w/0.wal | @/d @/../w @/d/removed-
-        restore/replace.sh  | mkdir -p w ../d/restoring/data/member/wal; echo old > w/0.wal; echo new > ../d/restoring/data/member/wal/0.wal | @/../d @/w
-        certificates/exchange.sh      | echo old > f; echo new > .f.rappel-new; echo old > k; echo new > .k.rappel-new | @/f @/k
-        certificates/back.sh          | echo new > f; : > .f.rappel-before | @/f e3b0c44298fc1c149afbf4c8996fb92427ae41e4649b934ca495991b7852b855
+        job/membership/folders.sh     | :                        | 750 1:1 @/a
+        job/membership/permissions.sh | mkdir a                  | 700 1:1 @/a
+        job/membership/aside.sh | mkdir -p d/member ../w; echo log > ../w/0.wal | @/d @/../w @/d/removed-
+        job/restore/replace.sh  | mkdir -p w ../d/restoring/data/member/wal; echo old > w/0.wal; echo new > ../d/restoring/data/member/wal/0.wal | @/../d @/w
+        job/certificates/exchange.sh      | echo old > f; echo new > .f.rappel-new; echo old > k; echo new > .k.rappel-new | @/f @/k
+        job/certificates/back.sh          | echo new > f; : > .f.rappel-before | @/f e3b0c44298fc1c149afbf4c8996fb92427ae41e4649b934ca495991b7852b855
         """)
     void a_finished_script_survives(String script, String files, String parameters) throws Exception {
         Path top = directory.resolve("disk");

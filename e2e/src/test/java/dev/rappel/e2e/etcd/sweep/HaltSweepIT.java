@@ -1,0 +1,68 @@
+package dev.rappel.e2e.etcd.sweep;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import dev.rappel.e2e.etcd.TestSite;
+import dev.rappel.lab.host.HostOptions;
+import dev.rappel.testkit.LabName;
+import dev.rappel.testkit.LabTest;
+import java.nio.file.Files;
+import java.util.Collections;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.TestFactory;
+
+/** Kills a playbook after each of its changing acts, before the act's end is journalled, and resumes it each time. */
+@LabTest
+@Tag("versions")
+final class HaltSweepIT {
+    private static final Set<String> IN_CI = Set.of("etcd-downgrade-3.7-to-3.6", "etcd-downgrade-cancel");
+
+    /** More than any scenario has points. */
+    private static final int MAX_KILLS = 200;
+
+    @TestFactory
+    Stream<DynamicTest> the_downgrade_and_its_rollback() {
+        return sweep(scenario -> IN_CI.contains(scenario.name()));
+    }
+
+    @TestFactory
+    @Tag("slow")
+    Stream<DynamicTest> every_other_etcd_playbook() {
+        return sweep(scenario -> !IN_CI.contains(scenario.name()) && !scenario.has(SweepScenario.Trait.PATRONI));
+    }
+
+    private static Stream<DynamicTest> sweep(Predicate<SweepScenario> filter) {
+        return SweepScenarios.ALL.stream()
+                .filter(filter)
+                .filter(SweepScenario::isSelected)
+                .map(scenario -> DynamicTest.dynamicTest(scenario.name(), () -> haltEverywhere(scenario)));
+    }
+
+    private static void haltEverywhere(SweepScenario scenario) throws Exception {
+        assumeTrue(scenario.isAvailable(), "etcd 3.4.45 is not available; see docs/reference/lab.md");
+        TestSite site = TestSite.up(LabName.of("halts"), scenario.hosts(), HostOptions.standard());
+        try {
+            SweepTrial trial = new SweepTrial(site, scenario);
+            HaltPoints points =
+                    new HaltPoints(Files.createDirectory(trial.directory().resolve("halts")));
+
+            SweepTrial.Result result = trial.play(Collections.nCopies(MAX_KILLS, SweepMove.RESUME), points);
+
+            result.notes().forEach(note -> System.out.println(scenario.name() + ": " + note));
+            assertThat(result.findings())
+                    .as("findings after %s", result.notes())
+                    .isEmpty();
+            assertThat(points.unreached())
+                    .filteredOn(point -> !scenario.isRace(point))
+                    .as("unreached points")
+                    .isEmpty();
+        } finally {
+            site.down();
+        }
+    }
+}

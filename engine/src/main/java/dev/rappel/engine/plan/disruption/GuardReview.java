@@ -1,0 +1,19 @@
+package dev.rappel.engine.plan.disruption;
+
+import dev.rappel.engine.plan.PlayPlan;
+import dev.rappel.engine.text.Failure;
+
+/** Asks the guards about each interruption. Commands that take turns count as interruptions, so those are found first. */
+public record GuardReview(TurnPlanner turns, DisruptionPlanner disruptions) implements PlayReview {
+    @Override
+    public PlayPlan review(PlayPlan plan, PlannedPlay planned) throws Failure, InterruptedException {
+        TurnPlanner.Result commands = turns.plan(plan, planned.finder(), planned.steps(), planned.access());
+        return disruptions.guard(
+                plan.withTurns(commands.turns()).withAddedWarnings(commands.warnings()),
+                planned.finder(),
+                planned.partitions(),
+                commands.steps(),
+                planned.access(),
+                planned.order());
+    }
+}
