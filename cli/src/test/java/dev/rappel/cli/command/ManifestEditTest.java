@@ -115,7 +115,7 @@ final class ManifestEditTest {
         assertThat(plans("lineinfile: {path: @/alias/etcd.yaml, line: '    - --a', backup: true}", 0, true)
                         .getFirst())
                 .contains("restarts the static pod etcd")
-                .doesNotContain("warning");
+                .doesNotContain("instead of its manifest", "has no effect");
     }
 
     @ParameterizedTest

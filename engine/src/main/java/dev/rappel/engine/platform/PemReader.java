@@ -55,7 +55,10 @@ public record PemReader(String name, String text) {
             return new PemReader(file.toString(), Files.readAllBytes(file));
         } catch (IOException e) {
             throw Failure.of(Failure.Kind.INVALID, "cannot read " + file)
-                    .why(e instanceof NoSuchFileException ? "no such file" : String.valueOf(e.getMessage()));
+                    .why(
+                            e instanceof NoSuchFileException
+                                    ? "no such file on the machine that runs rappel"
+                                    : String.valueOf(e.getMessage()));
         }
     }
 

@@ -1,6 +1,7 @@
 package dev.rappel.engine.report;
 
 import dev.rappel.engine.module.Act;
+import dev.rappel.engine.plan.PlannedOutcome;
 import dev.rappel.engine.plan.PlayPlan;
 import dev.rappel.engine.plan.TaskPlan;
 import dev.rappel.engine.plan.allowance.Cause;
@@ -24,7 +25,8 @@ record MoreWorkText(OutputSanitizer style, boolean runs) {
     private Optional<String> reason(List<PlayPlan> plays) {
         List<String> causes = new ArrayList<>();
         if (growsAfter(Cause.SIDE_EFFECT, plays)) {
-            causes.add("a command or other side effect");
+            causes.add(
+                    hasSideEffects(plays) ? "a command or other side effect" : "a failure that the playbook handles");
         }
         if (growsAfter(Cause.ALIAS_CHANGE, plays)) {
             causes.add("another name of the same machine");
@@ -32,6 +34,16 @@ record MoreWorkText(OutputSanitizer style, boolean runs) {
         return causes.isEmpty()
                 ? Optional.empty()
                 : Optional.of(String.join(", or ", causes) + " may cause more work than shown");
+    }
+
+    /** Without any, the cause is a rescue or a retry. */
+    private static boolean hasSideEffects(List<PlayPlan> plays) {
+        return plays.stream()
+                .flatMap(play -> play.tasks().stream())
+                .filter(task -> !task.onFailure() && !task.readOnly())
+                .flatMap(task -> task.hostPlans().stream())
+                .flatMap(host -> host.iterations().stream())
+                .anyMatch(PlannedOutcome::isUnpredictable);
     }
 
     private boolean growsAfter(Cause cause, List<PlayPlan> plays) {

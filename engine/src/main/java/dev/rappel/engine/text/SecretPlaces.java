@@ -126,6 +126,10 @@ final class SecretPlaces {
     }
 
     private static boolean sharesText(String quoted, StringBuilder secret) {
+        // A name that a help suggests, such as ansible_password, may share a syllable with the secret.
+        if (quoted.matches("[a-z]+(_[a-z]+)+")) {
+            return false;
+        }
         return IntStream.rangeClosed(0, quoted.length() - MIN_SHARED)
                 .anyMatch(at -> secret.indexOf(quoted.substring(at, at + MIN_SHARED)) >= 0);
     }

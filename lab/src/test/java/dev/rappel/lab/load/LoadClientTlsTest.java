@@ -105,6 +105,6 @@ final class LoadClientTlsTest {
     void a_missing_file_is_said_to_be_missing() {
         assertThatExceptionOfType(Failure.class)
                 .isThrownBy(() -> PemReader.read(directory.resolve("none")).certificates())
-                .satisfies(failure -> assertThat(failure.why()).isEqualTo("no such file"));
+                .satisfies(failure -> assertThat(failure.why()).startsWith("no such file"));
     }
 }

@@ -1,6 +1,5 @@
 package dev.rappel.modules.etcd.member.metrics;
 
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;

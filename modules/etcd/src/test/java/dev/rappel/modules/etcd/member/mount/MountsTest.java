@@ -1,6 +1,5 @@
 package dev.rappel.modules.etcd.member.mount;
 
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
