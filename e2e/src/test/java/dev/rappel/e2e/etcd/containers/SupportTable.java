@@ -39,7 +39,8 @@ final class SupportTable {
                 .map(line -> line.split("\\|", -1))
                 .flatMap(row -> NAME.matcher(row[1])
                         .results()
-                        .map(name -> new Cell(name.group(1), row[2 + column.ordinal()].strip())))
+                        .map(name -> new Cell(
+                                name.group(1), row[2 + List.of(Column.values()).indexOf(column)].strip())))
                 .toList();
     }
 

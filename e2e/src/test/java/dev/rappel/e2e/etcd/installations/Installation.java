@@ -141,7 +141,7 @@ final class Installation {
             assertThat(processes()).as(context).isEqualTo(before);
             assertThat(output)
                     .as(context)
-                    .doesNotContain(" 0 blocked", "STOPPED", "move it back", "etcd_lost_hosts", "start --no-block");
+                    .doesNotContain(" 0 blocked", "STOPPED", "move it back", "etcd_lost_hosts", "--no-block");
             assertThat(remedies < MAX_REMEDIES && follow(output))
                     .as("no remedy helps for " + context)
                     .isTrue();

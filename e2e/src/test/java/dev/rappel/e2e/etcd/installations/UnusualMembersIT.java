@@ -77,7 +77,7 @@ final class UnusualMembersIT {
         installation.shell("systemctl enable -q etcd");
         assertThat(output(installation.rappel("etcd-health"), ExitCodes.REFUSED))
                 .contains("etcd runs there as etcd3", "-e etcd_unit=etcd3")
-                .doesNotContain("STOPPED", "NO QUORUM", "move it back", "start --no-block");
+                .doesNotContain("STOPPED", "NO QUORUM", "move it back", "--no-block");
         assertThat(installation.run("etcd-health")).contains("is healthy");
         assertThat(installation.shell("pgrep -x etcd")).isEqualTo(pid);
     }
@@ -94,7 +94,7 @@ final class UnusualMembersIT {
         assertThat(output)
                 .contains("STOPPED", "etcd runs there as etcd-neighbour")
                 .doesNotContain("as found on");
-        installation.shell(Operator.remedy(output, "systemctl daemon-reload; systemctl start --no-block etcd.service")
+        installation.shell(Operator.remedy(output, "systemctl daemon-reload; systemctl start etcd.service --no-block")
                 .group());
         installation.shell("await_serving " + installation.first().clientUrl());
         installation.assertServes(TestSite.OLD);

@@ -63,8 +63,6 @@ public final class StartPlanner implements PlayReview {
 
     /**
      * Returns the plan with the guards' blockers, warnings and notes. Follows {@link DisruptionPlanner#guard}.
-     *
-     * @param steps those of the play, in the order of its tasks
      */
     @Override
     public PlayPlan review(PlayPlan plan, PlannedPlay play) throws Failure, InterruptedException {

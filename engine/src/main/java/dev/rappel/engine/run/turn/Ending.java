@@ -12,10 +12,20 @@ public sealed interface Ending {
     Ending NEXT = new Next();
 
     /** The run goes on. */
-    record Next() implements Ending {}
+    record Next() implements Ending {
+        @Override
+        public boolean goesOn() {
+            return true;
+        }
+    }
 
     /** @param task the one at which the hosts have failed; {@link Place#REMOVED} if it is no task's failure */
     record Failed(int task, List<HostFailure> hosts) implements Ending {
+        @Override
+        public boolean goesOn() {
+            return false;
+        }
+
         public Map<String, Failure> byHost() {
             Map<String, Failure> failures = new LinkedHashMap<>();
             hosts.forEach(failed -> failures.put(failed.host(), failed.failure()));
@@ -24,7 +34,12 @@ public sealed interface Ending {
     }
 
     /** The run ends as it is, with nothing to roll back: at a pause, a declined question, or an undo that cannot go on. */
-    record Halted(Failure why) implements Ending {}
+    record Halted(Failure why) implements Ending {
+        @Override
+        public boolean goesOn() {
+            return false;
+        }
+    }
 
     static Ending of(List<HostFailure> failures) {
         return failures.isEmpty() ? NEXT : new Failed(Place.REMOVED, failures);
@@ -34,7 +49,5 @@ public sealed interface Ending {
         return failures.isEmpty() ? NEXT : new Failed(task, HostFailure.of(failures));
     }
 
-    default boolean goesOn() {
-        return this instanceof Next;
-    }
+    boolean goesOn();
 }

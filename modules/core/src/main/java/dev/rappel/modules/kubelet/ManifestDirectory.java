@@ -4,6 +4,7 @@ import dev.rappel.modules.ScriptFactory;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -70,8 +71,8 @@ public record ManifestDirectory(SortedMap<String, PodDefinition> files) {
     }
 
     /** Returns the pods that the kubelet runs, by the name of their file. */
-    public SortedMap<String, PodDefinition.Valid> running() {
-        SortedMap<String, PodDefinition.Valid> running = new TreeMap<>();
+    public NavigableMap<String, PodDefinition.Valid> running() {
+        NavigableMap<String, PodDefinition.Valid> running = new TreeMap<>();
         for (String name : files.keySet()) {
             if (outcome(name) instanceof Runs(PodDefinition.Valid pod)) {
                 running.put(name, pod);

@@ -105,6 +105,11 @@ public record StandaloneContainer(String engine, String container) implements Su
     }
 
     @Override
+    public String startLog(String name) {
+        return log(name);
+    }
+
+    @Override
     public String log(String name) {
         return MemberControls.ofContainer(engine, container).log();
     }

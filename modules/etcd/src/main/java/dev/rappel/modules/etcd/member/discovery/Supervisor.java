@@ -77,9 +77,7 @@ public sealed interface Supervisor permits SystemdUnit, StaticPod, StandaloneCon
     String log(String name);
 
     /** Returns the command that shows why the member has no process. */
-    default String startLog(String name) {
-        return log(name);
-    }
+    String startLog(String name);
 
     /** Returns what a message calls the member of this {@link Member#unit}. */
     String describe(String name);

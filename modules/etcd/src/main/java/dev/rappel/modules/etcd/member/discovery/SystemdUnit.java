@@ -130,6 +130,11 @@ public sealed class SystemdUnit implements Supervisor permits ContainerUnit {
     }
 
     @Override
+    public String startLog(String name) {
+        return log(name);
+    }
+
+    @Override
     public String log(String name) {
         return MemberControls.ofUnit(name).log();
     }
@@ -161,7 +166,7 @@ public sealed class SystemdUnit implements Supervisor permits ContainerUnit {
         // The operator may have edited the unit since, and a crash loop may reach its start limit at any time.
         return (masked ? "systemctl unmask " + unit + "; " : "systemctl daemon-reload; ")
                 + (member.activity() == Activity.STOPPED ? "" : "systemctl reset-failed " + unit + "; ")
-                + "systemctl " + (member.activity().isDown() ? "start" : "restart") + " --no-block " + unit;
+                + "systemctl " + (member.activity().isDown() ? "start" : "restart") + " " + unit + " --no-block";
     }
 
     @Override

@@ -52,7 +52,12 @@ public final class StartChecks {
                 .filter(check -> check.appliesTo(start.occasion()) && !isKnowable(check, start))
                 .map(StartCheck::id)
                 .collect(Collectors.joining(", "));
-        return ids.isEmpty() ? Optional.empty() : Optional.of("start checks that only the run can make: " + ids);
+        if (!ids.isEmpty()) {
+            return Optional.of("start checks that only the run can make: " + ids);
+        }
+        return start.certaintyOf(Stream.of(StartInput.BINARY, StartInput.OPTIONS)) == StartInput.Certainty.DOUBTFUL
+                ? Optional.of("an earlier task may change the binary or its options; only the run can check them")
+                : Optional.empty();
     }
 
     private static boolean isKnowable(StartCheck check, MemberStart start) {

@@ -170,7 +170,7 @@ public final class StartForecast {
             case MEMBER, UNITS, ACTS -> {
                 if (onlyControlsServices(change)) {
                     change.acts().forEach(this::control);
-                } else if (isPredictable(change)) {
+                } else if (isPredictable(change) || change.acts().stream().anyMatch(this::unpacksBinary)) {
                     change.acts().forEach(act -> apply(act, change));
                 } else {
                     mark(certaintyAfter(change), StartInput.values());
