@@ -36,7 +36,7 @@ final class PackageUpgradeIT {
         LocalCommand.of(
                         "sh",
                         "-ec",
-                        "git archive \"$1\" | tar -xC \"$2\"; cd \"$2\"; ./mvnw -B -q package -Pfull -Dmaven.test.skip -Dspotless.check.skip -pl dist -am",
+                        "git archive \"$1\" | tar -xC \"$2\"; cd \"$2\"; ./mvnw -B -q package -Pfull -DskipTests -Dspotless.check.skip -pl dist -am",
                         "sh",
                         RELEASED,
                         released.toString())
