@@ -149,6 +149,8 @@ final class ManualTest {
         for (MatchResult found : inCode(COMMAND, page)) {
             String[] words = Arrays.stream(found.group(1)
                             .replaceAll("'[^']*'", "quoted")
+                            // The directories of the examples do not exist here.
+                            .replaceAll("--chdir /\\S*", "--chdir .")
                             .strip()
                             .split("\\s+"))
                     .filter(word -> !word.matches("…|\\.\\.\\.|or"))
