@@ -37,6 +37,7 @@ final class SecretPlaces {
 
     /** Marks the secrets of a source as hidden. */
     static void hide(SourceText source) {
+        UrlSecrets.placesIn(source.text(), source::hide);
         if (!SecretNames.mayOccurIn(source.text())) {
             return;
         }
@@ -116,8 +117,8 @@ final class SecretPlaces {
                             .filter(Objects::nonNull)
                             .findFirst()
                             .orElseThrow();
-                    // A message may name the quote or the comment sign that it is about.
-                    boolean leaks = !quoted.matches("[\"'#]")
+                    // A message may name the quote, the comment sign or the tag that it is about.
+                    boolean leaks = !quoted.matches("[\"'#]|!secret")
                             && visible.indexOf(quoted) < 0
                             && (secret.indexOf(quoted) >= 0 || (found.group(4) == null && sharesText(quoted, secret)));
                     return Matcher.quoteReplacement(

@@ -2,6 +2,7 @@ package dev.rappel.engine.text;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.BiConsumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -11,6 +12,11 @@ public final class UrlSecrets {
     private static final Pattern URL =
             Pattern.compile("(?i)https?://(?:([^/?#\\s]*)@)?[^?#\\s]*(?:\\?([^#\\s]*))?(?:#\\S*)?");
     private static final Pattern SIGNATURE = Pattern.compile("(?i)sig|jwt|hmac|.*(?:signature|credential)");
+
+    /** Unlike {@link #URL}, this allows for a password with characters that should have been escaped. */
+    private static final Pattern CREDENTIALS_IN_TEXT = Pattern.compile("(?i)https?://([^/\\s]{1,512})@");
+
+    private static final Pattern QUERY_IN_TEXT = Pattern.compile("(?i)https?://[^?\\s]{1,2048}+\\?([^\\s\"']++)");
 
     /** A user name without a password is taken for a token from this length on. */
     private static final int MIN_TOKEN_LENGTH = 16;
@@ -29,7 +35,7 @@ public final class UrlSecrets {
         }
         List<String> secrets = new ArrayList<>();
         String userInfo = url.group(1);
-        if (userInfo != null && (userInfo.contains(":") || userInfo.length() >= MIN_TOKEN_LENGTH)) {
+        if (userInfo != null && isCredential(userInfo)) {
             secrets.add(userInfo);
         }
         String query = url.group(2);
@@ -37,6 +43,19 @@ public final class UrlSecrets {
             secrets.add(query);
         }
         return secrets;
+    }
+
+    /** Reports the start and the end of each secret part of the URLs in a text, which need not parse. */
+    static void placesIn(String text, BiConsumer<Integer, Integer> place) {
+        Stream.concat(
+                        CREDENTIALS_IN_TEXT.matcher(text).results().filter(url -> isCredential(url.group(1))),
+                        QUERY_IN_TEXT.matcher(text).results().filter(url -> grantsAccess(url.group(1))))
+                .filter(url -> !url.group(1).contains("{{"))
+                .forEach(url -> place.accept(url.start(1), url.end(1)));
+    }
+
+    private static boolean isCredential(String userInfo) {
+        return userInfo.contains(":") || userInfo.length() >= MIN_TOKEN_LENGTH;
     }
 
     private static boolean grantsAccess(String query) {
