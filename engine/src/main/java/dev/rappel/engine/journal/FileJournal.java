@@ -42,8 +42,9 @@ final class FileJournal extends Journal {
 
     static FileJournal open(Path file, KnownSecrets secrets) throws Failure {
         try {
-            Files.createFile(file, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
+            // In this order, as the reserve tells a journal that has no entry yet from one that has lost them.
             Files.write(reserveFile(file), new byte[RESERVED_BYTES]);
+            Files.createFile(file, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
             DurableFiles.flushName(file);
             // Not a FileChannel: interrupting one thread would close it for all.
             return new FileJournal(file, new FileOutputStream(file.toFile(), true), secrets);
@@ -59,7 +60,8 @@ final class FileJournal extends Journal {
         return Optional.of(file);
     }
 
-    private static Path reserveFile(Path file) {
+    /** Returns the file that exists for as long as a journal has not been closed. */
+    static Path reserveFile(Path file) {
         return file.resolveSibling(file.getFileName() + ".room");
     }
 
@@ -137,6 +139,9 @@ final class FileJournal extends Journal {
         try {
             out.getFD().sync();
             out.close();
+            if (last == 0) {
+                Files.deleteIfExists(file);
+            }
             Files.deleteIfExists(reserveFile(file));
         } catch (IOException e) {
             // Everything essential was synced when it was written.

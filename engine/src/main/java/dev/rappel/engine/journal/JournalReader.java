@@ -92,6 +92,7 @@ public final class JournalReader {
     }
 
     private List<JsonNode> lines() throws Failure {
+        boolean wasOpen = Files.exists(FileJournal.reserveFile(file));
         String text;
         try {
             text = SavedText.leniently(Files.readAllBytes(file));
@@ -104,7 +105,8 @@ public final class JournalReader {
             lines.add(line(text.substring(start, end), lines.size() + 1L));
             start = end + 1;
         }
-        if (lines.isEmpty() && !text.isEmpty() && !text.startsWith("{")) {
+        // Only a run that is starting, or was killed then, has a journal without a whole line.
+        if (lines.isEmpty() && !(wasOpen && (text.isEmpty() || text.startsWith("{")))) {
             throw broken(1);
         }
         return lines;
