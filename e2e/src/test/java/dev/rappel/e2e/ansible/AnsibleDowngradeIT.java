@@ -24,6 +24,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -96,5 +97,34 @@ final class AnsibleDowngradeIT {
 
         assertThat(result.status()).as(result.out() + result.err()).isZero();
         roll.assertAllOn(version.toString());
+    }
+
+    @Test
+    void unpacking_an_older_minor_version_is_blocked_unless_the_downgrade_is_enabled() throws Exception {
+        TestRoll roll = site.cluster(ClusterSpec.of(3, new EtcdVersion(3, 7, 1)));
+        Path archive = ReleaseStore.ofThisUser()
+                .get(new EtcdVersion(3, 6, 14), ReleaseArch.current(), ProgressListener.NO_OP)
+                .archive();
+        Path playbook = roll.written("unpack.yml", """
+                - hosts: etcd
+                  become: true
+                  gather_facts: false
+                  serial: 1
+                  tasks:
+                    - service: {name: etcd, state: stopped}
+                    - unarchive: {src: "%s", dest: /usr/local/bin, extra_opts: [--strip-components=1]}
+                    - service: {name: etcd, state: started}
+                """.formatted(archive));
+
+        LocalCommand.Result plan = new Command(roll.directory())
+                .run(List.of(
+                        "plan",
+                        "--ansible",
+                        playbook.toString(),
+                        "-i",
+                        roll.inventory().toString()));
+
+        assertThat(plan.status()).as(plan.out() + plan.err()).isEqualTo(4);
+        assertThat(plan.out()).contains("3.7.1 → 3.6.14", "the downgrade is not enabled");
     }
 }

@@ -130,6 +130,13 @@ public final class StartForecast {
                         && Set.of(ChangeReach.UNITS, ChangeReach.MEMBER).contains(ChangeReach.of(change)));
     }
 
+    /** The content of the files may be unknown, but files alone do not change a running cluster. */
+    private static boolean unpacks(PendingChange change) {
+        return change.acts().stream()
+                .anyMatch(
+                        act -> act.effects(FileEffect.Unpacked.class).findAny().isPresent());
+    }
+
     private static Stream<CommandOutline> commands(PendingChange change) {
         return change.acts().stream().flatMap(act -> act.effects(CommandOutline.class));
     }
@@ -151,6 +158,7 @@ public final class StartForecast {
             case CLUSTER, SPACE, CERTIFICATES, ANYTHING -> false;
             case UNITS, ACTS ->
                 isPredictable(change)
+                        || unpacks(change)
                         || commands(change)
                                 .anyMatch(command ->
                                         !command.edits() && !command.text().matches("(?s).*(curl|kill).*"));
