@@ -149,7 +149,18 @@ public final class RecordedRun {
 
     /** Like {@link #summary(ZoneId)}, with the commands that apply by now. */
     public Event.RunEnded summary(ZoneId zone, List<NextCommand> next) {
-        return new Event.RunEnded(last(), name(), hosts(), failure(zone), next, took(), endState());
+        // Older versions recorded no end state, without which a host that failed halfway would count as unchanged.
+        boolean isMissing = endState().equals(EndState.NONE)
+                && events.getLast() instanceof Event.RunEnded
+                && hosts().stream().anyMatch(host -> host.standing() == Event.HostStatus.PARTLY);
+        return new Event.RunEnded(
+                last(),
+                name(),
+                hosts(),
+                failure(zone),
+                next,
+                took(),
+                isMissing ? folded().endState(List.of()) : endState());
     }
 
     /** A run that was killed has not observed its services at its end. */

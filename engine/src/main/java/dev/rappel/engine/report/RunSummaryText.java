@@ -12,6 +12,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
@@ -194,11 +195,13 @@ public record RunSummaryText(
     }
 
     private String last(Event.RunEnded ended) {
+        Set<String> withRemains =
+                ended.state().remaining().stream().map(EndState.Work::host).collect(Collectors.toSet());
         long changed = ended.hosts().stream()
                 .filter(h -> !localWriters.contains(h.host()) && !adHocEnds.hasFailed(h))
                 .filter(h -> ended.failure().isEmpty()
                         ? h.changed() > 0 || h.standing().isRolledBack()
-                        : isLeftChanged(h))
+                        : isLeftChanged(h, withRemains))
                 .count();
         long rolledBack = ended.hosts().stream()
                 .filter(h -> ended.failure().isPresent() && h.standing() == HostStatus.PUT_BACK)
@@ -237,9 +240,10 @@ public record RunSummaryText(
     }
 
     /** A task that has failed halfway has changed its host too, although it is not among the host's changed tasks. */
-    private static boolean isLeftChanged(HostSummary host) {
+    private static boolean isLeftChanged(HostSummary host, Set<String> withRemains) {
         return switch (host.standing()) {
-            case PARTLY, PARTLY_PUT_BACK, STUCK -> true;
+            case PARTLY -> host.changed() > 0 || withRemains.contains(host.host());
+            case PARTLY_PUT_BACK, STUCK -> true;
             case PUT_BACK, LEFT_OUT -> false;
             case DONE, UNTOUCHED, UNREACHABLE -> host.changed() > 0;
         };
