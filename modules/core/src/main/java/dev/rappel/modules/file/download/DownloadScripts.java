@@ -35,7 +35,8 @@ final class DownloadScripts {
      * file.
      *
      * <p>{@code published NAME ALGORITHM} extracts a file's hash from the output of {@code sha256sum}, {@code
-     * sha256sum --tag} or {@code openssl dgst}, or from a bare hash.
+     * sha256sum --tag} or {@code openssl dgst}, or from a bare hash. {@code plain} removes what Windows adds to such a file:
+     * carriage returns, a byte order mark, and the zero bytes of UTF-16.
      */
     static final String FUNCTIONS = """
         get() {
@@ -51,8 +52,9 @@ final class DownloadScripts {
             return 127
           fi
         }
-        published() {
-          tr -d '\\r' | {
+        plain() { LC_ALL=C tr -d '\\r\\000\\376\\377' | LC_ALL=C sed "1s/^$(printf '\\357\\273\\277')//"; }
+            published() {
+          plain | {
             alone=
             while read -r hash name || [ -n "$hash" ]; do
               line="$hash $name"
@@ -105,8 +107,8 @@ final class DownloadScripts {
         clean
         umask 077
         if [ -n "$url" ]; then
-          want=$(get "$part.rc") || { rc=$?; clean; exit $rc; }
-          want=$(printf '%s\\n' "$want" | published "$name" "$algorithm")
+          get "$part.rc" >"$part" || { rc=$?; clean; exit $rc; }
+              want=$(published "$name" "$algorithm" <"$part")
           [ -n "$want" ] || fail "the checksum file has no entry for $name"
         fi
         curl=$1 wget=$2 url=$3

@@ -176,7 +176,7 @@ class GetUrlHereTest {
     void a_published_hash_is_looked_up(String program) throws Exception {
         LocalHost host = with(program);
         String hash = Sha256.of(CONTENT);
-        sums = "%s  other\r\n%s *./app.tar\r\n".formatted("0".repeat(64), hash.toUpperCase(Locale.ROOT));
+        sums = "\ufeff%s *./app.tar\r\n%s  other\r\n".formatted(hash.toUpperCase(Locale.ROOT), "0".repeat(64));
         Rounds.run(host, module, published("sha256"));
         assertThat(directory.resolve("f")).hasBinaryContent(CONTENT);
         assertThat(Rounds.diff(host, module, published("sha256"))).isInstanceOf(Change.None.class);
