@@ -48,7 +48,8 @@ final class ManualExamplesTest {
     /** The variables that the examples leave to the reader. */
     private static final String VARIABLES = """
         etcd_archive: release.tar.gz
-        app: shop
+        target: "3.6"
+            app: shop
         workers: 4
         cluster: east
         vault_kafka_password: example-kafka

@@ -250,7 +250,7 @@ public final class Planner {
                 }
             }
         }
-        files.finishPlay().ifPresent(warnings::add);
+        warnings.addAll(files.finishPlay());
         InterruptedServices interrupted = new InterruptedServices(calls, play);
         MemberFinder finder = new MemberFinder(calls, play, values, Optional.of(interrupted));
         DisruptionPlanner.Access access = (host, user) ->

@@ -60,6 +60,7 @@ public final class TaskFiles {
     private final Set<Path> written = new HashSet<>();
     private final Set<Path> writtenByTask = ConcurrentHashMap.newKeySet();
     private final Set<String> unknownNames = new ConcurrentSkipListSet<>();
+    private final Set<String> missing = new ConcurrentSkipListSet<>();
 
     /** Not the command's own, so that looking for files does not change what is masked. */
     private final KnownSecrets secrets = new KnownSecrets();
@@ -123,6 +124,14 @@ public final class TaskFiles {
         if (call.resolution() instanceof CallResolution.Ready<?, ?> ready) {
             addDeclared(ready, sink);
         }
+        if (outcome.isKnownLater()
+                && module instanceof LocalFileReader<?, ?>
+                && !afterCommand
+                && step.ignoringConditions(calls).resolution() instanceof CallResolution.Ready<?, ?> ready) {
+            inputOf(ready)
+                    .filter(file -> Files.notExists(file) && !isWritten(file))
+                    .ifPresent(file -> missing.add(task.span().at() + " (" + file.getFileName() + ")"));
+        }
         if (isLocalCommand) {
             addCommands(call, !(outcome instanceof PlannedOutcome.Same), sink);
         } else if (isLocal) {
@@ -130,12 +139,18 @@ public final class TaskFiles {
         }
     }
 
+    private static <A extends Record, S> Optional<Path> inputOf(CallResolution.Ready<A, S> ready) {
+        return ready.module() instanceof LocalFileReader<A, S> reader
+                ? reader.localInput(ready.call())
+                : Optional.empty();
+    }
+
     private <A extends Record, S> void addDeclared(CallResolution.Ready<A, S> ready, LocalFileSink sink) {
         ready.module().downloadedFiles(ready.call()).forEach(sink::data);
         if (ready.module() instanceof LocalFileWriter<A, S> writer) {
             writer.localOutput(ready.call()).ifPresent(this::write);
-        } else if (ready.module() instanceof LocalFileReader<A, S> reader) {
-            reader.localInput(ready.call()).ifPresent(sink::source);
+        } else {
+            inputOf(ready).ifPresent(sink::source);
         }
     }
 
@@ -221,13 +236,20 @@ public final class TaskFiles {
         afterCommand = taskRunsCommand;
     }
 
-    /** Returns the warning about the files of the current play that cannot be recorded, and begins the next play. */
-    Optional<String> finishPlay() {
-        String places = unknownNames.stream().limit(MAX_PLACES).collect(Collectors.joining(", "))
-                + (unknownNames.size() > MAX_PLACES ? " and " + (unknownNames.size() - MAX_PLACES) + " more" : "");
-        unknownNames.clear();
-        return Optional.of("the name of a local file is known later, so an edit of it may not make the plan stale: "
-                        + places)
-                .filter(_ -> !places.isEmpty());
+    /** Returns the warnings about the files of the current play, and begins the next play. */
+    List<String> finishPlay() {
+        return Stream.concat(
+                        drain(
+                                "the name of a local file is known later, so an edit of it may not make the plan stale: ",
+                                unknownNames),
+                        drain("a local file does not exist, so its task fails if it runs: ", missing))
+                .toList();
+    }
+
+    private static Stream<String> drain(String warning, Set<String> found) {
+        String places = found.stream().limit(MAX_PLACES).collect(Collectors.joining(", "))
+                + (found.size() > MAX_PLACES ? " and " + (found.size() - MAX_PLACES) + " more" : "");
+        found.clear();
+        return places.isEmpty() ? Stream.empty() : Stream.of(warning + places);
     }
 }
