@@ -107,6 +107,21 @@ final class UserInputsTest {
         }
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"\"%s", "%s: x", "[%s", "'%s' x", "*%s", "{{ base }} %s"})
+    void the_credentials_of_a_url_are_not_printed_with_its_broken_line(String form) throws Exception {
+        for (String url :
+                List.of("https://deploy:7KqvRw2xLm@mirror.test/etcd", "https://mirror.test/etcd?token=7KqvRw2xLm")) {
+            String variables = write("vars.yml", "mirror: " + form.formatted(url) + "\n");
+
+            assertThat(rappel("check", PLAY.formatted("debug: {msg: x}"), "-e", "@" + variables)
+                            .expect(65)
+                            .text())
+                    .contains("vars.yml")
+                    .doesNotContain("Kqv", "xLm");
+        }
+    }
+
     @Test
     void a_password_that_looks_like_a_timestamp_keeps_its_bytes() throws Exception {
         String variables = write(
@@ -188,14 +203,15 @@ final class UserInputsTest {
         }
     }
 
-    @Test
-    void status_does_not_pass_over_a_damaged_journal() throws Exception {
+    @ParameterizedTest
+    @ValueSource(strings = {"\0\0\0\0", "", "{\"seq\":1,"})
+    void status_does_not_pass_over_a_damaged_journal(String remains) throws Exception {
         rappel("run", PLAY.formatted("command: 'true'"), "-y").expect(0);
         Path first = runs().getFirst();
         rappel("run", PLAY.formatted("command: 'false'"), "-y");
         Path second =
                 runs().stream().filter(run -> !run.equals(first)).findFirst().orElseThrow();
-        Files.write(second.resolve("journal.jsonl"), new byte[4096]);
+        Files.writeString(second.resolve("journal.jsonl"), remains);
 
         assertThat(LocalRuns.rappel(directory, "status").expect(65).text())
                 .contains(second.toString())
@@ -225,5 +241,33 @@ final class UserInputsTest {
                         .expect(65)
                         .text())
                 .contains("the template's output exceeds 16 MiB");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"copy", "unarchive"})
+    void the_plan_names_a_missing_file_of_a_task_whose_condition_is_known_later(String module) throws Exception {
+        String playbook = PLAY.formatted(
+                "{command: 'true', register: seen}\n    - {%s: {src: release.tar.gz, dest: %s}, when: seen.rc == 0}"
+                        .formatted(module, directory));
+
+        assertThat(rappel("plan", playbook, "--ansible").text()).contains("release.tar.gz", "does not exist");
+    }
+
+    @Test
+    void a_misspelled_filter_gets_a_suggestion_without_ansible_core() throws Exception {
+        assertThat(rappel(
+                                "check",
+                                PLAY.formatted("debug: {msg: '{{ 1 | fromjson }}'}"),
+                                "--ansible",
+                                "--no-ansible-core")
+                        .text())
+                .contains("did you mean `from_json`?");
+    }
+
+    @Test
+    void a_host_on_which_only_a_check_has_failed_is_not_counted_as_changed() throws Exception {
+        String playbook = PLAY.formatted("{command: 'true', changed_when: false}\n    - assert: {that: 'false'}");
+
+        assertThat(rappel("run", playbook, "-y", "--ansible").text()).contains("1 host, 0 changed");
     }
 }

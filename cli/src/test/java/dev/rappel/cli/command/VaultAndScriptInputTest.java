@@ -102,7 +102,11 @@ final class VaultAndScriptInputTest {
         assertThat(output).contains("warning[R0229]");
         assertThat(run("inventory", "-i", hosts, "--list", "--vault-id", write("wrong", "wrong")))
                 .isEqualTo(65);
-        assertThat(output).contains("error[R0229]", "the vault password is wrong");
+        assertThat(output)
+                .contains("error[R0229]", "the vault password is wrong")
+                .doesNotContain("byte order mark");
+        run("inventory", "-i", hosts, "--list", "--vault-id", write("marked", "\ufeffwrong"));
+        assertThat(output).contains("the password file has a byte order mark");
     }
 
     @Test

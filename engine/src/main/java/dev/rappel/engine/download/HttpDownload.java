@@ -277,6 +277,9 @@ public final class HttpDownload {
         if (last.equals("Tunnel failed, got: 403")) {
             return new TransferException(Reason.PROXY_REFUSAL, "the proxy forbids " + host);
         }
+        if (last.startsWith("Tunnel failed")) {
+            return new TransferException(Reason.UNREACHABLE, "the proxy did not connect to " + host + ": " + last);
+        }
         if (isRefused) {
             return new TransferException(Reason.UNREACHABLE, host + " refused the connection");
         }

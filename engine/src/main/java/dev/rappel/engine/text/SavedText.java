@@ -58,6 +58,11 @@ public final class SavedText {
         return reader;
     }
 
+    /** Whether text has a byte order mark, or is in UTF-16 or UTF-32. */
+    public static boolean isMarkedOrWide(byte[] bytes) {
+        return markLength(bytes) > 0 || otherEncoding(bytes).isPresent();
+    }
+
     private static Charset charsetOf(byte[] bytes) {
         return otherEncoding(bytes).map(Charset::forName).orElse(StandardCharsets.UTF_8);
     }

@@ -1,6 +1,7 @@
 package dev.rappel.engine.value;
 
 import dev.rappel.engine.text.Failure;
+import dev.rappel.engine.text.SavedText;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
@@ -59,7 +60,9 @@ public final class Vault {
                 return plaintext.get();
             }
         }
-        throw Failure.of(Failure.Kind.INVALID, "the vault password is wrong, or the encrypted text was modified")
+        throw Failure.of(
+                        Failure.Kind.INVALID,
+                        "the vault password is wrong, or the encrypted text was modified" + encodingHint())
                 .help(PASSWORD_HELP);
     }
 
@@ -78,7 +81,14 @@ public final class Vault {
     /** Explains why {@link #decryptValue} returned empty. */
     public String valueFailureReason() {
         return hasPasswords()
-                ? "the vault password is wrong, or the value is damaged or is not UTF-8 text"
+                ? "the vault password is wrong, or the value is damaged or is not UTF-8 text" + encodingHint()
                 : "no vault password was given";
+    }
+
+    /** A password keeps its bytes, as in Ansible, so an editor's additions are part of it. */
+    private String encodingHint() {
+        return passwords.stream().anyMatch(SavedText::isMarkedOrWide)
+                ? "; the password file has a byte order mark or is in UTF-16, so save it as plain UTF-8"
+                : "";
     }
 }

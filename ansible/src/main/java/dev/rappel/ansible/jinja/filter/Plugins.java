@@ -45,6 +45,15 @@ public final class Plugins {
 
     private Plugins() {}
 
+    /** Returns the names that the interpreter implements, for a suggestion. */
+    public static Set<String> names(ExternalPlugins.Type type) {
+        return switch (type) {
+            case FILTER -> Set.copyOf(FILTERS.keySet());
+            case TEST -> Set.copyOf(TESTS.keySet());
+            default -> Set.of();
+        };
+    }
+
     public static String shortName(String name) {
         return name.replaceFirst("^ansible\\.(builtin|legacy)\\.", "");
     }

@@ -187,7 +187,8 @@ record AttemptJudge(
                         (last ? "condition never met: " : "condition not met yet: ")
                                 + unmet.condition().text())
                 .why(!last ? seen : seen.isEmpty() ? times : times + ": " + seen)
-                .help("to wait longer, increase `retries` (" + (maxAttempts - 1) + ") or `delay`");
+                .help((unmet.result() instanceof EvaluationResult.Failed ? "check the names in the expression; " : "")
+                        + "to wait longer, increase `retries` (" + (maxAttempts - 1) + ") or `delay`");
     }
 
     private Task task() {

@@ -4,7 +4,6 @@ import dev.rappel.engine.module.Change;
 import dev.rappel.engine.module.ModuleCall;
 import dev.rappel.engine.module.ModuleSpec;
 import dev.rappel.engine.module.ObservationMethod;
-import dev.rappel.engine.text.QuantityText;
 import dev.rappel.engine.value.Value;
 import dev.rappel.modules.ResultBuilder;
 import dev.rappel.modules.file.path.HostPath;
@@ -163,10 +162,9 @@ public final class AnsibleEditModule<A extends Record & TextEdit> extends PathMo
         return switch (entry) {
             case PathEntry.Absent _ -> Optional.empty();
             case PathEntry.RegularFile file when file.text().isPresent() -> file.text();
-            case PathEntry.RegularFile _ ->
+            case PathEntry.RegularFile file ->
                 throw new BlockedException(
-                        "%s is not UTF-8 text of at most %s"
-                                .formatted(path.text(), QuantityText.size(PathQuery.EDIT_LIMIT)),
+                        path.text() + " is " + PathQuery.whyNotEditable(file),
                         "edit it with `command`, or replace the whole file with `copy`",
                         Change.Lifted.BY_ACTS);
             case PathEntry.Link _ ->

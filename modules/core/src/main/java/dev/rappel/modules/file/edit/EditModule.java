@@ -3,7 +3,6 @@ package dev.rappel.modules.file.edit;
 import dev.rappel.engine.module.Change;
 import dev.rappel.engine.module.ModuleCall;
 import dev.rappel.engine.module.ModuleSpec;
-import dev.rappel.engine.text.QuantityText;
 import dev.rappel.engine.value.Value;
 import dev.rappel.modules.ResultBuilder;
 import dev.rappel.modules.file.FileSpecs;
@@ -122,9 +121,8 @@ public final class EditModule<A extends Record & TextEditArguments> extends File
         Optional<String> text = text(state);
         if (text.isEmpty()) {
             return new Change.Blocked<>(
-                    state.at() instanceof PathEntry.RegularFile
-                            ? "%s is not UTF-8 text of at most %s"
-                                    .formatted(path, QuantityText.size(PathQuery.EDIT_LIMIT))
+                    state.at() instanceof PathEntry.RegularFile file
+                            ? path + " is " + PathQuery.whyNotEditable(file)
                             : path + " is " + state.at().noun(),
                     "edit it with `command`, or replace the whole file with `copy`",
                     Change.Lifted.BY_ACTS);

@@ -5,6 +5,7 @@ import dev.rappel.engine.module.Script;
 import dev.rappel.engine.module.ScriptResult;
 import dev.rappel.engine.module.ShellResource;
 import dev.rappel.engine.text.Failure;
+import dev.rappel.engine.text.QuantityText;
 import dev.rappel.engine.value.Value;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
@@ -384,5 +385,10 @@ public record PathQuery(
         } catch (CharacterCodingException e) {
             return Optional.empty();
         }
+    }
+
+    /** Says why a file that was queried for an edit has no text. */
+    public static String whyNotEditable(PathEntry.RegularFile file) {
+        return file.size() > EDIT_LIMIT ? "larger than " + QuantityText.size(EDIT_LIMIT) : "not UTF-8 text";
     }
 }
