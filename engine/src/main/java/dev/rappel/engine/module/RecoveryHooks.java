@@ -1,6 +1,8 @@
 package dev.rappel.engine.module;
 
+import dev.rappel.engine.text.Failure;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 
 /** Optional methods of a {@link Module} for lost connections, failed rollbacks and resumed runs. */
@@ -26,6 +28,15 @@ public interface RecoveryHooks<A extends Record, S> {
                 .filter(line -> !line.isBlank())
                 .findFirst()
                 .orElse("a script exited with status " + reply.status());
+    }
+
+    /**
+     * Returns why {@code undo} must not revert these finished acts any more, although their own subjects are unchanged.
+     * The rollback of a failed run does not ask. Read-only.
+     */
+    default Optional<GuardVerdict.Denied> refusalToUndo(HostAccess host, ModuleCall<A> call, List<Act> acts)
+            throws Failure, InterruptedException {
+        return Optional.empty();
     }
 
     /**

@@ -7,6 +7,8 @@ import dev.rappel.engine.ledger.HostRecord;
 import dev.rappel.engine.ledger.Interruption;
 import dev.rappel.engine.ledger.RollbackScope;
 import dev.rappel.engine.ledger.SharedPaths;
+import dev.rappel.engine.ledger.Subjects;
+import dev.rappel.engine.module.Act;
 import dev.rappel.engine.module.Disruption;
 import dev.rappel.engine.module.GuardSettings;
 import dev.rappel.engine.module.GuardVerdict;
@@ -134,6 +136,12 @@ record UndoCheck(List<Play> plays, Inventory inventory, CallResolver calls, Host
         List<Affected> affected = new ArrayList<>();
         for (Entry entry : pending) {
             HostAccess access = access(entry);
+            Optional<CallResolution.Ready<?, ?>> call =
+                    entry.state() == Entry.State.DONE ? call(entry) : Optional.empty();
+            if (call.isPresent()) {
+                refusal(call.get(), entry, access)
+                        .ifPresent(denied -> lines.add(Reversal.Line.blocked(entry, denied.why(), denied.help())));
+            }
             Optional<UpcomingStart> start = new ReversalStarts(reversal).beforeRestore(entry);
             if (start.isPresent()) {
                 StartReview review = finder(entry).reviewStart(start.get(), access, settings(entry));
@@ -166,6 +174,15 @@ record UndoCheck(List<Play> plays, Inventory inventory, CallResolver calls, Host
                 .distinct()
                 .toList();
         return new HostFindings(host, lines, affected, restarted);
+    }
+
+    private <A extends Record, S> Optional<GuardVerdict.Denied> refusal(
+            CallResolution.Ready<A, S> call, Entry entry, HostAccess access) throws Failure, InterruptedException {
+        List<Act> acts = entry.acts().stream()
+                .filter(act ->
+                        Subjects.of(act).stream().noneMatch(calls.ledger().undoOptions()::skips))
+                .toList();
+        return acts.isEmpty() ? Optional.empty() : call.module().refusalToUndo(access, call.call(), acts);
     }
 
     private static boolean isReplaced(Interruption.Member recorded, Interruption.Member now) {

@@ -2,6 +2,7 @@ package dev.rappel.modules.etcd.job.certificates;
 
 import dev.rappel.engine.module.Act;
 import dev.rappel.engine.module.Change;
+import dev.rappel.engine.module.GuardVerdict;
 import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.module.LocalFileReader;
 import dev.rappel.engine.module.ModuleCall;
@@ -32,6 +33,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Installs certificates, keys and CAs from a local directory on a member. */
@@ -160,5 +162,19 @@ public record CertificateFilesModule(MemberDiscovery discovery)
         steps.add(step("back.sh", reverts.stream().flatMap(file -> Stream.of(file.path(), file.before()))));
         reverts.forEach(file -> steps.add(file.inspection()));
         return new Undo.Steps(steps);
+    }
+
+    @Override
+    public Optional<GuardVerdict.Denied> refusalToUndo(
+            HostAccess host, ModuleCall<CertificateFilesArguments> call, List<Act> acts)
+            throws Failure, InterruptedException {
+        MemberTlsFiles member =
+                MemberTlsFiles.on(host, discovery, call.args().access().unit());
+        return RestoredFilesCheck.problem(
+                        host, member, acts.stream().map(Act::subject).collect(Collectors.toSet()))
+                .map(why -> new GuardVerdict.Denied(
+                        "with the earlier files, connections would fail: " + why,
+                        "undo the later steps of a CA rotation first, or install valid files with etcd-renew-certificates.yml",
+                        ModuleCall.nothing()));
     }
 }

@@ -2,10 +2,15 @@ package dev.rappel.modules.etcd.job.certificates;
 
 import dev.rappel.engine.text.Failure;
 import dev.rappel.modules.etcd.access.survey.ClusterProblem;
+import dev.rappel.modules.etcd.format.tls.MemberTls;
+import dev.rappel.modules.etcd.format.tls.TlsRole;
+import dev.rappel.modules.etcd.format.tls.TlsSide;
+import dev.rappel.modules.tls.CertificateChainCheck;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
@@ -15,7 +20,7 @@ import java.util.stream.Collectors;
  * @param step the next step
  * @param restarts whether that step needs a rolling restart
  * @param later whether the old CA remains to be dropped after that step
- * @param working whether all members are running with unexpired certificates
+ * @param working whether all members are running with unexpired certificates that their peers trust
  * @param expired whether a member has an expired certificate
  */
 record RenewalPlan(
@@ -67,6 +72,7 @@ record RenewalPlan(
             }
         }
         boolean working = !expired
+                && trustEachOther(members)
                 && members.stream()
                         .allMatch(member -> member.current().member().process().isPresent());
         // A cluster that is already broken, or half replaced, must be repairable without a host that is down.
@@ -89,6 +95,20 @@ record RenewalPlan(
         boolean restarts =
                 step == RenewalStep.TRUST || step == RenewalStep.DROP || (step == RenewalStep.CERTIFICATES && copied);
         return new RenewalPlan(step, restarts, old && step != RenewalStep.DROP, working, expired, problems);
+    }
+
+    /** If they do not, connections fail until the last member is renewed, so none can be verified on its own. */
+    private static boolean trustEachOther(List<RenewedMember> members) {
+        List<MemberTls> all = members.stream()
+                .map(member -> member.current().withFiles(Map.of()))
+                .toList();
+        return all.stream()
+                .allMatch(own -> own.chain(TlsRole.SERVES_PEERS).isEmpty()
+                        || all.stream()
+                                .filter(other -> !other.equals(own))
+                                .map(other -> other.cas(TlsSide.PEER))
+                                .allMatch(cas -> cas.isEmpty()
+                                        || CertificateChainCheck.of(own.chain(TlsRole.SERVES_PEERS), cas)));
     }
 
     private static List<ClusterProblem> credentialProblems(RenewedMember member, RenewalStep step, boolean working) {

@@ -14,16 +14,20 @@ record RenewedFile(HostFile old, FileContent content, String description, boolea
      * Returns the temporary path on the host at which the new file is staged until all files are moved into place.
      */
     String staged() {
-        return sibling(".rappel-new");
+        return sibling(old.path(), ".rappel-new");
     }
 
     /** Returns the revert from the backup that {@code exchange.sh} keeps. */
     FileRevert revert() {
-        return new FileRevert(old.path(), old.sha256(), content.sha256(), sibling(".rappel-before"));
+        return new FileRevert(old.path(), old.sha256(), content.sha256(), backupOf(old.path()));
     }
 
-    private String sibling(String suffix) {
-        int slash = old.path().lastIndexOf('/');
-        return old.path().substring(0, slash + 1) + "." + old.path().substring(slash + 1) + suffix;
+    static String backupOf(String path) {
+        return sibling(path, ".rappel-before");
+    }
+
+    private static String sibling(String path, String suffix) {
+        int slash = path.lastIndexOf('/');
+        return path.substring(0, slash + 1) + "." + path.substring(slash + 1) + suffix;
     }
 }
