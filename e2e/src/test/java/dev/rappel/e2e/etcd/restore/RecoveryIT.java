@@ -137,6 +137,10 @@ public final class RecoveryIT {
         Path both = roll.written("both.pem", Files.readString(old.ca()) + Files.readString(ca.ca()));
         Path playbook = Command.PLAYBOOKS.resolve("etcd-renew-certificates.yml");
         String directory = "etcd_certificates=" + files;
+        Path combined = files.resolve("etcd1/server.pem");
+        Files.writeString(
+                combined, Files.readString(files.resolve("etcd1/server-key.pem")) + Files.readString(combined));
+        String secondStep;
 
         LoadReport report;
         try (LoadClient clients = LoadClient.start(roll.load("renewed/")
@@ -148,6 +152,12 @@ public final class RecoveryIT {
             LocalCommand.Result renewed = roll.rappel("run", playbook, "-y", "-e", directory);
             assertThat(renewed.status()).as(renewed.out() + renewed.err()).isZero();
             assertThat(renewed.out()).contains("0 restarts", "the old CA is still trusted");
+            secondStep = renewed.out()
+                    .lines()
+                    .filter(line -> line.startsWith("run  "))
+                    .findFirst()
+                    .orElseThrow()
+                    .split(" +", -1)[1];
             report = clients.stop();
         }
         assertThat(report.verdict()).as(report.text()).isEqualTo(LoadReport.Verdict.KEPT);
@@ -161,6 +171,19 @@ public final class RecoveryIT {
                     .isEqualTo(Files.readString(ca.ca()).strip());
         }
         assertUnchanged(roll, playbook, "-e", directory, "-e", drop);
+        assertThat(roll.host("etcd1").exec("cat /etc/etcd/pki/server.pem").out())
+                .contains("CERTIFICATE")
+                .doesNotContain("KEY");
+
+        LocalCommand.Result undo = new Command(roll.directory()).run(List.of("undo", secondStep, "-y"));
+        assertThat(undo.status()).as(undo.out() + undo.err()).isEqualTo(4);
+        assertThat(undo.out()).contains("would not have the CA that signed");
+
+        for (String host : roll.hosts()) {
+            roll.host(host).exec("cd /etc/etcd/pki && for f in server* peer*; do cat .$f.rappel-before >$f; done");
+        }
+        LocalCommand.Result repair = roll.rappel("run", playbook, "-y", "-e", directory);
+        assertThat(repair.status()).as(repair.out() + repair.err()).isZero();
     }
 
     /** Issues each member's certificates under the file names that the lab uses. */

@@ -92,6 +92,11 @@ public record TlsFile(String name, String text) {
                         REPLACE));
     }
 
+    /** Whether it holds a private key, whatever it is used as, so that it must not be readable by all. */
+    public boolean hasPrivateKey() {
+        return text.contains("PRIVATE KEY");
+    }
+
     /** Describes the first block that etcd passes over. */
     Optional<Failure> skippedBlock() {
         return PemBlocks.of(text).skipped().stream().findFirst().map(block -> unusable(block.why(), block.help()));

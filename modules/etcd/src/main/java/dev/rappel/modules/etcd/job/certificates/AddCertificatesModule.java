@@ -100,7 +100,7 @@ public record AddCertificatesModule(MemberDiscovery discovery)
             Path local = LocalPaths.of(file.getValue());
             FileContent content = LocalCertificateDirectory.content(local);
             HostFile old = present.get(file.getKey() + " key-file");
-            boolean isKey = TlsFile.supplied(local).text().contains("PRIVATE KEY");
+            boolean isKey = TlsFile.supplied(local).hasPrivateKey();
             if (old != null && !old.sha256().equals(content.sha256())) {
                 return refused(file.getKey() + " exists, and differs from " + local, "move it away if nothing uses it");
             } else if (old == null && isKey && hasDynamicUser(member)) {

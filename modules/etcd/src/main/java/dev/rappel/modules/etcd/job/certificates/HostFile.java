@@ -2,11 +2,13 @@ package dev.rappel.modules.etcd.job.certificates;
 
 import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.module.ScriptResult;
+import dev.rappel.engine.module.Sha256;
 import dev.rappel.engine.platform.PemReader;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.modules.SafetyQuery;
 import dev.rappel.modules.ScriptFactory;
 import dev.rappel.modules.etcd.format.tls.TlsFile;
+import java.nio.charset.StandardCharsets;
 import java.security.cert.X509Certificate;
 import java.util.ArrayList;
 import java.util.Base64;
@@ -64,6 +66,11 @@ record HostFile(String path, String sha256, String mode, String owner, String te
         String[] part = line.split(" ", 6);
         byte[] text = part[4].equals("-") ? new byte[0] : Base64.getDecoder().decode(part[4]);
         return new HostFile(part[5], part[0], part[1], part[2], new TlsFile("", text).text(), Long.parseLong(part[3]));
+    }
+
+    /** Returns false for a file with a private key, which is left out of the text. */
+    boolean isReadWhole() {
+        return Sha256.of(text.getBytes(StandardCharsets.ISO_8859_1)).equals(sha256);
     }
 
     TlsFile parsed() {

@@ -1,10 +1,13 @@
 package dev.rappel.modules.etcd.job.certificates;
 
+import static dev.rappel.modules.tls.CertificateChainCheck.CLIENT_AUTH;
+
 import dev.rappel.engine.platform.PemReader;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.modules.etcd.access.survey.ClusterProblem;
 import dev.rappel.modules.etcd.access.survey.MemberAccess;
 import dev.rappel.modules.etcd.cluster.clients.ClientRules;
+import dev.rappel.modules.tls.CertificateChainCheck;
 import java.nio.file.Path;
 import java.util.Optional;
 
@@ -27,6 +30,12 @@ final class OwnAccessCheck {
                         "add the new CA to that file"));
             }
         }
+        if (access.cert().isEmpty() && losesClientUsage(member)) {
+            return Optional.of(new ClusterProblem(
+                    host,
+                    "its new server certificate is not valid for clients, and Rappel and etcd's gateway connect with it",
+                    "issue it for both serverAuth and clientAuth, or set etcd_client_cert and etcd_client_key"));
+        }
         if ((step == RenewalStep.DROP || step == RenewalStep.REPLACE)
                 && access.cert().isPresent()) {
             Path own = access.cert().get();
@@ -42,5 +51,20 @@ final class OwnAccessCheck {
             }
         }
         return Optional.empty();
+    }
+
+    /** Members with a separate client certificate, and the nodes of Kubernetes, offer Rappel another one. */
+    private static boolean losesClientUsage(RenewedMember member) throws Failure {
+        MemberTlsFiles current = member.current();
+        return member.newFiles("cert-file").isPresent()
+                && current.file("trusted-ca-file").isPresent()
+                && current.file("client-cert-file").isEmpty()
+                && KubernetesClients.PREFIXES.stream()
+                        .allMatch(prefix -> current.file(prefix + "cert-file").isEmpty())
+                && current.leaf("cert-file")
+                        .filter(old -> CertificateChainCheck.permits(old, CLIENT_AUTH))
+                        .isPresent()
+                && !CertificateChainCheck.permits(
+                        member.certificates("cert-file").getFirst(), CLIENT_AUTH);
     }
 }

@@ -33,8 +33,9 @@ public record RenewalPreflightModule(MemberDiscovery discovery)
      * The state of the renewal.
      *
      * @param unused the local files that replace no file on a host
+     * @param lostNames the names that server certificates lose, each with its host
      */
-    record State(RenewalPlan renewal, List<String> unused) {}
+    record State(RenewalPlan renewal, List<String> unused, List<String> lostNames) {}
 
     private static final int MAX_UNUSED_SHOWN = 12;
 
@@ -132,8 +133,13 @@ public record RenewalPreflightModule(MemberDiscovery discovery)
                 .flatMap(member -> member.newFiles().values().stream())
                 .map(file -> Path.of(file.name()))
                 .collect(Collectors.toSet());
+        List<String> lost = new ArrayList<>();
+        for (RenewedMember member : problems.isEmpty() ? members : List.<RenewedMember>of()) {
+            member.lostNames()
+                    .forEach(name -> lost.add(name + " on " + member.current().host()));
+        }
         return new State(
-                renewal.with(problems), new LocalCertificateDirectory(Optional.of(directory)).unusedFiles(used));
+                renewal.with(problems), new LocalCertificateDirectory(Optional.of(directory)).unusedFiles(used), lost);
     }
 
     @Override
@@ -148,6 +154,12 @@ public record RenewalPreflightModule(MemberDiscovery discovery)
         }
         if (!state.unused.isEmpty()) {
             checks.add(Act.quiet(Act.Kind.CHECK, "not used:", abbreviated(state.unused)));
+        }
+        if (!state.lostNames.isEmpty()) {
+            checks.add(Act.quiet(
+                    Act.Kind.CHECK,
+                    "warning:",
+                    "the new certificates are no longer valid for " + abbreviated(state.lostNames)));
         }
         return checks.isEmpty() || call.done().isPresent()
                 ? new Change.None<>()

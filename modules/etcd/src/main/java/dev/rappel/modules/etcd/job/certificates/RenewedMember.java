@@ -6,6 +6,7 @@ import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.value.Value;
 import dev.rappel.modules.etcd.format.tls.TlsFile;
 import dev.rappel.modules.etcd.format.tls.Validity;
+import dev.rappel.modules.tls.CertificateNames;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.security.cert.CertificateEncodingException;
@@ -18,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedMap;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -78,6 +80,17 @@ record RenewedMember(MemberTlsFiles current, SequencedMap<String, TlsFile> newFi
         return MemberTlsFiles.CA_OPTIONS.contains(option) ? file.cas() : file.chain();
     }
 
+    /** Returns the names and addresses that the server certificate has now, and will not have. */
+    List<String> lostNames() throws Failure {
+        List<X509Certificate> chain = certificates("cert-file");
+        return current.leaf("cert-file").stream()
+                .flatMap(old -> CertificateNames.of(old).names().stream())
+                .filter(name -> !chain.isEmpty()
+                        && !CertificateNames.of(chain.getFirst()).names().contains(name)
+                        && !CertificateNames.of(chain.getFirst()).has(name))
+                .toList();
+    }
+
     /** Returns the distinct files that a step changes. */
     List<RenewedFile> changes(RenewalStep step) throws Failure {
         SequencedMap<String, RenewedFile> changes = new LinkedHashMap<>();
@@ -107,7 +120,7 @@ record RenewedMember(MemberTlsFiles current, SequencedMap<String, TlsFile> newFi
         if (missing.isEmpty()) {
             return Optional.empty();
         }
-        if (!Sha256.of(old.text().getBytes(StandardCharsets.ISO_8859_1)).equals(old.sha256())) {
+        if (!old.isReadWhole()) {
             throw Failure.of(Failure.Kind.REFUSED, "cannot add a CA to " + old.path() + " on " + current.host())
                     .why("the file also contains a private key")
                     .help("point " + option + " to a file with only certificates");
@@ -144,16 +157,31 @@ record RenewedMember(MemberTlsFiles current, SequencedMap<String, TlsFile> newFi
         return file.content().sha256().equals(file.old().sha256()) ? Optional.empty() : Optional.of(file);
     }
 
-    private RenewedFile upload(String option, String description) {
+    private RenewedFile upload(String option, String description) throws Failure {
         TlsFile file = newFiles(option).orElseThrow();
         byte[] bytes = file.text().getBytes(StandardCharsets.ISO_8859_1);
         HostFile old = current.file(option).orElseThrow();
+        FileContent whole = new FileContent.Local(Path.of(file.name()), Sha256.of(bytes), bytes.length);
+        // The new file takes the mode of the old one, which usually lets everyone read a certificate.
+        boolean exposesKey = file.hasPrivateKey()
+                && old.isReadWhole()
+                && !isKeyFile(old)
+                && !whole.sha256().equals(old.sha256());
         return new RenewedFile(
                 old,
-                new FileContent.Local(Path.of(file.name()), Sha256.of(bytes), bytes.length),
-                description,
+                exposesKey
+                        ? FileContent.Inline.of(new Value.Text(
+                                file.chain().stream().map(RenewedMember::pem).collect(Collectors.joining())))
+                        : whole,
+                exposesKey ? description + "; without the private key in that file" : description,
                 MemberTlsFiles.CA_OPTIONS.contains(option)
                         || current.copiedKeyPairs().contains(old));
+    }
+
+    private boolean isKeyFile(HostFile file) {
+        return current.files().entrySet().stream()
+                .anyMatch(other -> HostFile.isKey(other.getKey())
+                        && other.getValue().path().equals(file.path()));
     }
 
     private static String names(List<X509Certificate> caCertificates) {

@@ -12,6 +12,7 @@ import dev.rappel.modules.etcd.format.config.BootstrapFile;
 import dev.rappel.modules.etcd.format.config.ConfigSources;
 import dev.rappel.modules.etcd.format.config.EnvironmentText;
 import dev.rappel.modules.etcd.format.config.MemberConfig;
+import dev.rappel.modules.etcd.format.tls.TlsFile;
 import dev.rappel.modules.etcd.format.tls.TlsSide;
 import dev.rappel.modules.etcd.format.version.EtcdVersions;
 import dev.rappel.modules.etcd.format.version.MinorVersion;
@@ -226,7 +227,7 @@ record NewMember(
                         file(content, settings.layout().binary(binary), "755", "root:root", "from the archive")));
         for (String fileName : settings.tls() ? certificateNames().toList() : List.<String>of()) {
             Path local = localCertificate(fileName);
-            boolean isKey = fileName.endsWith("-key.pem");
+            boolean isKey = TlsFile.supplied(local).hasPrivateKey();
             files.add(file(
                     LocalCertificateDirectory.content(local),
                     settings.layout().pkiFile(fileName),
