@@ -249,6 +249,10 @@ public record OptionConflicts(MemberConfig config) {
         if (names.isEmpty()) {
             return Optional.empty();
         }
+        if (suites.get().form() != ConfigSetting.Form.KEY
+                && suites.get().value().matches(".*(,\\s|\\s,).*")) {
+            return refused(suites.get(), "etcd takes a space beside a comma for a part of the suite's name");
+        }
         Optional<String> unknown =
                 names.stream().filter(name -> !SUITE.matcher(name).matches()).findFirst();
         if (unknown.isPresent()) {

@@ -61,6 +61,7 @@ final class OptionConflictsTest {
             delimiter = '|',
             value = {
                 "--cipher-suites=TLS_FOO | unknown cipher suite TLS_FOO",
+                "--name=a \"--cipher-suites=" + GCM + ", " + GCM + "\" | a space beside a comma",
                 "--cert-file=/c --cipher-suites=TLS_AES_128_GCM_SHA256 | HTTP/2 requires " + GCM,
                 "--tls-min-version=TLS1.3 --cipher-suites=" + GCM + " | only TLS 1.3",
                 "--listen-peer-urls=https://1.2.3.4:1 --peer-cert-file=/c | requires peer-key-file",
