@@ -18,6 +18,7 @@ import dev.rappel.engine.plan.PlannedOutcome;
 import dev.rappel.engine.plan.PlayPlan;
 import dev.rappel.engine.plan.TaskPlan;
 import dev.rappel.engine.plan.disruption.ClientForecaster;
+import dev.rappel.engine.plan.disruption.CrashReview;
 import dev.rappel.engine.plan.disruption.DisruptionPlanner;
 import dev.rappel.engine.plan.disruption.FailurePaths;
 import dev.rappel.engine.plan.disruption.GuardReview;
@@ -175,6 +176,7 @@ public final class Planner {
         this.reviews = List.of(
                 (plan, play) -> plan.withAddedWarnings(restrictions.warnings(play.steps())),
                 new GuardReview(new TurnPlanner(calls, parallel), disruptions),
+                new CrashReview(calls.ledger(), hosts, parallel),
                 new LockstepReview(calls, parallel),
                 new StartPlanner(parallel, disruptions, machines::of),
                 (plan, play) -> PredictedLedger.mark(plan, play.steps(), calls.ledger()),
