@@ -205,12 +205,26 @@ final class RunReversal {
             List<String> admitted = RemainingHosts.except(changed, leftOut);
             if (loaded.problems().hasErrors() || !Set.copyOf(loaded.hosts()).containsAll(admitted)) {
                 runsAlways.set(false);
-                loaded = standIn(recorded, admitted.isEmpty() ? changed : admitted, options);
+                loaded = standIn(recorded, admitted.isEmpty() ? changed : admitted, options.withoutTags());
+            }
+            if (!runsAlways.get()) {
+                warnOfLostHooks(admitted);
             }
             return Optional.of(planning.plan(loaded, request));
         };
         return run.execute(
                 request.become(), Optional.of(undo), step, Optional.of(latest), recorded::requireSameServices);
+    }
+
+    private void warnOfLostHooks(List<String> hosts) {
+        if (chain.stream()
+                .flatMap(entry -> entry.run().plan().plays().stream())
+                .anyMatch(play -> hosts.stream().anyMatch(play::runsHooksOn))) {
+            run.output()
+                    .warnings(List.of(
+                            "the run had hooks, and this undo restarts hosts without them: the playbook, a hook's file or an -e file"
+                                    + " cannot be read any more. Restore it, or do their work by hand"));
+        }
     }
 
     private static List<String> arguments(UndoOptions choices) {

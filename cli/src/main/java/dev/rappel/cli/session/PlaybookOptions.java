@@ -115,6 +115,16 @@ public final class PlaybookOptions {
         return options;
     }
 
+    /** Returns a copy for a playbook that has none of the run's tags. */
+    public PlaybookOptions withoutTags() {
+        PlaybookOptions options = with(hosts);
+        options.tags = new ArrayList<>();
+        options.skipTags = new ArrayList<>();
+        options.task = task;
+        options.cluster = cluster;
+        return options;
+    }
+
     private PlaybookOptions with(InventoryOptions otherHosts) {
         PlaybookOptions options = of(otherHosts);
         options.tags = tags;

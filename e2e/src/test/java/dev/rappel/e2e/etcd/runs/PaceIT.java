@@ -15,6 +15,7 @@ import dev.rappel.engine.platform.LocalCommand;
 import dev.rappel.engine.text.syntax.ShellWords;
 import dev.rappel.lab.cluster.ClusterSpec;
 import dev.rappel.testkit.LabTest;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -167,5 +168,37 @@ final class PaceIT {
         assertThat(restartedSince(before)).containsExactly("etcd1");
         rappel(0, "resume", "-y");
         assertThat(restartedSince(before)).containsExactly("etcd1", "etcd2", "etcd3");
+    }
+
+    @Test
+    void resume_warns_of_a_canary_that_has_crashed_in_the_pause() throws Exception {
+        Path playbook = roll.written("play.yml", WITH_HOOKS + "    - systemd: {name: etcd, state: restarted}\n");
+        rappel(11, "run", playbook.toString(), "-y", "-i", roll.inventory().toString(), "--stop-after", "1");
+        assertThat(new Command(roll.directory())
+                        .run(List.of("resume", "--check"))
+                        .out())
+                .doesNotContain("crashed");
+
+        Operator.exec(
+                roll,
+                "etcd1",
+                "systemctl kill -s KILL etcd; timeout 60 sh -c 'until systemctl show -p NRestarts etcd | grep -q =1"
+                        + " && systemctl -q is-active etcd; do sleep 0.2; done'");
+
+        LocalCommand.Result resumed = rappel(0, "resume", "-y");
+        assertThat(resumed.out() + resumed.err()).contains("on etcd1 has crashed 1 time");
+    }
+
+    @Test
+    void an_undo_that_cannot_run_the_hooks_says_so() throws Exception {
+        Path playbook = roll.written("play.yml", WITH_HOOKS + """
+                    - copy: {dest: /etc/window.conf, content: new}
+                    - systemd: {name: etcd, state: restarted}
+                """);
+        rappel(11, "run", playbook.toString(), "-y", "-i", roll.inventory().toString(), "--stop-after", "1");
+        Files.delete(playbook);
+
+        LocalCommand.Result undo = rappel(0, "undo", "-y");
+        assertThat(undo.out() + undo.err()).contains("the run had hooks");
     }
 }
