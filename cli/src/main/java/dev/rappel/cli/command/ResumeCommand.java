@@ -151,6 +151,11 @@ public final class ResumeCommand implements Callable<Integer> {
                 ? "applying " + text.title(named.run()) + " again; it was undone by "
                         + previous.run().name()
                 : "resuming " + text.line(previous.run()));
+        history.runs()
+                .rolledBackBy(previous.run())
+                .ifPresent(later -> run.output()
+                        .warnings(List.of("run " + later.name()
+                                + " has rolled this run back; resuming applies its change again")));
         List<String> hosts = RemainingHosts.of(chain);
         NextCommands commands = new NextCommands(plan.plan(), run.secrets());
         run.suggestIfUnreachable(

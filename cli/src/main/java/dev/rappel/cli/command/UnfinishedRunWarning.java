@@ -28,7 +28,13 @@ final class UnfinishedRunWarning {
         }
         try {
             RunHistory runs = RunHistory.ofThisUser();
-            runs.dueHooksBefore(plan).forEach((run, hooks) -> printDueHooks(run, hooks, output));
+            for (var due : runs.dueHooksBefore(plan).entrySet()) {
+                printDueHooks(
+                        due.getKey(),
+                        due.getValue(),
+                        runs.rolledBackBy(runs.named(due.getKey()).run()),
+                        output);
+            }
             if (plan.isReadOnly() && plan.blocked()) {
                 Optional<RunHistory.Entry> entry = runs.unfinishedOnHostsOf(plan);
                 if (entry.isPresent()) {
@@ -42,11 +48,14 @@ final class UnfinishedRunWarning {
         }
     }
 
-    private static void printDueHooks(String run, List<OpenHooks> hooks, CommandOutput output) {
+    private static void printDueHooks(
+            String run, List<OpenHooks> hooks, Optional<RecordedRun> rollback, CommandOutput output) {
         List<String> lines = new ArrayList<>(List.of("what the `before` hook of run " + run
                 + " has done, such as draining a host, may still be in effect:"));
         hooks.forEach(open -> lines.add("  " + open.line()));
-        lines.add("finish it first: rappel resume " + run);
+        lines.add(rollback.map(
+                        later -> "run " + later.name() + " has rolled that run back, so do the hook's work by hand")
+                .orElse("finish it first: rappel resume " + run));
         output.warnings(List.of(String.join("\n", lines)));
     }
 

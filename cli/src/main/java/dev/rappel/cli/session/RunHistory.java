@@ -268,6 +268,13 @@ public record RunHistory(Path directory, Optional<Path> former) {
                 .filter(_ -> dueHooks(stopped, later).isEmpty());
     }
 
+    /** Returns the later run that has rolled a stopped one back, even if hooks are still due. */
+    public Optional<RecordedRun> rolledBackBy(RecordedRun stopped) throws Failure {
+        return since(stopped.began()).stream()
+                .filter(other -> supersedes(other, stopped) && isRollback(other.plan(), stopped))
+                .findFirst();
+    }
+
     /** Returns the runs that began after a time and could change a host. */
     public List<RecordedRun> since(Instant time) throws Failure {
         List<RecordedRun> later = new ArrayList<>();
