@@ -36,25 +36,32 @@ final class EndStateText {
                 .toList();
     }
 
-    /** Returns a sentence for each service of which a guard has seen a member. */
-    static List<String> overview(EndState state) {
+    /**
+     * Returns a sentence for each service of which a guard has seen a member.
+     *
+     * @param allHosts the number of hosts that may be called all
+     */
+    static List<String> overview(EndState state, int allHosts) {
         Map<String, List<EndState.Service>> byName = state.services().stream()
                 .collect(Collectors.groupingBy(EndState.Service::name, LinkedHashMap::new, Collectors.toList()));
         return byName.values().stream()
                 .filter(members -> members.size() > 1
                         && !hosts(members, EndState.Service::serves).isEmpty())
-                .map(EndStateText::overview)
+                .map(members -> overview(members, allHosts))
                 .toList();
     }
 
-    private static String overview(List<EndState.Service> members) {
-        int serving = hosts(members, EndState.Service::serves).size();
+    private static String overview(List<EndState.Service> members, int allHosts) {
+        List<String> serving = hosts(members, EndState.Service::serves);
         List<String> leaders = hosts(members, EndState.Service::leader);
-        return "%s serves on %s %d hosts%s."
+        return "%s serves on %s%s."
                 .formatted(
                         members.getFirst().name(),
-                        serving == members.size() ? "all" : serving + " of",
-                        members.size(),
+                        serving.size() < members.size()
+                                ? serving.size() + " of " + members.size() + " hosts"
+                                : serving.size() == allHosts
+                                        ? "all " + allHosts + " hosts"
+                                        : HostNameRanges.brief(serving),
                         leaders.isEmpty() ? "" : ", led by " + HostNameRanges.brief(leaders));
     }
 

@@ -51,7 +51,9 @@ public record RunSummaryText(
     List<String> lines(Event.RunEnded ended, UnaryOperator<Failure> abridge) {
         Optional<Failure> pause = ended.failure().filter(failure -> failure.kind() == Failure.Kind.PAUSED && !verbose);
         List<String> lines = new ArrayList<>(List.of(""));
-        EndStateText.overview(ended.state()).forEach(line -> lines.addAll(style.wrap(0, "", style.line(line))));
+        // An undo sees only the hosts that were changed.
+        EndStateText.overview(ended.state(), isUndo ? 0 : ended.hosts().size())
+                .forEach(line -> lines.addAll(style.wrap(0, "", style.line(line))));
         lines.addAll(hosts(ended.hosts(), ended.state().services(), pause.isEmpty()));
         List<String> cause = pause.isPresent()
                 ? pause.get()
@@ -227,7 +229,8 @@ public record RunSummaryText(
                     .count();
             return style.paint(TextStyle.BOLD, verdict(Failure.Kind.PAUSED)) + " " + done + " of "
                     + QuantityText.count(ended.hosts().size() - leftOut.size(), "host") + " done, "
-                    + OutputSanitizer.time(ended.took()) + ".";
+                    + OutputSanitizer.time(ended.took()) + "."
+                    + (done + leftOut.size() == ended.hosts().size() ? " The later plays have not run yet." : "");
         } else if (ended.failure().isEmpty()) {
             boolean partial = ended.hosts().stream().anyMatch(h -> h.standing() == HostStatus.PARTLY_PUT_BACK);
             return (partial ? style.paint(TextStyle.WARNING, "Done in part.") : style.paint(TextStyle.ADDED, "Done."))

@@ -32,6 +32,8 @@ import java.util.stream.Stream;
 
 /** The only answer to "does this member serve?", for a hook, a question and the end of a run. It never waits for a recovery. */
 public record ServiceStates(RunLog log, RunControl control, Plan plan, RunHosts hosts, Guards guards) {
+    private static final int MAX_CLUSTER_SIZE = 9;
+
     private record Target(String host, String name) {
         EndState.Service in(EndState.Condition condition) {
             return new EndState.Service(host, name, condition);
@@ -73,11 +75,18 @@ public record ServiceStates(RunLog log, RunControl control, Plan plan, RunHosts 
     public List<EndState.Service> atEnd(List<String> lost) {
         control.expireObservations();
         try {
-            return control.each(
-                    List.copyOf(queries().entrySet()),
-                    query -> lost.contains(query.getKey().host())
-                            ? query.getKey().in(EndState.Condition.UNKNOWN)
-                            : answer(query.getKey(), query.getValue()));
+            Map<Target, Parallel.Piece<EndState.Service>> queries = queries();
+            Set<Target> others = addOtherMembers(queries);
+            return control
+                    .each(
+                            List.copyOf(queries.entrySet()),
+                            query -> lost.contains(query.getKey().host())
+                                    ? query.getKey().in(EndState.Condition.UNKNOWN)
+                                    : answer(query.getKey(), query.getValue()))
+                    .stream()
+                    // Such a host may never have had a member.
+                    .filter(seen -> seen.serves() || !others.contains(new Target(seen.host(), seen.name())))
+                    .toList();
         } catch (InterruptedException stopped) {
             return List.of();
         }
@@ -133,6 +142,22 @@ public record ServiceStates(RunLog log, RunControl control, Plan plan, RunHosts 
             }
         }
         return queries;
+    }
+
+    /** Adds and returns the hosts of a small play on which it does not interrupt the service. One of them may lead. */
+    private Set<Target> addOtherMembers(Map<Target, Parallel.Piece<EndState.Service>> queries) {
+        Set<Target> others = new HashSet<>();
+        for (PlayPlan play : plan.plays()) {
+            for (String host : play.hosts().size() <= MAX_CLUSTER_SIZE ? play.hosts() : List.<String>of()) {
+                play.clusters().stream()
+                        .map(cluster -> new Target(host, cluster.service()))
+                        .filter(target ->
+                                queries.putIfAbsent(target, () -> ofMember(target, play.number(), Optional.empty()))
+                                        == null)
+                        .forEach(others::add);
+            }
+        }
+        return others;
     }
 
     private static Target unitOn(String host, String unit) {
