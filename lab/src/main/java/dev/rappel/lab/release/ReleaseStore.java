@@ -137,6 +137,8 @@ public final class ReleaseStore {
                 }
                 store(id, found.get(), work);
                 step.done(found.get().origin().toString());
+            } else {
+                step.done("fetched by another rappel");
             }
         }
         Optional<Path> now = DirectoryReleaseSource.archive(directory, id);
