@@ -49,7 +49,7 @@ final class ManualExamplesTest {
     private static final String VARIABLES = """
         etcd_archive: release.tar.gz
         target: "3.6"
-            app: shop
+        app: shop
         workers: 4
         cluster: east
         vault_kafka_password: example-kafka

@@ -1,5 +1,6 @@
 package dev.rappel.ansible.jinja;
 
+import dev.rappel.ansible.jinja.filter.Plugins;
 import dev.rappel.ansible.jinja.lookup.Lookups;
 import dev.rappel.ansible.jinja.runtime.Binding;
 import dev.rappel.ansible.jinja.runtime.Evaluation;
@@ -218,5 +219,10 @@ public final class JinjaTemplate implements TemplateLoader.Template {
 
     private static int trailingNewlines(String text) {
         return text.length() - Strings.strip(text, c -> c == '\n', false, true).length();
+    }
+
+    /** Returns the names of the filters or tests that need no ansible-core. */
+    public static Set<String> builtInNames(ExternalPlugins.Type type) {
+        return Plugins.names(type);
     }
 }

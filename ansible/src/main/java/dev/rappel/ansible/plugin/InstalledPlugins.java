@@ -5,7 +5,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.rappel.ansible.bridge.AnsibleBridge;
 import dev.rappel.ansible.bridge.AnsibleWorker;
 import dev.rappel.ansible.bridge.WorkerPool;
-import dev.rappel.ansible.jinja.filter.Plugins;
+import dev.rappel.ansible.jinja.JinjaTemplate;
 import dev.rappel.ansible.jinja.runtime.Binding;
 import dev.rappel.ansible.jinja.runtime.ExternalPlugins;
 import dev.rappel.ansible.jinja.runtime.ExternalPlugins.Call;
@@ -74,7 +74,7 @@ public final class InstalledPlugins {
                             .orElse("check the spelling, or install its collection with `ansible-galaxy`")));
         } catch (Failure failure) {
             return Optional.of(bridge.remedy()
-                    .map(remedy -> DidYouMean.within(1, plugin.name(), Plugins.names(plugin.type()))
+                    .map(remedy -> DidYouMean.within(1, plugin.name(), JinjaTemplate.builtInNames(plugin.type()))
                             .filter(near -> !near.equals(plugin.name()))
                             .map(near -> "did you mean `" + near + "`? Otherwise, " + remedy)
                             .orElse(remedy))

@@ -247,7 +247,7 @@ final class UserInputsTest {
     @ValueSource(strings = {"copy", "unarchive"})
     void the_plan_names_a_missing_file_of_a_task_whose_condition_is_known_later(String module) throws Exception {
         String playbook = PLAY.formatted(
-                "{command: 'true', register: seen}\n    - {%s: {src: release.tar.gz, dest: %s}, when: seen.rc == 0}"
+                "{tempfile: {}, register: seen}\n    - {%s: {src: release.tar.gz, dest: %s}, when: seen.path is search('a')}"
                         .formatted(module, directory));
 
         assertThat(rappel("plan", playbook, "--ansible").text()).contains("release.tar.gz", "does not exist");
@@ -266,7 +266,8 @@ final class UserInputsTest {
 
     @Test
     void a_host_on_which_only_a_check_has_failed_is_not_counted_as_changed() throws Exception {
-        String playbook = PLAY.formatted("{command: 'true', changed_when: false}\n    - assert: {that: 'false'}");
+        String playbook = PLAY.formatted(
+                "{command: 'true', changed_when: false, register: seen}\n    - assert: {that: 'seen.rc == 1'}");
 
         assertThat(rappel("run", playbook, "-y", "--ansible").text()).contains("1 host, 0 changed");
     }
