@@ -219,7 +219,7 @@ final class LockIT {
         assertThat(resumed.out()).contains("2 changed, 1 unchanged");
         assertThat(site.on("host1", "cat /srv/last")).isEqualTo("said\n");
 
-        assertThat(site.rappel("status").run().out()).contains("Done. 1 host", "other runs:");
+        assertThat(site.rappel("status").run().out()).contains("Done. 1 host", "  started 20", "  resumed 20");
         LocalCommand.Result late = site.rappel("resume", "-y").run();
         assertThat(late.err()).contains("no run to resume");
         assertThat(late.status()).isEqualTo(REFUSED);
