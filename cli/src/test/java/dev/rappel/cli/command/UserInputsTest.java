@@ -250,7 +250,9 @@ final class UserInputsTest {
                 "{tempfile: {}, register: seen}\n    - {%s: {src: release.tar.gz, dest: %s}, when: seen.path is search('a')}"
                         .formatted(module, directory));
 
-        assertThat(rappel("plan", playbook, "--ansible").text()).contains("release.tar.gz", "does not exist");
+        assertThat(rappel("plan", playbook, "--ansible", "--out", directory + "/plan.json")
+                        .text())
+                .contains("release.tar.gz", "does not exist");
     }
 
     @Test

@@ -176,9 +176,11 @@ class GetUrlHereTest {
     void a_published_hash_is_looked_up(String program) throws Exception {
         LocalHost host = with(program);
         String hash = Sha256.of(CONTENT);
-        sums = "\ufeff%s *./app.tar\r\n%s  other\r\n".formatted(hash.toUpperCase(Locale.ROOT), "0".repeat(64));
+        sums = "%s  other\r\n%s *./app.tar\r\n".formatted("0".repeat(64), hash.toUpperCase(Locale.ROOT));
         Rounds.run(host, module, published("sha256"));
         assertThat(directory.resolve("f")).hasBinaryContent(CONTENT);
+        assertThat(Rounds.diff(host, module, published("sha256"))).isInstanceOf(Change.None.class);
+        sums = "\ufeff%s *./app.tar\r\n%s  other\r\n".formatted(hash.toUpperCase(Locale.ROOT), "0".repeat(64));
         assertThat(Rounds.diff(host, module, published("sha256"))).isInstanceOf(Change.None.class);
         sums = hash;
         assertThat(Rounds.diff(host, module, published("sha256"))).isInstanceOf(Change.None.class);
