@@ -155,6 +155,34 @@ final class ClientImpactIT {
 
     @Test
     @Tag("slow")
+    void a_database_that_its_host_keeps_evicting_is_compared_by_copies() throws Exception {
+        TestRoll roll = site.cluster(ClusterSpec.of(3, TestSite.NEW));
+        write(roll, 100);
+        Path compare = task(roll, "etcd", "etcd.compare: {}, run_once: true");
+        // Four times what hashing takes from the cache, and far less than it takes from the disk.
+        String limit = "etcd_max_stall=250ms";
+        // The kernel drops no page that etcd has mapped, so process_madvise(pidfd_open(PID), MADV_PAGEOUT) comes first.
+        exec(roll, "etcd2", """
+            perl -e 'my ($start) = map { hex } `grep snap/db /proc/$ARGV[0]/maps` =~ /^([0-9a-f]+)/;
+                my $range = pack("QQ", $start, 1 << 30);
+                syscall(440, syscall(434, 0 + $ARGV[0], 0), $range, 1, 21, 0) > 0 or die $!' "$(systemctl show -P MainPID etcd)"
+            systemd-run --collect -u evictor sh -c \\
+                'while :; do dd if=/var/lib/etcd/member/snap/db iflag=nocache count=0 status=none; done'""");
+        try {
+            assertThat(run(roll, 0, compare, "-e", limit)).contains("identical data", "compared by copies");
+            assertThat(hashCount(roll)).isZero();
+        } finally {
+            exec(roll, "etcd2", "systemctl stop evictor");
+        }
+
+        assertThat(run(roll, 0, compare, "-e", limit))
+                .contains("identical data")
+                .doesNotContain("copies", "warning");
+        assertThat(hashCount(roll)).isOne();
+    }
+
+    @Test
+    @Tag("slow")
     void near_the_quota_stored_hashes_serve_only_while_every_member_has_them() throws Exception {
         TestRoll roll = site.cluster(ClusterSpec.of(3, TestSite.NEW));
         write(roll, 20);

@@ -180,7 +180,7 @@ public record DataComparator(HostAccess host, MemberAccessByHost connections) {
     private DataComparison hashWithRetries(HashRound round, List<MemberReport.Answered> voters)
             throws InterruptedException {
         host.reportProgress("comparing the data of the members");
-        round.prefetch(voters);
+
         Countdown countdown = new Countdown(host, COMPACTION_TIMEOUT);
         for (int attempt = 1; attempt <= MIN_ATTEMPTS || !countdown.isOver(); attempt++) {
             Optional<DataComparison> comparison = round.run(voters);

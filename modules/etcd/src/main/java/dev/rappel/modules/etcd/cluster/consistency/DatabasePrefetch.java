@@ -4,9 +4,12 @@ import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.module.Script;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.value.Value;
+import dev.rappel.modules.etcd.access.survey.ClusterState;
 import dev.rappel.modules.etcd.access.survey.MemberAccessByHost;
 import dev.rappel.modules.etcd.access.survey.MemberConnector;
+import dev.rappel.modules.etcd.access.survey.MemberReport;
 import java.time.Duration;
+import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -20,24 +23,52 @@ final class DatabasePrefetch {
     /** A smaller database stalls its member too briefly to justify the round trips. */
     private static final long MIN_BYTES = 16 << 20;
 
+    /** A host that reclaims idle memory can evict pages during a pass, so one pass is not always enough. */
+    private static final int MAX_PASSES = 4;
+
+    /** Fetching this much lengthens a hash by about a heartbeat. */
+    private static final long NEGLIGIBLE_BYTES = 4 << 20;
+
+    /** A shell's counters include the children that it has waited for. */
     private static final String READ = """
-        # Reads the database into the page cache
-        cat -- "$1/member/snap/db" >/dev/null
+        # Reads the database into the page cache, and prints how many bytes came from the disk
+        sh -c 'cat -- "$1" >/dev/null && sed -n "s/^read_bytes: //p" /proc/$$/io' sh "$1/member/snap/db"
         """;
 
     private DatabasePrefetch() {}
 
-    /** A failure, such as a missing permission, only makes the hash slower. */
-    static void run(HostAccess member, MemberAccessByHost connections, long databaseBytes, Duration deadline)
+    /**
+     * Reads the database until a pass finds it cached. A failure, such as a missing permission, only makes the hash slower.
+     *
+     * @return how many bytes did not stay cached; 0 if that is unknown
+     */
+    static long run(HostAccess host, MemberAccessByHost connections, MemberReport.Answered member, Duration deadline)
+            throws InterruptedException {
+        Optional<HostAccess> own = ClusterState.hostOf(member, host);
+        return own.isPresent() ? run(own.get(), connections, member.status().dbSize(), deadline) : 0;
+    }
+
+    static long run(HostAccess member, MemberAccessByHost connections, long databaseBytes, Duration deadline)
             throws InterruptedException {
         if (databaseBytes < MIN_BYTES) {
-            return;
+            return 0;
         }
         try {
             Value dataDir = new Value.Text(MemberConnector.dataDir(member, connections));
-            var _ = member.run(Script.of(READ, deadline, dataDir).withImpact(Script.Impact.NONE));
+            Script read = Script.of(READ, deadline, dataDir).withImpact(Script.Impact.NONE);
+            long fetched = 0;
+            for (int pass = 1; pass <= MAX_PASSES; pass++) {
+                String count = member.run(read).out().strip();
+                fetched = count.matches("[0-9]{1,18}") ? Long.parseLong(count) : 0;
+                LOG.debug("{}: pass {} fetched {} bytes of the database from the disk", member.name(), pass, fetched);
+                if (fetched <= NEGLIGIBLE_BYTES) {
+                    return 0;
+                }
+            }
+            return fetched;
         } catch (Failure failure) {
             LOG.debug("{}: the database was not prefetched: {}", member.name(), failure.getMessage());
+            return 0;
         }
     }
 }

@@ -21,6 +21,7 @@ import dev.rappel.modules.etcd.cluster.impact.MemberTuning;
 import dev.rappel.modules.etcd.format.version.EtcdVersions;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -65,7 +66,10 @@ record GentleHashes(HostAccess host, MemberAccessByHost connections, ClusterStat
             List<HashCost> costs = facts.stream().map(Facts::cost).toList();
             Duration limit =
                     settings.impact().limit(facts.stream().map(Facts::tuning).toList());
-            if (HashCost.longestStall(costs).compareTo(limit) <= 0) {
+            if (HashCost.isWithin(costs, limit)) {
+                costs = withCacheMisses(facts);
+            }
+            if (HashCost.isWithin(costs, limit)) {
                 return Result.inconclusive("");
             }
             String whyNoCopies = "a member is too close to its quota or a full disk to send a copy";
@@ -84,6 +88,17 @@ record GentleHashes(HostAccess host, MemberAccessByHost connections, ClusterStat
         } catch (Failure failure) {
             return stalled(failure.getMessage());
         }
+    }
+
+    /** Only reading a database shows whether its host keeps it cached, so a plan cannot know this part of the cost. */
+    private List<HashCost> withCacheMisses(List<Facts> facts) throws InterruptedException {
+        List<HashCost> costs = new ArrayList<>();
+        for (Facts each : facts) {
+            host.reportProgress("reading the database of " + each.voter().host() + " into the page cache");
+            costs.add(each.cost()
+                    .withUncached(DatabasePrefetch.run(host, connections, each.voter(), settings.timeout())));
+        }
+        return costs;
     }
 
     private static Result stalled(String why) {

@@ -39,16 +39,6 @@ record HashRound(HostAccess host, MemberAccessByHost connections, ClusterState c
      */
     private static final long NEWEST = 0;
 
-    /** Reads the voters' databases into the page cache. Doing so during {@link #run} would give compactions more time to interfere. */
-    void prefetch(List<MemberReport.Answered> voters) throws InterruptedException {
-        for (MemberReport.Answered voter : voters) {
-            Optional<HostAccess> own = ClusterState.hostOf(voter, host);
-            if (own.isPresent()) {
-                DatabasePrefetch.run(own.get(), connections, voter.status().dbSize(), timeout);
-            }
-        }
-    }
-
     /** Returns the comparison; empty if a compaction or a write has made the hashes incomparable. */
     Optional<DataComparison> run(List<MemberReport.Answered> voters) throws InterruptedException {
         List<ClusterProblem> obstacles = new ArrayList<>();
@@ -89,6 +79,8 @@ record HashRound(HostAccess host, MemberAccessByHost connections, ClusterState c
 
     private DataHash hash(MemberReport.Answered voter, long revision) throws Failure, InterruptedException {
         try (EtcdClient rpc = connect(voter)) {
+            // Directly before the hash, because the host may evict the pages while another member hashes.
+            long _ = DatabasePrefetch.run(host, connections, voter, timeout);
             DataHash hash = rpc.hash(revision, timeout);
             requireSameMember(voter, hash.member());
             return hash;

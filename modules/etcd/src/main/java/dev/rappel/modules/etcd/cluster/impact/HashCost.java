@@ -15,10 +15,14 @@ import java.util.List;
  * @param revisions how many key revisions the database holds
  * @param hasSpaceToGrow whether both its quota and its disk leave ample space for that growth
  * @param maxBytes the size at which copying must stop
+ * @param uncachedBytes how much of the database its host does not keep in the page cache
  */
-public record HashCost(long bytesInUse, long revisions, boolean hasSpaceToGrow, long maxBytes) {
+public record HashCost(long bytesInUse, long revisions, boolean hasSpaceToGrow, long maxBytes, long uncachedBytes) {
     private static final double NANOS_PER_BYTE = 0.6;
     private static final long NANOS_PER_REVISION = 1_500;
+
+    /** Measured on an SSD, from which each page is fetched separately. */
+    private static final long NANOS_PER_UNCACHED_BYTE = 15;
 
     /** Beyond this size, a byte has been measured to cost half as much again. */
     private static final long LARGE_BYTES = 2_000_000_000;
@@ -44,14 +48,19 @@ public record HashCost(long bytesInUse, long revisions, boolean hasSpaceToGrow, 
         long headroom = quota < 0 ? Long.MAX_VALUE : quota - status.dbSize();
         boolean belowQuota = headroom > status.dbInUse() / 3;
         boolean diskHasSpace = disks.stream().noneMatch(disk -> disk.isNearlyFull(status.dbSize()));
-        return new HashCost(status.dbInUse(), revisions, belowQuota && diskHasSpace, status.dbSize() + headroom / 2);
+        return new HashCost(status.dbInUse(), revisions, belowQuota && diskHasSpace, status.dbSize() + headroom / 2, 0);
+    }
+
+    public HashCost withUncached(long bytes) {
+        return new HashCost(bytesInUse, revisions, hasSpaceToGrow, maxBytes, Math.min(bytes, bytesInUse));
     }
 
     /** Returns an upper estimate of the time for which etcd's own hash stalls the member. */
     public Duration stall() {
         long weightedBytes = bytesInUse + Math.max(0, bytesInUse - LARGE_BYTES) / 2;
         // The size decides for values of a few KB, and the number of revisions for smaller ones.
-        return Duration.ofNanos(Math.max((long) (weightedBytes * NANOS_PER_BYTE), revisions * NANOS_PER_REVISION));
+        long hashing = Math.max((long) (weightedBytes * NANOS_PER_BYTE), revisions * NANOS_PER_REVISION);
+        return Duration.ofNanos(hashing + uncachedBytes * NANOS_PER_UNCACHED_BYTE);
     }
 
     long bytesPerRevision() {
@@ -65,8 +74,12 @@ public record HashCost(long bytesInUse, long revisions, boolean hasSpaceToGrow, 
                 .orElse(Duration.ZERO);
     }
 
+    public static boolean isWithin(List<HashCost> members, Duration limit) {
+        return longestStall(members).compareTo(limit) <= 0;
+    }
+
     /** Whether the members are compared by copies of their data. */
     public static boolean prefersCopies(List<HashCost> members, Duration limit) {
-        return longestStall(members).compareTo(limit) > 0 && members.stream().allMatch(HashCost::hasSpaceToGrow);
+        return !isWithin(members, limit) && members.stream().allMatch(HashCost::hasSpaceToGrow);
     }
 }

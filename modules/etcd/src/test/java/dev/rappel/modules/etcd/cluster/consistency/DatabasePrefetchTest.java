@@ -11,10 +11,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 @Tag("shell")
 final class DatabasePrefetchTest {
@@ -55,6 +58,28 @@ final class DatabasePrefetchTest {
         assertThat(member.statuses).containsExactly(0);
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "0, 1, 0",
+        "900000000 200000000 4096, 3, 0",
+        "900000000 900000000 800000000 700000000, 4, 700000000",
+        "unknown, 1, 0"
+    })
+    void it_is_read_until_a_pass_finds_it_cached(String fetched, int passes, long uncached) throws Exception {
+        Iterator<String> counts = List.of(fetched.split(" ")).iterator();
+        LocalHost host = new LocalHost() {
+            @Override
+            public ScriptResult run(Script script) throws InterruptedException {
+                return script.impact() instanceof Script.Impact.Shared
+                        ? new ScriptResult(0, "pid 1\ncwd /\ncmdline etcd\ncmdline --data-dir=/data\n", "")
+                        : super.run(ScriptFactory.reading("echo \"$1\"", counts.next()));
+            }
+        };
+
+        assertThat(prefetch(host, LARGE)).isEqualTo(uncached);
+        assertThat(host.scripts()).hasSize(passes);
+    }
+
     @Test
     void a_small_database_costs_no_round_trip() throws Exception {
         LocalHost host = new LocalHost();
@@ -74,7 +99,7 @@ final class DatabasePrefetchTest {
         assertThat(member.statuses).isEmpty();
     }
 
-    private static void prefetch(LocalHost host, long bytes) throws InterruptedException {
-        DatabasePrefetch.run(host, MemberAccess.DEFAULTS, bytes, Duration.ofMinutes(1));
+    private static long prefetch(LocalHost host, long bytes) throws InterruptedException {
+        return DatabasePrefetch.run(host, MemberAccess.DEFAULTS, bytes, Duration.ofMinutes(1));
     }
 }

@@ -30,7 +30,7 @@ final class ClientEstimateTest {
                         .map(host -> new ClusterFacts.Member(
                                 host,
                                 bytes,
-                                new HashCost(bytes, bytes / 4_000, hasSpace, Long.MAX_VALUE),
+                                new HashCost(bytes, bytes / 4_000, hasSpace, Long.MAX_VALUE, 0),
                                 MemberTuning.of(options),
                                 wal,
                                 false))
@@ -136,7 +136,7 @@ final class ClientEstimateTest {
     void a_static_pod_is_away_for_as_long_as_the_kubelet_takes() {
         ClusterFacts facts = new ClusterFacts(
                 List.of(new ClusterFacts.Member(
-                        "pod", 0, new HashCost(0, 0, true, 0), MemberTuning.of(Map.of()), Optional.empty(), true)),
+                        "pod", 0, new HashCost(0, 0, true, 0, 0), MemberTuning.of(Map.of()), Optional.empty(), true)),
                 0,
                 0,
                 0);
