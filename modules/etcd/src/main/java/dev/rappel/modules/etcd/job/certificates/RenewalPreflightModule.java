@@ -61,7 +61,9 @@ public record RenewalPreflightModule(MemberDiscovery discovery)
                             "`trust`: members start trusting the new CA too; `certificates`: new certificates are installed; `drop`: the old CA is removed; `replace`: the CA has expired or `at_once` is set, and"
                                     + " everything is replaced at once; `none`: nothing is left to do."),
                     Outputs.bool("restarts", "Whether the next step requires a rolling restart."),
-                    Outputs.bool("working", "Whether all members are running with unexpired certificates."),
+                    Outputs.bool(
+                            "working",
+                            "Whether all members are running with unexpired certificates that their peers trust."),
                     Outputs.bool("expired", "Whether a member had an expired certificate when the renewal began."),
                     Outputs.text("excluded", "The hosts that the play leaves out, separated by commas."),
                     Outputs.text("next", "The action required after the next step; empty if there is none."));

@@ -259,6 +259,24 @@ final class RenewalPlanTest {
         assertThat(renewal(false).problems())
                 .as("a repair may leave out a host that is down")
                 .isEmpty();
+
+        a = good(next, "a");
+        assertThat(renewal(false).working()).as("its peers do not trust a").isFalse();
+        assertThat(renewal(false).problems()).isEmpty();
+    }
+
+    @Test
+    void a_name_that_the_new_server_certificate_lacks_is_reported() throws Exception {
+        Path own = Files.createDirectories(directory.resolve("a"));
+        LinkedHashMap<String, HostFile> files = new LinkedHashMap<>();
+        files.put("cert-file", file("/pki/server.pem", good(old, "balancer").certificate()));
+        MemberTlsFiles current = new MemberTlsFiles("a", discovered("a"), files, Map.of(), KubernetesClients.NONE);
+
+        Files.writeString(own.resolve("server.pem"), good(old, "a").certificate());
+        assertThat(RenewedMember.of(current, directory).lostNames()).containsExactly("balancer");
+
+        Files.writeString(own.resolve("server.pem"), good(old, "balancer").certificate());
+        assertThat(RenewedMember.of(current, directory).lostNames()).isEmpty();
     }
 
     @Test
