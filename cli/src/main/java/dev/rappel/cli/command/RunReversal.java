@@ -222,7 +222,7 @@ final class RunReversal {
                 .anyMatch(play -> hosts.stream().anyMatch(play::runsHooksOn))) {
             run.output()
                     .warnings(List.of(
-                            "the run had hooks, and this undo restarts hosts without them: the playbook, a hook's file or an -e file"
+                            "the run had hooks, and this undo runs none of them: the playbook, a hook's file or an -e file"
                                     + " cannot be read any more. Restore it, or do their work by hand"));
         }
     }
