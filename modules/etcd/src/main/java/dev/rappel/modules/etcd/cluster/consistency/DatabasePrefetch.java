@@ -3,7 +3,8 @@ package dev.rappel.modules.etcd.cluster.consistency;
 import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.module.Script;
 import dev.rappel.engine.text.Failure;
-import dev.rappel.engine.value.Value;
+import dev.rappel.modules.BestEffortQuery;
+import dev.rappel.modules.ScriptFactory;
 import dev.rappel.modules.etcd.access.survey.ClusterState;
 import dev.rappel.modules.etcd.access.survey.MemberAccessByHost;
 import dev.rappel.modules.etcd.access.survey.MemberConnector;
@@ -29,11 +30,7 @@ final class DatabasePrefetch {
     /** Fetching this much lengthens a hash by about a heartbeat. */
     private static final long NEGLIGIBLE_BYTES = 4 << 20;
 
-    /** A shell's counters include the children that it has waited for. */
-    private static final String READ = """
-        # Reads the database into the page cache, and prints how many bytes came from the disk
-        sh -c 'cat -- "$1" >/dev/null && sed -n "s/^read_bytes: //p" /proc/$$/io' sh "$1/member/snap/db"
-        """;
+    private static final String READ = ScriptFactory.text(DatabasePrefetch.class, "prefetch.sh");
 
     private DatabasePrefetch() {}
 
@@ -54,11 +51,10 @@ final class DatabasePrefetch {
             return 0;
         }
         try {
-            Value dataDir = new Value.Text(MemberConnector.dataDir(member, connections));
-            Script read = Script.of(READ, deadline, dataDir).withImpact(Script.Impact.NONE);
+            Script read = ScriptFactory.reading(READ, deadline, MemberConnector.dataDir(member, connections));
             long fetched = 0;
             for (int pass = 1; pass <= MAX_PASSES; pass++) {
-                String count = member.run(read).out().strip();
+                String count = BestEffortQuery.output(member, read).strip();
                 fetched = count.matches("[0-9]{1,18}") ? Long.parseLong(count) : 0;
                 LOG.debug("{}: pass {} fetched {} bytes of the database from the disk", member.name(), pass, fetched);
                 if (fetched <= NEGLIGIBLE_BYTES) {
