@@ -183,6 +183,25 @@ final class ClientImpactIT {
 
     @Test
     @Tag("slow")
+    void the_plan_warns_only_while_writes_are_filling_the_quota() throws Exception {
+        TestRoll roll = site.cluster(ClusterSpec.of(3, TestSite.NEW).flag("quota-backend-bytes", "60000000"));
+        write(roll, 20);
+        Path restart = task(roll, "etcd", "systemd: {name: etcd, state: restarted}");
+        assertThat(plan(roll, restart)).contains("down for at most").doesNotContain("reaches its quota");
+
+        // The compactions keep the quota from really filling while the plan is made.
+        exec(roll, "etcd1", """
+            systemd-run --collect -u writer sh -c \\
+                'while :; do etcdctl compact "$$(etcdctl put busy -w fields </tmp/value | sed -n "s/.Revision. : //p")"; done'""");
+        try {
+            assertThat(plan(roll, restart)).contains("the database reaches its quota in about 1 min");
+        } finally {
+            exec(roll, "etcd1", "systemctl stop writer");
+        }
+    }
+
+    @Test
+    @Tag("slow")
     void near_the_quota_stored_hashes_serve_only_while_every_member_has_them() throws Exception {
         TestRoll roll = site.cluster(ClusterSpec.of(3, TestSite.NEW));
         write(roll, 20);

@@ -18,9 +18,15 @@ import java.util.Set;
  * @param stalls the longest wait for an answer in each step that has one
  * @param unknown the steps for which facts are missing
  * @param copies whether the data is compared by copies, which stalls nothing
+ * @param quotaReached how soon the clients' writes fill a member's quota, if that may happen during the run
  */
 public record ClientEstimate(
-        Duration limit, Map<Cause, Duration> stalls, Set<Cause> unknown, List<Absence> absences, boolean copies) {
+        Duration limit,
+        Map<Cause, Duration> stalls,
+        Set<Cause> unknown,
+        List<Absence> absences,
+        boolean copies,
+        Optional<Duration> quotaReached) {
     /** From enabling a downgrade until the leader lowers the cluster version, which starts the scan. */
     private static final Duration ENABLING_TIME = Duration.ofSeconds(5);
 
@@ -55,6 +61,9 @@ public record ClientEstimate(
 
     /** To decode the history for a watch that is behind, with the store locked (server/storage/mvcc, syncWatchers). */
     private static final long WATCH_SYNC_NANOS_PER_BYTE = 7;
+
+    /** Pages are not filled completely, and a full quota is an outage, so the warning comes early. */
+    private static final int QUOTA_MARGIN = 2;
 
     public ClientEstimate {
         stalls = Map.copyOf(stalls);
@@ -137,14 +146,28 @@ public record ClientEstimate(
                 stalls.put(Cause.START_CHECK, HashCost.longestStall(hashes));
             }
         }
+        Duration run = absences.stream().map(Absence::time).reduce(copying, Duration::plus);
         if (facts.watchers() > 0 && facts.entriesPerSecond() > 0 && !absences.isEmpty()) {
             // The members do not say how far behind a watch already is, so this covers only the writes during the run.
-            Duration run = absences.stream().map(Absence::time).reduce(copying, Duration::plus);
             stalls.put(
                     Cause.QUIET_WATCH,
                     Duration.ofNanos(entriesIn(facts, run) * bytesPerWrite(facts) * WATCH_SYNC_NANOS_PER_BYTE));
         }
-        return new ClientEstimate(limit, stalls, unknown, absences, copies);
+        long transfers = absences.stream().filter(Absence::needsDatabase).count();
+        Duration longestRun = run.plus(perGigabyte(COPY_PER_GB, largest).multipliedBy(transfers));
+        return new ClientEstimate(limit, stalls, unknown, absences, copies, quotaReached(facts, longestRun));
+    }
+
+    private static Optional<Duration> quotaReached(ClusterFacts facts, Duration run) {
+        long freeBytes = facts.members().stream()
+                .mapToLong(member -> member.quotaBytes() - member.hash().bytesInUse())
+                .min()
+                .orElse(Long.MAX_VALUE);
+        double writtenBytes = facts.putBytesPerSecond() * run.toSeconds();
+        if (writtenBytes <= 0 || writtenBytes * QUOTA_MARGIN < freeBytes) {
+            return Optional.empty();
+        }
+        return Optional.of(Duration.ofSeconds((long) (Math.max(0, freeBytes) / facts.putBytesPerSecond())));
     }
 
     private static Duration walStall(

@@ -21,16 +21,27 @@ import java.util.Optional;
  * What an estimate rests on.
  *
  * @param entriesPerSecond the rate at which the raft log grows
+ * @param putBytesPerSecond the rate at which keys and values are written; 0 for a cluster that holds hardly any
  * @param streams the clients' open watch and keep-alive streams, on all members
+ * @param overloadedHosts those whose load exceeds their CPUs; none for a cluster that holds hardly any data
  */
-public record ClusterFacts(List<Member> members, double entriesPerSecond, long streams, long watchers) {
+public record ClusterFacts(
+        List<Member> members,
+        double entriesPerSecond,
+        double putBytesPerSecond,
+        long streams,
+        long watchers,
+        List<String> overloadedHosts) {
     /** The write rate is measured over at least this time. */
     private static final Duration SAMPLE_TIME = Duration.ofMillis(250);
+
+    private static final String PUT_BYTES = "etcd_debugging_mvcc_total_put_size_in_bytes";
 
     private static final String STREAMING = "grpc_type=\"bidi_stream\"";
 
     public ClusterFacts {
         members = List.copyOf(members);
+        overloadedHosts = List.copyOf(overloadedHosts);
     }
 
     /**
@@ -41,17 +52,20 @@ public record ClusterFacts(List<Member> members, double entriesPerSecond, long s
     public record Member(
             String host,
             long databaseBytes,
+            long quotaBytes,
             HashCost hash,
             MemberTuning tuning,
             Optional<WalScan> wal,
             boolean isStaticPod) {}
 
-    private record Reading(Member member, long streams, long watchers) {}
+    private record Reading(Member member, long streams, long watchers, boolean isOverloaded) {}
 
     /** Queries the members that have answered. */
     public static ClusterFacts read(HostAccess host, MemberAccessByHost connections, ClusterState cluster)
             throws Failure, InterruptedException {
         try (EtcdClient rpc = MemberConnector.open(cluster.voterHost(host), connections)) {
+            boolean countsBytes = !HashCost.isNegligible(cluster.answered());
+            long firstBytes = countsBytes ? putBytes(rpc) : 0;
             long firstIndex = rpc.status().raftIndex();
             Countdown sample = new Countdown(host, SAMPLE_TIME);
             List<Reading> readings =
@@ -59,15 +73,27 @@ public record ClusterFacts(List<Member> members, double entriesPerSecond, long s
             if (!sample.isOver()) {
                 host.pause(sample.remaining());
             }
-            long entries = rpc.status().raftIndex() - firstIndex;
+            double entriesPerSecond = perSecond(rpc.status().raftIndex() - firstIndex, sample);
+            double putBytesPerSecond = countsBytes ? perSecond(putBytes(rpc) - firstBytes, sample) : 0;
             return new ClusterFacts(
                     readings.stream().map(Reading::member).toList(),
-                    entries
-                            * 1e9
-                            / Math.max(SAMPLE_TIME.toNanos(), sample.elapsed().toNanos()),
+                    entriesPerSecond,
+                    putBytesPerSecond,
                     readings.stream().mapToLong(Reading::streams).sum(),
-                    readings.stream().mapToLong(Reading::watchers).sum());
+                    readings.stream().mapToLong(Reading::watchers).sum(),
+                    readings.stream()
+                            .filter(Reading::isOverloaded)
+                            .map(reading -> reading.member().host())
+                            .toList());
         }
+    }
+
+    private static long putBytes(EtcdClient rpc) throws Failure, InterruptedException {
+        return MetricSamples.parse(rpc.metrics(), PUT_BYTES).whole(PUT_BYTES).orElse(0);
+    }
+
+    private static double perSecond(long count, Countdown sample) {
+        return count * 1e9 / Math.max(SAMPLE_TIME.toNanos(), sample.elapsed().toNanos());
     }
 
     private static Reading read(
@@ -90,10 +116,13 @@ public record ClusterFacts(List<Member> members, double entriesPerSecond, long s
                 metrics.sum("grpc_server_started_total", STREAMING)
                         - metrics.sum("grpc_server_handled_total", STREAMING));
         HashCost hash = hashCost(host, connections, member, metrics);
+        boolean isOverloaded =
+                own.isPresent() && !HashCost.isNegligible(List.of(member)) && HostLoad.exceedsCpus(own.get());
         return new Reading(
                 new Member(
                         member.host(),
                         member.status().dbSize(),
+                        HashCost.quota(metrics),
                         hash,
                         tuning,
                         wal,
@@ -101,7 +130,8 @@ public record ClusterFacts(List<Member> members, double entriesPerSecond, long s
                                 .filter(MemberControls::isStaticPod)
                                 .isPresent()),
                 streams,
-                metrics.whole("etcd_debugging_mvcc_watcher_total").orElse(0));
+                metrics.whole("etcd_debugging_mvcc_watcher_total").orElse(0),
+                isOverloaded);
     }
 
     public static MetricSamples metrics(

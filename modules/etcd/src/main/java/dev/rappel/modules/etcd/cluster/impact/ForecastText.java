@@ -25,16 +25,23 @@ public record ForecastText(ClusterFacts facts, PlannedWork work, ImpactSettings 
         ClientEstimate estimate = ClientEstimate.of(facts, work, settings);
         Optional<Cause> excessive =
                 estimate.worst().filter(cause -> estimate.stall(cause).compareTo(estimate.limit()) > 0);
+        List<String> warnings = new ArrayList<>();
+        estimate.quotaReached().ifPresent(time -> warnings.add(quota(time)));
+        excessive.ifPresent(cause ->
+                warnings.add("above etcd_max_stall (" + DurationText.print(estimate.limit()) + ")" + hint(cause)));
         List<String> lines = new ArrayList<>();
-        if (excessive.isEmpty()) {
-            stalls(estimate).ifPresent(lines::add);
-        }
+        // A warning shares the line of the stalls.
+        stalls(estimate).ifPresent(warnings.isEmpty() ? lines::add : warnings::add);
         absences(estimate.absences()).ifPresent(lines::add);
         transfer().ifPresent(lines::add);
-        Optional<String> warning =
-                excessive.map(cause -> "above etcd_max_stall (" + DurationText.print(estimate.limit()) + ")"
-                        + hint(cause) + "; " + stalls(estimate).orElseThrow());
+        Optional<String> warning = warnings.isEmpty() ? Optional.empty() : Optional.of(String.join("; ", warnings));
         return new ClientForecast(cluster, warning, lines, figures(estimate));
+    }
+
+    private static String quota(Duration time) {
+        return "at this write rate the database reaches its quota in about " + (time.toMinutes() + 1)
+                + " min unless its history is compacted, and then refuses writes: compact it or raise"
+                + " quota-backend-bytes first";
     }
 
     private Optional<String> stalls(ClientEstimate estimate) {
@@ -47,7 +54,15 @@ public record ForecastText(ClusterFacts facts, PlannedWork work, ImpactSettings 
         if (estimate.copies()) {
             parts.add("hashing none (copies are streamed to this machine)");
         }
-        return parts.isEmpty() ? Optional.empty() : Optional.of("stalls, at most: " + String.join(", ", parts));
+        if (parts.isEmpty()) {
+            return Optional.empty();
+        }
+        String line = "stalls, at most: " + String.join(", ", parts);
+        if (!facts.overloadedHosts().isEmpty()) {
+            line += "; these and the restarts can take longer on " + String.join(", ", facts.overloadedHosts())
+                    + ", where the load exceeds the CPUs";
+        }
+        return Optional.of(line);
     }
 
     private static String name(Cause cause) {
@@ -144,7 +159,9 @@ public record ForecastText(ClusterFacts facts, PlannedWork work, ImpactSettings 
                                 .filter(Absence::needsDatabase)
                                 .map(Absence::host)
                                 .toList())
+                .put("overloaded_hosts", facts.overloadedHosts())
                 .put("hashes_copies", estimate.copies())
+                .put("may_reach_quota", estimate.quotaReached().isPresent())
                 .put("writes_per_second", Math.round(facts.entriesPerSecond()))
                 .fields();
     }

@@ -43,12 +43,16 @@ public record HashCost(long bytesInUse, long revisions, boolean hasSpaceToGrow, 
         long compacted = metrics.whole("etcd_debugging_mvcc_compact_revision").orElse(0);
         // A restore may have raised the revision by far more than the database can hold.
         long revisions = Math.min(keys + Math.max(0, status.revision() - compacted), status.dbInUse() / 64);
-        long quota = metrics.whole("etcd_server_quota_backend_bytes").orElse(DEFAULT_QUOTA_BYTES);
-        // A negative quota disables it. The clients' own writes also count, for the minutes that the copies take.
-        long headroom = quota < 0 ? Long.MAX_VALUE : quota - status.dbSize();
+        // The clients' own writes also count, for the minutes that the copies take.
+        long headroom = quota(metrics) - status.dbSize();
         boolean belowQuota = headroom > status.dbInUse() / 3;
         boolean diskHasSpace = disks.stream().noneMatch(disk -> disk.isNearlyFull(status.dbSize()));
         return new HashCost(status.dbInUse(), revisions, belowQuota && diskHasSpace, status.dbSize() + headroom / 2, 0);
+    }
+
+    static long quota(MetricSamples metrics) {
+        long quota = metrics.whole("etcd_server_quota_backend_bytes").orElse(DEFAULT_QUOTA_BYTES);
+        return quota < 0 ? Long.MAX_VALUE : quota; // a negative one is disabled
     }
 
     public HashCost withUncached(long bytes) {

@@ -14,6 +14,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.LongFunction;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 final class ClientEstimateTest {
     private static final long GB = 1_000_000_000;
@@ -30,14 +32,17 @@ final class ClientEstimateTest {
                         .map(host -> new ClusterFacts.Member(
                                 host,
                                 bytes,
+                                Long.MAX_VALUE,
                                 new HashCost(bytes, bytes / 4_000, hasSpace, Long.MAX_VALUE, 0),
                                 MemberTuning.of(options),
                                 wal,
                                 false))
                         .toList(),
                 rate,
+                rate * 4_000,
                 rate == 0 ? 0 : 6,
-                0);
+                0,
+                List.of());
     }
 
     private static ClientForecast forecast(ClusterFacts facts, ImpactSettings settings) {
@@ -120,11 +125,48 @@ final class ClientEstimateTest {
         assertThat(cost.apply(1_600_000_000L).hasSpaceToGrow()).isFalse();
     }
 
+    @ParameterizedTest
+    @CsvSource({"1800, 300, true", "2200, 1, true", "1400, 300, false", "1800, 30, false", "2200, 0, false"})
+    void writes_that_may_fill_the_quota_during_the_run_are_a_warning(long megabytes, int rate, boolean warns) {
+        ClusterFacts unlimited = cluster(megabytes * 1_000_000, false, LONG_WAL, Map.of(), rate);
+        List<ClusterFacts.Member> members = unlimited.members().stream()
+                .map(member -> new ClusterFacts.Member(
+                        member.host(),
+                        member.databaseBytes(),
+                        2L << 30,
+                        member.hash(),
+                        member.tuning(),
+                        member.wal(),
+                        false))
+                .toList();
+        ClusterFacts facts =
+                new ClusterFacts(members, rate, unlimited.putBytesPerSecond(), unlimited.streams(), 0, List.of());
+
+        ClientForecast forecast = forecast(facts, ImpactSettings.DEFAULTS);
+
+        assertThat(forecast.warning().orElse("").contains("reaches its quota")).isEqualTo(warns);
+        assertThat(forecast.lines()).hasSizeLessThanOrEqualTo(forecast.warning().isPresent() ? 2 : 3);
+        assertThat(forecast(unlimited, ImpactSettings.DEFAULTS).warning().orElse(""))
+                .doesNotContain("reaches its quota");
+    }
+
+    @Test
+    void the_estimates_are_not_claimed_for_an_overloaded_host() {
+        assertThat(HostLoad.exceedsCpus("7.49 2\n")).isTrue();
+        assertThat(List.of("7.49 8\n", "2.00 2\n", "7.49 0\n", "")).noneMatch(HostLoad::exceedsCpus);
+
+        ClusterFacts quiet = cluster(GB, true, LONG_WAL, Map.of(), 0);
+        ClusterFacts overloaded = new ClusterFacts(quiet.members(), 0, 0, 0, 0, List.of("b"));
+        assertThat(forecast(quiet, ImpactSettings.DEFAULTS).lines().getFirst()).doesNotContain("longer");
+        assertThat(forecast(overloaded, ImpactSettings.DEFAULTS).lines().getFirst())
+                .contains("stalls, at most", "can take longer on b,");
+    }
+
     @Test
     void the_stall_of_a_quiet_watch_grows_with_the_run() {
         LongFunction<Duration> stall = bytes -> {
             ClusterFacts watched = new ClusterFacts(
-                    cluster(bytes, true, LONG_WAL, Map.of(), 300).members(), 300, 3, 3);
+                    cluster(bytes, true, LONG_WAL, Map.of(), 300).members(), 300, 0, 3, 3, List.of());
             return ClientEstimate.of(watched, DOWNGRADE, ImpactSettings.DEFAULTS)
                     .stall(Cause.QUIET_WATCH);
         };
@@ -136,10 +178,18 @@ final class ClientEstimateTest {
     void a_static_pod_is_away_for_as_long_as_the_kubelet_takes() {
         ClusterFacts facts = new ClusterFacts(
                 List.of(new ClusterFacts.Member(
-                        "pod", 0, new HashCost(0, 0, true, 0, 0), MemberTuning.of(Map.of()), Optional.empty(), true)),
+                        "pod",
+                        0,
+                        0,
+                        new HashCost(0, 0, true, 0, 0),
+                        MemberTuning.of(Map.of()),
+                        Optional.empty(),
+                        true)),
                 0,
                 0,
-                0);
+                0,
+                0,
+                List.of());
         PlannedWork stop = new PlannedWork(Set.of(), Set.of("pod"), PlannedWork.Interruption.STOP, Optional.empty());
 
         assertThat(new ForecastText(facts, stop, ImpactSettings.DEFAULTS)
