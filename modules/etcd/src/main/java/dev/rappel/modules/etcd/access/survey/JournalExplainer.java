@@ -2,6 +2,7 @@ package dev.rappel.modules.etcd.access.survey;
 
 import dev.rappel.engine.module.ScriptResult;
 import dev.rappel.engine.text.Failure;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
@@ -119,7 +120,7 @@ public final class JournalExplainer {
         List<String> log = sinceStart(
                 lines.stream().filter(line -> !line.startsWith("why ")).toList());
         Optional<String> fatal = reason(log);
-        List<String> readable = readable(log);
+        List<String> readable = withoutRepeats(readable(log));
         // A script that fails before the start prints its error first.
         Optional<String> summary = reported.or(() -> log.stream()
                 .limit(1)
@@ -135,6 +136,20 @@ public final class JournalExplainer {
                 .reason(fatal.<Failure.Reason>flatMap(ExitExplainer::of).orElse(Failure.Reason.UNKNOWN))
                 .help(fatal.flatMap(ExitExplainer::help).orElse("see `" + logCommand + "` on " + host))
                 .evidence(readable.subList(Math.max(0, readable.size() - MAX_EVIDENCE_LINES), readable.size()));
+    }
+
+    /** A member that retries can log one line so often that nothing else would be quoted. */
+    private static List<String> withoutRepeats(List<String> lines) {
+        List<String> folded = new ArrayList<>();
+        int first = 0;
+        for (int next = 1; next <= lines.size(); next++) {
+            if (next == lines.size() || !lines.get(next).equals(lines.get(first))) {
+                int count = next - first;
+                folded.add(count == 1 ? lines.get(first) : lines.get(first) + " (" + count + " times)");
+                first = next;
+            }
+        }
+        return folded;
     }
 
     /** Returns the messages of a log, without JSON, etcd's usage and the source positions of a stack trace. */

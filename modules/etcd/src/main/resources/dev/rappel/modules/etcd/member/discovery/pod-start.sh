@@ -143,7 +143,7 @@ while [ -z "$why" ]; do
   elif [ -z "$pid$new_logs" ] && [ "$(now)" -ge "$end" ]; then
     why="the kubelet did not start it in time; see journalctl -u kubelet"
   elif [ "$(now)" -ge "$end" ]; then
-    why="it did not become ready in time; a member needs a quorum to become ready"
+    why="it did not become ready in time; it may lack a quorum, or need a longer etcd_start_deadline to load its data and catch up"
   fi
 done
 rm -f -- "$replaced"

@@ -184,7 +184,7 @@ while :; do
     esac
   fi
   if [ "$t" -ge $((began + grace + $2)) ]; then
-    why="it did not become ready within $2s; a member needs a quorum to become ready"
+    why="it did not become ready within $2s; it may lack a quorum, or need a longer etcd_start_deadline to load its data and catch up"
     break
   fi
   [ "$patient" = yes ] || [ "$t" -lt $((began + 2)) ] || extend "$2"

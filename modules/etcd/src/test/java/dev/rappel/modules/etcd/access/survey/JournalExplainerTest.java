@@ -34,6 +34,16 @@ final class JournalExplainerTest {
     }
 
     @Test
+    void a_repeated_line_does_not_push_the_others_out_of_the_evidence() {
+        String log = "why it did not become ready\nreceiving database snapshot\n"
+                + "{\"level\":\"warn\",\"msg\":\"failed to publish\"}\n".repeat(30);
+
+        Failure failure = JournalExplainer.failure("n2", "etcd.service", new ScriptResult(3, log, ""));
+
+        assertThat(failure.evidence()).containsExactly("receiving database snapshot", "failed to publish (30 times)");
+    }
+
+    @Test
     void a_refused_start_is_not_blamed_on_a_dependent_unit() {
         String refusal = "Failed to start etcd.service: Operation refused";
         Failure refused = JournalExplainer.failure("n2", "etcd.service", new ScriptResult(4, "", refusal + "\n"));
