@@ -130,7 +130,7 @@ final class AvailabilityIT {
         assertThat(healthy).isInstanceOf(Change.Some.class);
         assertThat(((Change.Some<PreflightModule.State>) healthy).acts())
                 .extracting(Act::subject)
-                .containsExactly("metrics");
+                .containsExactly("metrics", "API");
         assertThat(preflight("3.5.31", "etcd"))
                 .isInstanceOfSatisfying(
                         Change.Blocked.class,
