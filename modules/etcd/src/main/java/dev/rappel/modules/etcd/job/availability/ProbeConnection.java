@@ -4,6 +4,7 @@ import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.modules.Countdown;
 import dev.rappel.modules.etcd.access.rpc.EtcdClient;
+import dev.rappel.modules.etcd.access.rpc.EtcdError;
 import dev.rappel.modules.etcd.access.rpc.ListedMember;
 import dev.rappel.modules.etcd.access.rpc.MemberStatus;
 import dev.rappel.modules.etcd.access.rpc.RevisionAndTerm;
@@ -92,7 +93,7 @@ final class ProbeConnection {
             rpc.resetBackoff();
         }
         try {
-            RevisionAndTerm answer = rpc.read(deadline);
+            RevisionAndTerm answer = readAcrossElection(rpc, deadline);
             if (!healthy && !rpc.isOriginalConnection() && !isOurs(rpc, deadline)) {
                 disconnect(rpc);
                 throw wrongCluster();
@@ -106,6 +107,21 @@ final class ProbeConnection {
                 disconnect(rpc); // its token or certificate predates the member's restart
             }
             throw e;
+        }
+    }
+
+    /** A member that learns of a new leader rejects the reads that are waiting. It is not down, and clients repeat them. */
+    private static RevisionAndTerm readAcrossElection(EtcdClient rpc, Duration deadline)
+            throws Failure, InterruptedException {
+        Countdown countdown = Countdown.realTime(deadline);
+        while (true) {
+            try {
+                return rpc.read(countdown.remaining());
+            } catch (Failure e) {
+                if (!e.is(EtcdError.LEADER_CHANGED) || countdown.isOver()) {
+                    throw e;
+                }
+            }
         }
     }
 
