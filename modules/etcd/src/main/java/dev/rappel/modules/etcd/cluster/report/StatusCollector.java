@@ -17,6 +17,7 @@ import dev.rappel.modules.etcd.access.survey.MemberDisk;
 import dev.rappel.modules.etcd.access.survey.MemberReport;
 import dev.rappel.modules.etcd.access.survey.PendingDowngradeProbe;
 import dev.rappel.modules.etcd.cluster.consistency.DataComparator;
+import dev.rappel.modules.etcd.cluster.consistency.DataComparison;
 import dev.rappel.modules.etcd.cluster.consistency.HashSettings;
 import dev.rappel.modules.etcd.cluster.diagnosis.ClusterEvidence;
 import dev.rappel.modules.etcd.cluster.diagnosis.ClusterExaminer;
@@ -34,6 +35,7 @@ import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -97,7 +99,14 @@ record StatusCollector(HostAccess host, MemberAccessByHost connections, MemberDi
                 examiner.publish(Diagnosis.of(evidence)),
                 keys,
                 check.split().isEmpty()
-                        && PendingDowngradeProbe.pending(host, connections, cluster) == DowngradeStatus.ON);
+                        && PendingDowngradeProbe.pending(host, connections, cluster) == DowngradeStatus.ON,
+                agreement(evidence.comparison()));
+    }
+
+    private static Optional<String> agreement(DataComparison comparison) {
+        boolean hashed =
+                comparison.groups().stream().anyMatch(group -> group.hash().isPresent());
+        return hashed && !comparison.isDiverged() ? Optional.of(comparison.summary()) : Optional.empty();
     }
 
     /**

@@ -22,6 +22,7 @@ import java.util.stream.Stream;
  * @param problems why it is unhealthy; empty if it is healthy
  * @param keys empty if they could not be counted
  * @param hiddenDowngrade whether a downgrade is enabled that no member reports, as with 3.5
+ * @param agreement what a comparison of hashes has covered, if one was made and found no difference
  */
 record StatusReport(
         Instant observed,
@@ -31,7 +32,8 @@ record StatusReport(
         List<ClusterProblem> problems,
         Diagnosis diagnosis,
         OptionalLong keys,
-        boolean hiddenDowngrade) {
+        boolean hiddenDowngrade,
+        Optional<String> agreement) {
 
     StatusReport {
         listed = List.copyOf(listed);

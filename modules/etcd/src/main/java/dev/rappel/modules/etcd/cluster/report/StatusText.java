@@ -33,6 +33,7 @@ final class StatusText {
 
     static String of(StatusReport status, List<StatusWarning> warnings) {
         List<String> lines = new ArrayList<>(wrap("", summary(status)));
+        status.agreement().ifPresent(agreement -> lines.addAll(wrap("", agreement)));
         lines.add("");
         lines.addAll(table(status));
         for (int i = 0; i < warnings.size(); i++) {

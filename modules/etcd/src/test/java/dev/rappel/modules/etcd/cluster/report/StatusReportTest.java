@@ -133,7 +133,8 @@ final class StatusReportTest {
                         new DataComparison(cluster, List.of(), List.of()),
                         List.of())),
                 OptionalLong.of(12),
-                false);
+                false,
+                Optional.empty());
     }
 
     private List<StatusWarning> warnings() {
