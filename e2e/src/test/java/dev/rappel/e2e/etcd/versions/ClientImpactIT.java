@@ -202,6 +202,33 @@ final class ClientImpactIT {
 
     @Test
     @Tag("slow")
+    void a_transfer_shows_no_member_as_down() throws Exception {
+        TestRoll roll = site.cluster(ClusterSpec.of(3, TestSite.NEW));
+        Path transfer = roll.written("transfer.yml", """
+            - hosts: etcd
+              become: true
+              tasks:
+                - {etcd.availability: {every: 10ms}, run_once: true}
+                - etcd.leader:
+            """);
+        for (int round = 0; round < 10; round++) {
+            assertThat(run(roll, 0, transfer)).contains("election").doesNotContainPattern("etcd\\d down");
+        }
+    }
+
+    @Test
+    @Tag("slow")
+    void health_says_how_it_has_compared_the_data() throws Exception {
+        TestRoll roll = site.cluster(ClusterSpec.of(3, TestSite.NEW));
+        write(roll, 20);
+        Path health = Command.PLAYBOOKS.resolve("etcd-health.yml");
+        assertThat(run(roll, 0, health)).doesNotContain("identical data");
+        assertThat(run(roll, 0, health, "-e", "etcd_compare_hashes=true", "-e", NO_STALL))
+                .contains("identical data on etcd1, etcd2, etcd3", "compared by copies");
+    }
+
+    @Test
+    @Tag("slow")
     void near_the_quota_stored_hashes_serve_only_while_every_member_has_them() throws Exception {
         TestRoll roll = site.cluster(ClusterSpec.of(3, TestSite.NEW));
         write(roll, 20);

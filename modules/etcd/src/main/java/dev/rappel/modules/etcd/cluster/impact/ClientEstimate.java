@@ -30,7 +30,7 @@ public record ClientEstimate(
     /** From enabling a downgrade until the leader lowers the cluster version, which starts the scan. */
     private static final Duration ENABLING_TIME = Duration.ofSeconds(5);
 
-    /** From a plan until its run enables the downgrade, apart from the time for copies. */
+    /** For the review of a plan and its run's checks, apart from the time for copies. */
     private static final Duration PREPARATION_TIME = Duration.ofMinutes(1);
 
     /** A client's TCP retransmits after 200 ms, and again after 400 more; a slow one takes longer. */
@@ -154,7 +154,8 @@ public record ClientEstimate(
                     Duration.ofNanos(entriesIn(facts, run) * bytesPerWrite(facts) * WATCH_SYNC_NANOS_PER_BYTE));
         }
         long transfers = absences.stream().filter(Absence::needsDatabase).count();
-        Duration longestRun = run.plus(perGigabyte(COPY_PER_GB, largest).multipliedBy(transfers));
+        Duration longestRun = run.plus(PREPARATION_TIME)
+                .plus(perGigabyte(COPY_PER_GB, largest).multipliedBy(transfers));
         return new ClientEstimate(limit, stalls, unknown, absences, copies, quotaReached(facts, longestRun));
     }
 

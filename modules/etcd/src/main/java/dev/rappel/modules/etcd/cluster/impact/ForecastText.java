@@ -27,8 +27,8 @@ public record ForecastText(ClusterFacts facts, PlannedWork work, ImpactSettings 
                 estimate.worst().filter(cause -> estimate.stall(cause).compareTo(estimate.limit()) > 0);
         List<String> warnings = new ArrayList<>();
         estimate.quotaReached().ifPresent(time -> warnings.add(quota(time)));
-        excessive.ifPresent(cause ->
-                warnings.add("above etcd_max_stall (" + DurationText.print(estimate.limit()) + ")" + hint(cause)));
+        excessive.ifPresent(cause -> warnings.add(
+                "a stall can be above etcd_max_stall (" + DurationText.print(estimate.limit()) + ")" + hint(cause)));
         List<String> lines = new ArrayList<>();
         // A warning shares the line of the stalls.
         stalls(estimate).ifPresent(warnings.isEmpty() ? lines::add : warnings::add);
@@ -59,7 +59,7 @@ public record ForecastText(ClusterFacts facts, PlannedWork work, ImpactSettings 
         }
         String line = "stalls, at most: " + String.join(", ", parts);
         if (!facts.overloadedHosts().isEmpty()) {
-            line += "; these and the restarts can take longer on " + String.join(", ", facts.overloadedHosts())
+            line += "; expect more on " + String.join(", ", facts.overloadedHosts())
                     + ", where the load exceeds the CPUs";
         }
         return Optional.of(line);
@@ -78,7 +78,13 @@ public record ForecastText(ClusterFacts facts, PlannedWork work, ImpactSettings 
 
     private String hint(Cause cause) {
         if (cause == Cause.HASH) {
-            return ", because a member is too close to its quota or a full disk to send a copy";
+            return facts.members().stream()
+                    .filter(member -> !member.hash().hasSpaceToGrow())
+                    .map(ClusterFacts.Member::host)
+                    .collect(Collectors.joining(
+                            ", ",
+                            ", because the database is too close to its quota or a full disk to be copied on ",
+                            ""));
         }
         return cause == Cause.WAL_SCAN && !settings.shortenWal() ? ", because etcd_shorten_wal is off" : "";
     }

@@ -157,9 +157,9 @@ final class ClientEstimateTest {
 
         ClusterFacts quiet = cluster(GB, true, LONG_WAL, Map.of(), 0);
         ClusterFacts overloaded = new ClusterFacts(quiet.members(), 0, 0, 0, 0, List.of("b"));
-        assertThat(forecast(quiet, ImpactSettings.DEFAULTS).lines().getFirst()).doesNotContain("longer");
+        assertThat(forecast(quiet, ImpactSettings.DEFAULTS).lines().getFirst()).doesNotContain("expect more");
         assertThat(forecast(overloaded, ImpactSettings.DEFAULTS).lines().getFirst())
-                .contains("stalls, at most", "can take longer on b,");
+                .contains("stalls, at most", "expect more on b,");
     }
 
     @Test
