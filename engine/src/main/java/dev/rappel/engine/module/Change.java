@@ -57,6 +57,8 @@ public sealed interface Change<S> {
          */
         BY_RESULTS,
         /** Any earlier change may remove the blocker. */
-        BY_ACTS
+        BY_ACTS,
+        /** An earlier change on a host may remove the blocker, but not one on the control machine, such as a backup. */
+        BY_HOST_ACTS
     }
 }

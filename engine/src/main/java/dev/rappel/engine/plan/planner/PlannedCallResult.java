@@ -137,18 +137,24 @@ record PlannedCallResult(
      * The planned work that precedes an iteration.
      *
      * @param preceding the acts on the iteration's host, oldest first
-     * @param changes whether anything changes on any host
+     * @param changes whether anything changes on any host or on the control machine
+     * @param changesHosts whether anything changes on a host
      * @param unpredictable whether there may be changes beyond the declared acts
      * @param usesEarlierResults whether the task uses values set by earlier tasks
      */
     record Before(
-            List<PrecedingAct> preceding, boolean changes, boolean unpredictable, BooleanSupplier usesEarlierResults) {
+            List<PrecedingAct> preceding,
+            boolean changes,
+            boolean changesHosts,
+            boolean unpredictable,
+            BooleanSupplier usesEarlierResults) {
         private boolean lifts(Change.Lifted lifted) {
             return switch (lifted) {
                 case NEVER -> false;
                 case BY_PROGRAMS -> changes && unpredictable;
                 case BY_RESULTS -> changes && usesEarlierResults.getAsBoolean();
                 case BY_ACTS -> changes;
+                case BY_HOST_ACTS -> changesHosts || (changes && unpredictable);
             };
         }
     }
@@ -170,7 +176,7 @@ record PlannedCallResult(
         // What an open transaction has done could not be predicted by the first plan either, so a failure must be
         // reached, and rolled back, by the run.
         Before before = ready.history().has(CallHistory.Fact.FOLLOWS_KILL)
-                ? new Before(planned.preceding(), true, true, planned.usesEarlierResults())
+                ? new Before(planned.preceding(), true, true, true, planned.usesEarlierResults())
                 : planned;
         List<Act> here = before.preceding().stream().map(PrecedingAct::act).toList();
         boolean elsewhere = judge.iteration().task().runOnce()

@@ -47,6 +47,7 @@ import dev.rappel.engine.plan.resolve.ResultJudge;
 import dev.rappel.engine.plan.resolve.SelectedHosts;
 import dev.rappel.engine.plan.resolve.SkippedCall;
 import dev.rappel.engine.plan.resolve.TaskEvaluation;
+import dev.rappel.engine.plan.resolve.WriteScope;
 import dev.rappel.engine.plan.resume.PrecedingAct;
 import dev.rappel.engine.plan.resume.RepeatWarning;
 import dev.rappel.engine.plan.resume.ReplayedValues;
@@ -136,6 +137,7 @@ public final class Planner {
 
     // What the tasks before the current one do.
     private volatile boolean changes;
+    private volatile boolean changesHosts;
     private volatile boolean unpredictable;
     private volatile boolean printsMessages;
 
@@ -367,6 +369,7 @@ public final class Planner {
             if (hostIterations.get(i).fails) {
                 groups.get(i).forEach(host -> paths.predictFailure(host));
                 changes = true;
+                changesHosts = true;
             }
             for (Host host : hosts(groups.get(i))) {
                 if (!host.name().equals(executor.name())) { // the executor was updated per iteration
@@ -380,6 +383,7 @@ public final class Planner {
         traits.add(AllowancePlanner.TaskTraits.of(task, removals));
         printsMessages |= iterations.stream().flatMap(List::stream).anyMatch(PlannedCallResult::printsMessage);
         changes |= hostPlans.stream().flatMap(o -> o.iterations().stream()).anyMatch(PlannedOutcome::changes);
+        changesHosts |= hostIterations.stream().anyMatch(host -> host.changesHost);
         return new TaskPlan(
                         number,
                         title(task, executors),
@@ -464,6 +468,8 @@ public final class Planner {
         private final SequencedSet<String> removals = new LinkedHashSet<>();
 
         private boolean mayChangeHost;
+
+        private boolean changesHost;
 
         /** Whether an iteration fails during planning, and is rescued. */
         private boolean fails;
@@ -584,6 +590,9 @@ public final class Planner {
             repeated.addFinding(step.task());
         }
         own.mayChangeHost |= step.mayChangeHost(calls);
+        own.changesHost |= outcome.changes()
+                && step.resolution() instanceof CallResolution.Ready<?, ?> ready
+                && WriteScope.of(ready) == WriteScope.HOSTS;
         own.aborts |= outcome instanceof PlannedOutcome.Blocked && isAnsibleAssertion(step);
     }
 
@@ -693,6 +702,7 @@ public final class Planner {
         PlannedCallResult.Before before = new PlannedCallResult.Before(
                 earlier,
                 changes,
+                changesHosts,
                 unpredictable,
                 () -> predicted.areUsedBy(play, task, step.evaluation().host()));
         HostObserver.Host on = () -> access(prefetched, ready.on(), ready.privileges(), partitions);

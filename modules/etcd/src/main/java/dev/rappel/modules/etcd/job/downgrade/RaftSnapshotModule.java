@@ -169,7 +169,7 @@ public record RaftSnapshotModule(MemberDiscovery discovery, LocalReleaseCache re
                                             unresponsive.size() + others.size() == 1 ? "does" : "do"),
                     (unresponsive.isEmpty() ? "" : "start etcd on " + String.join(", ", unresponsive) + " first; or ")
                             + "roll back to a later 3.7: -e etcd_old_archive=/path/to/etcd-v3.7.4-linux-amd64.tar.gz",
-                    Change.Lifted.BY_ACTS);
+                    Change.Lifted.BY_HOST_ACTS);
         }
         Act force = NoticeableStep.ENABLE_DOWNGRADE.mark(Act.quiet(
                 Act.Kind.CHANGE,
