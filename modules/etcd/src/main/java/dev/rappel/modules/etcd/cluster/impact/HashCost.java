@@ -21,7 +21,7 @@ public record HashCost(long bytesInUse, long revisions, boolean hasSpaceToGrow, 
     private static final double NANOS_PER_BYTE = 0.6;
     private static final long NANOS_PER_REVISION = 1_500;
 
-    /** Measured on an SSD, from which each page is fetched separately. */
+    /** Each page is fetched separately. Measured on a virtual disk; a spinning one is far slower. */
     private static final long NANOS_PER_UNCACHED_BYTE = 15;
 
     /** Beyond this size, a byte has been measured to cost half as much again. */
