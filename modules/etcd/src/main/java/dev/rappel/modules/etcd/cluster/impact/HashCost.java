@@ -4,6 +4,7 @@ import dev.rappel.modules.etcd.access.rpc.MemberStatus;
 import dev.rappel.modules.etcd.access.rpc.MetricSamples;
 import dev.rappel.modules.etcd.access.survey.MemberDisk;
 import dev.rappel.modules.etcd.access.survey.MemberReport;
+import dev.rappel.modules.etcd.member.metrics.DatabaseUsage;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
@@ -50,9 +51,9 @@ public record HashCost(long bytesInUse, long revisions, boolean hasSpaceToGrow, 
         return new HashCost(status.dbInUse(), revisions, belowQuota && diskHasSpace, status.dbSize() + headroom / 2, 0);
     }
 
+    /** Returns a member's quota. Space is never assumed to be unlimited, so etcd's default stands in for an unknown one. */
     static long quota(MetricSamples metrics) {
-        long quota = metrics.whole("etcd_server_quota_backend_bytes").orElse(DEFAULT_QUOTA_BYTES);
-        return quota < 0 ? Long.MAX_VALUE : quota; // a negative one is disabled
+        return DatabaseUsage.quota(metrics).orElse(DEFAULT_QUOTA_BYTES);
     }
 
     public HashCost withUncached(long bytes) {

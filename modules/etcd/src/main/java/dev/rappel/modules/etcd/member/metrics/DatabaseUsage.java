@@ -6,12 +6,12 @@ import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.text.QuantityText;
 import dev.rappel.modules.etcd.access.rpc.EtcdClient;
 import dev.rappel.modules.etcd.access.rpc.MemberStatus;
+import dev.rappel.modules.etcd.access.rpc.MetricSamples;
 import dev.rappel.modules.etcd.access.survey.MemberAccessByHost;
 import dev.rappel.modules.etcd.access.survey.MemberConnector;
 import java.util.List;
 import java.util.Optional;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
+import java.util.OptionalLong;
 
 /**
  * The size of a member's database file relative to its quota.
@@ -20,6 +20,9 @@ import java.util.regex.Pattern;
  * @param uncompacted the number of revisions since the last compaction
  */
 public record DatabaseUsage(String host, MemberStatus status, long quota, long uncompacted) {
+    private static final String QUOTA = "etcd_server_quota_backend_bytes";
+    private static final String COMPACTED = "etcd_debugging_mvcc_compact_revision";
+    private static final long UNLIMITED = Long.MAX_VALUE;
     private static final int WARNING_PERCENT = 70;
 
     /** etcd's default for max-request-bytes. */
@@ -47,17 +50,18 @@ public record DatabaseUsage(String host, MemberStatus status, long quota, long u
      * includes it only since 3.6.
      */
     public static Optional<DatabaseUsage> of(String host, MemberStatus status, String metrics) {
-        long quota = gauge(metrics, "etcd_server_quota_backend_bytes");
-        long compacted = Math.max(1, gauge(metrics, "etcd_debugging_mvcc_compact_revision"));
-        return quota > 0
-                ? Optional.of(new DatabaseUsage(host, status, quota, Math.max(0, status.revision() - compacted)))
-                : Optional.empty();
+        MetricSamples samples = MetricSamples.parse(metrics, QUOTA, COMPACTED);
+        long compacted = Math.max(1, samples.whole(COMPACTED).orElse(0));
+        long quota = quota(samples).orElse(UNLIMITED);
+        return quota == UNLIMITED
+                ? Optional.empty()
+                : Optional.of(new DatabaseUsage(host, status, quota, Math.max(0, status.revision() - compacted)));
     }
 
-    private static long gauge(String metrics, String name) {
-        Matcher sample = Pattern.compile("(?m)^" + name + " (\\d+(\\.\\d+)?(e\\+\\d+)?)$")
-                .matcher(metrics);
-        return sample.find() ? (long) Double.parseDouble(sample.group(1)) : 0;
+    /** Returns a member's quota in bytes; {@link Long#MAX_VALUE} if it is disabled, and empty if it is not exported. */
+    public static OptionalLong quota(MetricSamples metrics) {
+        OptionalLong quota = metrics.whole(QUOTA);
+        return quota.isPresent() && quota.getAsLong() <= 0 ? OptionalLong.of(UNLIMITED) : quota;
     }
 
     public boolean isNearQuota() {
