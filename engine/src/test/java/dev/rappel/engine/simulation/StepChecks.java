@@ -62,8 +62,16 @@ final class StepChecks {
 
     /** No guard can foresee the crash of a peer between its verdict and the step that it has allowed. */
     private boolean followsBoot(int index) {
-        return index > 0
-                && trace.entries().get(index - 1) instanceof Operation previous
+        int last = index - 1;
+        // Where a handover rewrites files, a rollback reads them once more after the verdict, before it journals the
+        // step.
+        if (last > 0
+                && trace.initial().rewritesConfig()
+                && trace.entries().get(last) instanceof Trace.Logged(Event.UndoStepStarted _)) {
+            last--;
+        }
+        return last >= 0
+                && trace.entries().get(last) instanceof Operation previous
                 && previous.kind() == Operation.Kind.BOOT;
     }
 
@@ -217,6 +225,7 @@ final class StepChecks {
                 .max();
         if (end.isPresent()
                 && !isTriggeredAgain(command, task, sinceFailure.from(end.getAsInt() + 1))
+                && !hasMissedItsTrigger(command, task, sinceFailure, end.getAsInt() + 1)
                 && !mayBeOverwritten(place, sinceFailure, end.getAsInt() + 1)) {
             reporter.report(Invariant.FINISHED_COMMAND_RUNS_ONCE, command.toString());
             return;
@@ -256,6 +265,18 @@ final class StepChecks {
                 && sinceItsEnd
                         .operations(host)
                         .anyMatch(earlier -> earlier.kind().isChange());
+    }
+
+    /**
+     * A change of leader has reverted the edit before the command ran for it, so the command runs again once the edit is
+     * repeated.
+     *
+     * @param since the index after the command's end
+     */
+    private static boolean hasMissedItsTrigger(Operation command, TaskPlan task, Trace trace, int since) {
+        return !task.follows().isEmpty()
+                && trace.prefix(since).hasRevertedEdit(command.host())
+                && trace.from(since).operations(command.host()).anyMatch(later -> later.writes(HostState.CONFIG));
     }
 
     /**
