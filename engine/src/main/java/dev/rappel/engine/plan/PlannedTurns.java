@@ -15,6 +15,7 @@ import java.util.stream.Collectors;
 public final class PlannedTurns {
     private final SequencedSet<Turn> all = new LinkedHashSet<>();
     private final Map<Integer, Integer> certain = new HashMap<>();
+    private final List<Turn> begun;
 
     public PlannedTurns(Plan plan) {
         Ledger ledger = plan.resumed();
@@ -44,6 +45,22 @@ public final class PlannedTurns {
                 }
             }
         }
+        begun = ledger.entries().stream()
+                .filter(entry -> ledger.isPinned(entry) && !entry.isInHook())
+                .filter(entry -> entry.controlsService() && entry.hasSucceeded())
+                .map(entry -> new Turn(entry.place().play(), entry.place().host()))
+                .filter(turn ->
+                        all.contains(turn) && !plan.plays().get(turn.play()).rolls())
+                .distinct()
+                .toList();
+    }
+
+    /**
+     * Returns the turns whose member a killed run has already interrupted, and that the plan interrupts again. Without
+     * {@code serial}, other hosts go in between. In a roll, such a turn is simply the first to continue.
+     */
+    public List<Turn> begun() {
+        return begun;
     }
 
     /** A member that is down now belongs to no cluster of the plan, although an earlier play may start it. */

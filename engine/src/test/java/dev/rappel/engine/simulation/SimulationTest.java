@@ -78,6 +78,13 @@ final class SimulationTest {
         simulateSample(Simulation.Search.CRASHES, CRASH_SEEDS, 3);
     }
 
+    /** The first member has a second restart ahead when the run is stopped in its soak. */
+    @Test
+    @Tag("full")
+    void a_member_that_is_restarted_again_counts_for_the_pause_of_a_resumed_run() throws Exception {
+        simulate(Simulation.Search.WINDOWS, new long[] {1_000_074}, 8);
+    }
+
     private void simulateSample(Simulation.Search search, String sampleSeeds, int sampleTrials) throws Exception {
         Optional<String> seeds = Optional.ofNullable(System.getProperty("simulation.seeds"));
 

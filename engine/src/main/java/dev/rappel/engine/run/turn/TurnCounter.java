@@ -37,6 +37,7 @@ final class TurnCounter {
         this.plan = plan;
         this.pace = pace;
         this.planned = new PlannedTurns(plan);
+        counted.addAll(pace.begun());
     }
 
     void recordPace() {
