@@ -152,6 +152,36 @@ final class RollbackRulesIT {
                 .contains("has not recovered after 5s, and it could not be rolled back");
     }
 
+    @Test
+    void a_member_that_cannot_rejoin_is_rolled_back_under_the_reservation_of_its_restart(TestSite site)
+            throws Exception {
+        TestRoll roll = cluster(site);
+        // With Type=simple the process keeps running, but it never answers, so it cannot name its cluster.
+        Path playbook = roll.written("isolate.yml", """
+            - hosts: etcd1
+              become: true
+              tasks:
+                - file: {path: /etc/systemd/system/etcd.service.d, state: directory}
+                - copy:
+                    dest: /etc/systemd/system/etcd.service.d/isolated.conf
+                    content: |
+                      [Service]
+                      Type=simple
+                      Environment=HTTP_PROXY=http://127.0.0.1:9
+                - lineinfile:
+                    path: /etc/etcd.env
+                    regexp: ^ETCD_LISTEN_PEER_URLS=
+                    line: ETCD_LISTEN_PEER_URLS=http://127.0.0.1:2380
+                - systemd: {name: etcd, state: restarted, daemon_reload: true}
+            """);
+
+        String output =
+                run(roll, ROLLED_BACK, playbook, "-e", "etcd_start_deadline=10s", "-e", "etcd_waive_checks=peer-url");
+
+        assertThat(output).contains("has not recovered after 10s").doesNotContain("not reserved on a majority");
+        assertServing(roll, TestSite.NEW);
+    }
+
     /** Returns a play that gives etcd1 a new directory, starts it there, and then fails. */
     private static Path move(TestRoll roll, String command, String setting) throws Exception {
         return roll.written("move.yml", """

@@ -170,7 +170,7 @@ public final class ClusterReservations {
             }
             if (blocker.isEmpty()) {
                 reserved(place, slot, found);
-                if (found.cluster().needsReservation() && !slot.reservation.isExclusive(found)) {
+                if (found.cluster().needsReservation() && !isExclusive(place, member)) {
                     log.progress(
                             place,
                             slot.name
@@ -181,6 +181,17 @@ public final class ClusterReservations {
         } finally {
             slot.lock.unlock();
         }
+    }
+
+    /**
+     * A member that has not come back may not tell its cluster, and so gets a second slot in which no peer is found. The
+     * slot of its interruption still excludes the other runs.
+     */
+    private boolean isExclusive(Place place, AffectedMember member) {
+        return byHolder.getOrDefault(place.host(), Set.of()).stream()
+                .filter(slot -> !slot.repair && slot.reservation.isFor(member))
+                .anyMatch(
+                        slot -> slot.found.filter(slot.reservation::isExclusive).isPresent());
     }
 
     /**

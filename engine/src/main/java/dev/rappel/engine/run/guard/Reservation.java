@@ -45,7 +45,8 @@ import java.util.concurrent.ConcurrentSkipListMap;
  * members' hosts), and these hosts show that none is in progress. A host that does not answer shows nothing. Nor does a
  * run end its own reservation without such evidence, unless it has seen the member serve again.
  *
- * <p>Not thread-safe, except for {@link #findOwnBlocker}, {@link #covers}, {@link #holds}, {@link #fence} and {@link #blame}.
+ * <p>Not thread-safe, except for {@link #findOwnBlocker}, {@link #covers}, {@link #isFor}, {@link #isExclusive},
+ * {@link #holds}, {@link #fence} and {@link #blame}.
  */
 final class Reservation {
     /**
@@ -388,6 +389,11 @@ final class Reservation {
 
     boolean covers(AffectedMember member) {
         return members.containsKey(member.host());
+    }
+
+    /** Whether the run is interrupting this very member, and not just one on its host. */
+    boolean isFor(AffectedMember member) {
+        return members.values().stream().anyMatch(member::isSameMember);
     }
 
     /** Whether a member that is down still has the reservation under which the run has interrupted it. */
