@@ -71,7 +71,7 @@ final class DivergedDataIT {
 
             run(roll, 0, repeated);
             assertThat(hashCount(roll)).isOne();
-            run(roll, 0, HEALTH, "-e", HASHES);
+            assertThat(run(roll, 0, HEALTH, "-e", HASHES)).contains("identical data on");
             assertThat(hashCount(roll)).isEqualTo(2);
 
             String late = run(roll, REFUSED, RESTART, "-e", ALL, "-e", "etcd_hash_timeout=0s");
@@ -90,7 +90,9 @@ final class DivergedDataIT {
         roll.lead("etcd1");
         Map<String, String> processes = roll.processes();
 
-        assertThat(run(roll, REFUSED, HEALTH, "-e", HASHES, "-l", "etcd2")).contains("etcd1: its data differs");
+        assertThat(run(roll, REFUSED, HEALTH, "-e", HASHES, "-l", "etcd2"))
+                .contains("etcd1: its data differs")
+                .doesNotContain("identical data");
         assertThat(run(roll, REFUSED, RESTART, "-e", ALL)).contains("etcd1: its data differs");
         assertThat(run(roll, REFUSED, DEFRAG, "-e", "etcd_defrag_gain=0B")).contains("etcd1: its data differs");
         run(roll, REFUSED, REPLACE, "-e", "etcd_remove=etcd2");

@@ -74,7 +74,7 @@ final class ClientEstimateTest {
         assertThat(forecast(cluster(4 * GB, false, LONG_WAL, Map.of(), 0), ImpactSettings.DEFAULTS)
                         .warning()
                         .orElseThrow())
-                .contains("too close to its quota", "hashing 3.0s");
+                .contains("too close to its quota", "to be copied on a, b, c", "hashing 3.0s");
     }
 
     @Test
