@@ -161,7 +161,7 @@ final class StopRequestIT {
 
             assertThat(finish().services()).contains(new EndState.Service("etcd1", "etcd", EndState.Condition.DOWN));
             assertThat(person.end()).isEqualTo(9);
-            assertThat(person.screen()).contains("etcd1  etcd is DOWN");
+            assertThat(person.screen()).containsPattern("etcd1 +NEEDS ATTENTION .* etcd is DOWN");
             assertThat(has("etcd1", "/var/lib/etcd/member")).isFalse();
         } finally {
             Operator.exec(roll, "etcd1", "mv -T /var/lib/moved /var/lib/etcd/member");
