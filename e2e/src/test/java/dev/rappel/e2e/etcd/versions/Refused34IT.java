@@ -76,7 +76,7 @@ final class Refused34IT {
                     .contains("etcd2: ETCD_PEER_CLIENT_CERT_FILE=/etc/etcd/pki/client.pem"
                             + " (/etc/systemd/system/etcd.service.d/zz-test.conf): etcd"
                             + " 3.4 cannot use separate certificates")
-                    .contains("change or remove the option by hand");
+                    .contains("change or remove the option by hand", "do one host at a time");
             assertThat(roll.untouched()).isEqualTo(before);
         } finally {
             etcdctl("--user=root:pw", "auth", "disable");
