@@ -46,7 +46,7 @@ public final class PlannedTurns {
             }
         }
         begun = ledger.entries().stream()
-                .filter(entry -> ledger.isPinned(entry) && !entry.isInHook())
+                .filter(entry -> entry.isInEffect() && !entry.isInHook())
                 .filter(entry -> entry.controlsService() && entry.hasSucceeded())
                 .map(entry -> new Turn(entry.place().play(), entry.place().host()))
                 .filter(turn ->
@@ -56,7 +56,7 @@ public final class PlannedTurns {
     }
 
     /**
-     * Returns the turns whose member a killed run has already interrupted, and that the plan interrupts again. Without
+     * Returns the turns whose member an earlier run has already interrupted, and that the plan interrupts again. Without
      * {@code serial}, other hosts go in between. In a roll, such a turn is simply the first to continue.
      */
     public List<Turn> begun() {

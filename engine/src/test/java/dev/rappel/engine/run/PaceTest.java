@@ -165,6 +165,24 @@ final class PaceTest {
         assertThat(trial.kindOf(PlayYaml.roll(EDIT, RESTART))).isEqualTo(Failure.Kind.PAUSED);
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void a_canary_that_fails_its_soak_stays_the_only_changed_member_after_a_resume(boolean rollsBack) throws Exception {
+        String playbook = PlayYaml.play("", RESTART, "keep: {key: second, value: new, mode: restarts}");
+        trial.rollsBack = rollsBack;
+        trial.pace = new Pace(false, Optional.of(Duration.ofSeconds(4)), OptionalInt.of(1), false);
+        trial.onPause = () -> trial.hosts.isGone("h2");
+        assertThat(trial.kindOf(playbook)).isEqualTo(Failure.Kind.UNREACHABLE);
+        trial.onPause = () -> {};
+        trial.hosts.isBack("h2");
+        Optional<RecordedRun> failed = RecordedRun.read(trial.journal);
+        trial.afterPlan = () -> trial.pace = Pace.NONE.orContinuing(failed, trial.plans.getLast());
+
+        assertThat(resume(playbook, Pace.NONE).failure().map(Failure::kind)).contains(Failure.Kind.PAUSED);
+
+        assertThat(restarted()).containsOnly("h2");
+    }
+
     @Test
     void a_further_option_keeps_the_pace_of_a_failed_run_and_a_zero_soak_drops_it() throws Exception {
         Optional<Duration> minute = Optional.of(Duration.ofMinutes(1));
