@@ -388,6 +388,18 @@ final class ServiceGuardTest {
     }
 
     @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void the_run_warns_if_a_shared_cluster_is_not_reserved_on_a_majority(boolean shared) throws Exception {
+        // These hosts hold no claim.
+        guard.shared = shared ? new ServiceCluster(3, Set.of(), Optional.empty()) : ServiceCluster.UNSHARED;
+
+        assertThat(trial.run(play("", RESTART)).failure()).isEmpty();
+
+        assertThat(trial.events.stream().anyMatch(event -> event.toString().contains("not reserved on a majority")))
+                .isEqualTo(shared);
+    }
+
+    @ParameterizedTest
     @CsvSource({"5, false", "7, true"})
     void the_plan_warns_if_most_members_are_outside_the_inventory(int size, boolean warns) throws Exception {
         guard.shared = new ServiceCluster(size, Set.of(), Optional.empty());
