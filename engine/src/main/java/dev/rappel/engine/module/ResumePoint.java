@@ -7,8 +7,8 @@ import java.util.Map;
 import java.util.SequencedMap;
 
 /**
- * What is journalled before an act that goes on without its run, as a reboot does. If the run is killed, the resumed call
- * gets the state as {@link ModuleCall#resumed}, and can tell from it that the act must not be repeated.
+ * What is journalled before an act that must not simply be repeated, such as a reboot. If the run is killed, the resumed call
+ * gets the state as {@link ModuleCall#resumed}, and can tell from it what the act has done.
  *
  * @param state must contain no secrets
  * @param timeout how long the act may keep its host unreachable

@@ -8,6 +8,7 @@ import dev.rappel.engine.module.Module;
 import dev.rappel.engine.module.ModuleCall;
 import dev.rappel.engine.module.ModuleSpec;
 import dev.rappel.engine.module.ObservationMethod;
+import dev.rappel.engine.module.ResumePoint;
 import dev.rappel.engine.module.Script;
 import dev.rappel.engine.module.Sha256;
 import dev.rappel.engine.module.Undo;
@@ -21,6 +22,7 @@ import dev.rappel.modules.file.path.ExpandedPath;
 import dev.rappel.modules.file.path.FileEffect;
 import dev.rappel.modules.file.path.HostPath;
 import dev.rappel.modules.file.path.PathUndo;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -62,15 +64,13 @@ public final class TempfileModule implements Module<TempfileArguments, TempfileM
     public ObservationMethod<State> observe(ModuleCall<TempfileArguments> call) {
         TempfileArguments args = call.args();
         SequencedMap<String, Value> environment = call.texts("environment", args.environment());
-        Optional<HostPath> earlier = call.done()
-                .flatMap(done -> done.fields().get("path") instanceof Value.Text(String path)
-                        ? Optional.of(new HostPath(path))
-                        : Optional.empty());
+        Optional<HostPath> done = call.done().flatMap(TempfileModule::pathIn);
+        Optional<HostPath> earlier = done.or(() -> call.resumed().flatMap(TempfileModule::pathIn));
         return ExpandedPath.observe(args.path().stream().toList(), environment, paths -> {
             Script script = ScriptFactory.reading(
                     FIND,
                     paths.isEmpty() ? "" : paths.getFirst().location().text(),
-                    earlier.map(HostPath::text).orElse(""));
+                    done.map(HostPath::text).orElse(""));
             return new ObservationMethod.Scripted<>(
                     new Script(FIND, script.parameters(), environment, script.deadline(), script.impact()), reply -> {
                         Map<String, String> output =
@@ -82,6 +82,12 @@ public final class TempfileModule implements Module<TempfileArguments, TempfileM
                         return new State(earlier.or(() -> fresh), output.containsKey("exists"));
                     });
         });
+    }
+
+    private static Optional<HostPath> pathIn(Value.MapValue recorded) {
+        return recorded.fields().get("path") instanceof Value.Text(String path)
+                ? Optional.of(new HostPath(path))
+                : Optional.empty();
     }
 
     private static String name(TempfileArguments args, String middle) {
@@ -111,7 +117,8 @@ public final class TempfileModule implements Module<TempfileArguments, TempfileM
                                 .in(name(call.args(), "X".repeat(RANDOM_LENGTH)))
                                 .text(),
                         "temporary " + kind,
-                        ScriptFactory.step(CREATE, path.text(), isDirectory(call) ? "1" : "0"))
+                        ScriptFactory.step(
+                                CREATE, path.text(), kind, call.resumed().isPresent() ? "resumed" : "new"))
                 .withEffects(List.of(new Created(path), new FileEffect.Modified(path)))
                 .withDetails(Map.of("state", kind));
         return new Change.Some<>(List.of(act), new State(state.path(), true), Set.of("path"));
@@ -122,6 +129,14 @@ public final class TempfileModule implements Module<TempfileArguments, TempfileM
             throws Failure, InterruptedException {
         var _ = Module.super.act(host, call, act);
         return result(new State(act.effects(Created.class).findFirst().map(Created::path), true), call);
+    }
+
+    /** A resumed run uses the same name, because the killed run may have created the entry. */
+    @Override
+    public ObservationMethod<Optional<ResumePoint>> resumePoint(ModuleCall<TempfileArguments> call, Act act) {
+        return new ObservationMethod.Known<>(act.effects(Created.class)
+                .findFirst()
+                .map(created -> new ResumePoint(Map.of("path", created.path().text()), Duration.ZERO)));
     }
 
     @Override

@@ -3,12 +3,22 @@ package dev.rappel.modules.file.ansible;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.rappel.engine.module.Act;
 import dev.rappel.engine.module.Change;
+import dev.rappel.engine.module.ModuleCall;
+import dev.rappel.engine.module.ObservationMethod;
+import dev.rappel.engine.module.ResumePoint;
+import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.value.Value;
+import dev.rappel.testkit.Rounds;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 @Tag("shell")
 class FetchAndTempfileTest extends FileModulesFixture {
@@ -45,5 +55,43 @@ class FetchAndTempfileTest extends FileModulesFixture {
         apply(new TempfileModule(), "path: @, prefix: a., suffix: .txt");
         apply(new TempfileModule(), "state: directory, prefix: b., environment: {TMPDIR: @}");
         assertThat(modes(".")).matches("a\\.\\w{8}\\.txt:f600 b\\.\\w{8}:d700");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"file, true", "file, false", "directory, true", "directory, false"})
+    void a_resumed_task_leaves_only_the_entry_that_it_returns(String kind, boolean created) throws Exception {
+        TempfileModule tempfile = new TempfileModule();
+        String arguments = "path: @, state: " + kind;
+        ModuleCall<TempfileArguments> call = call(tempfile, arguments);
+        Act killed = acts(tempfile, arguments, List.of()).getFirst();
+        Value.MapValue point = resumePoint(tempfile, call, killed);
+        if (created) {
+            var _ = tempfile.act(host(), call, killed);
+        }
+
+        Value.MapValue result =
+                Rounds.run(host(), tempfile, call.resuming(point)).result();
+
+        assertThat(sh("ls -d \"$PWD\"/*")).isEqualTo(text(result, "path")).isEqualTo(text(point, "path"));
+    }
+
+    @Test
+    void a_resumed_task_does_not_adopt_a_link() throws Exception {
+        TempfileModule tempfile = new TempfileModule();
+        String arguments = "path: @, state: directory";
+        ModuleCall<TempfileArguments> call = call(tempfile, arguments);
+        Value.MapValue point =
+                resumePoint(tempfile, call, acts(tempfile, arguments, List.of()).getFirst());
+        Files.createSymbolicLink(Path.of(text(point, "path")), state);
+
+        assertThatThrownBy(() -> Rounds.run(host(), tempfile, call.resuming(point)))
+                .isInstanceOf(Failure.class);
+    }
+
+    private static Value.MapValue resumePoint(TempfileModule tempfile, ModuleCall<TempfileArguments> call, Act act) {
+        return ((ObservationMethod.Known<Optional<ResumePoint>>) tempfile.resumePoint(call, act))
+                .state()
+                .orElseThrow()
+                .toValue();
     }
 }
