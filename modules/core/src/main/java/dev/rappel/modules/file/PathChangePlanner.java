@@ -209,7 +209,6 @@ public record PathChangePlanner(HostPath path, FileArguments args) {
                 return FileOwnership.unwritable(path, state).blocked();
             }
             descriptions.add(description);
-            steps.add(PathChangeSteps.link(path, target));
         }
         // A recreated link belongs to the task's user; its mode is irrelevant.
         PathEntry.Owned now =
@@ -223,11 +222,17 @@ public record PathChangePlanner(HostPath path, FileArguments args) {
             descriptions.add(FileOwnership.names(then));
         }
         // Whether a new link inherits a setgid directory's group depends on where it is staged.
-        if (chown || (!description.isEmpty() && state.above().inheritedGroup().isPresent())) {
+        boolean setsOwner = chown
+                || (!description.isEmpty() && state.above().inheritedGroup().isPresent());
+        if (setsOwner) {
             Optional<FileOwnership.Obstacle> forbidden = FileOwnership.forbidden(path, now, then, state);
             if (forbidden.isPresent()) {
                 return forbidden.get().blocked();
             }
+        }
+        if (!description.isEmpty()) {
+            steps.add(PathChangeSteps.link(path, target, setsOwner ? Optional.of(then.ids()) : Optional.empty()));
+        } else if (setsOwner) {
             steps.add(PathChangeSteps.run(PathChangeSteps.LINK_OWNER, path.text(), then.ids()));
         }
         if (steps.isEmpty()) {

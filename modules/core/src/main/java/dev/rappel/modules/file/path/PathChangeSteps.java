@@ -10,6 +10,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /** The steps that change a path and the steps that restore it. All are idempotent. */
@@ -85,10 +86,10 @@ public final class PathChangeSteps {
         printf '%.0s%.0s%s\\0' "$@" | flush_each 2>/dev/null || :
         """;
 
-    /** The shell function {@code make_link LINK TARGET}. */
+    /** The shell function {@code make_link LINK TARGET [OWNER]}. */
     static final String MAKE_LINK = BackupScripts.load("link.sh");
 
-    private static final String LINK = BackupScripts.WRITING_FUNCTIONS + MAKE_LINK + "make_link \"$1\" \"$2\"\n";
+    private static final String LINK = BackupScripts.WRITING_FUNCTIONS + MAKE_LINK + "make_link \"$@\"\n";
     private static final String MOVE_ASIDE = BackupScripts.WRITING_FUNCTIONS + BackupScripts.load("move-aside.sh");
 
     /** Runs the read-only validation command given as parameters. */
@@ -152,8 +153,9 @@ public final class PathChangeSteps {
         return run(SET_PERMISSIONS, path.text(), octal(owned), owned.ids());
     }
 
-    public static Step link(HostPath path, String target) {
-        return run(LINK, path.text(), target);
+    /** @param owner as uid:gid; empty to keep the one that the link is created with */
+    public static Step link(HostPath path, String target, Optional<String> owner) {
+        return run(LINK, path.text(), target, owner.orElse(""));
     }
 
     static Step withinBack(List<PathState.Within> within) {

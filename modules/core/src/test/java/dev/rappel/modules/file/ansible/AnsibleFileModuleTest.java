@@ -8,6 +8,8 @@ import dev.rappel.engine.module.Change;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 @Tag("shell")
 class AnsibleFileModuleTest extends FileModulesFixture {
@@ -75,5 +77,22 @@ class AnsibleFileModuleTest extends FileModulesFixture {
         assertThat(new ModeExpression("u+s,g=u-w,o+t").apply(0640, false, 0)).isEqualTo(05640);
         assertThat(new ModeExpression("+wX").apply(0400, true, 027)).isEqualTo(0711);
         assertThatThrownBy(() -> new ModeExpression("0999")).hasMessageContaining("not a mode");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "path: @/s/new, state: link, src: f",
+                "path: @/s/old, state: link, src: g",
+                "path: @/s/g, state: link, src: f, force: true",
+                "path: @/s/new, state: hard, src: @/s/f",
+                "path: @/s/new, state: touch, mode: '0600'",
+                "path: @/s/a/b, state: directory, mode: '0750'"
+            })
+    void resumes_below_a_setgid_directory_with_the_same_result(String arguments) throws Exception {
+        assertResumable(
+                new AnsibleFileModule(),
+                arguments,
+                "mkdir s; [ $(id -u) != 0 ] || chgrp 1 s; chmod 2755 s; echo 1 >s/f; echo 2 >s/g; ln -s f s/old");
     }
 }

@@ -8,6 +8,8 @@ import dev.rappel.engine.module.Module;
 import dev.rappel.engine.module.ModuleCall;
 import dev.rappel.engine.module.Script;
 import dev.rappel.engine.module.ScriptResult;
+import dev.rappel.engine.module.Step;
+import dev.rappel.engine.module.StepRunner;
 import dev.rappel.engine.module.UndoInspection;
 import dev.rappel.engine.value.Value;
 import dev.rappel.modules.Arguments;
@@ -57,18 +59,20 @@ abstract class FileModulesFixture {
         return run(module, yaml).result();
     }
 
-    /** Checks that a task which is interrupted after any of its acts and then run again leaves the same files. */
+    /** Checks that a task which is interrupted after any of its steps and then run again leaves the same files. */
     <A extends Record, S> void assertResumable(Module<A, S> module, String yaml, String setUp) throws Exception {
         sh(setUp);
-        List<Act> acts = run(module, yaml).acts();
+        List<Step> steps = run(module, yaml).acts().stream()
+                .flatMap(act -> act.steps().stream())
+                .toList();
         String uninterrupted = listing();
-        for (int done = 1; done < acts.size(); done++) {
+        for (int done = 1; done <= steps.size(); done++) {
             sh("rm -rf ./*; " + setUp);
-            for (Act act : acts.subList(0, done)) {
-                var _ = module.act(host(), call(module, yaml), act);
+            StepRunner.run(host(), "the interrupted task has failed", steps.subList(0, done));
+            if (!(plan(module, yaml, List.of()) instanceof Change.None)) {
+                run(module, yaml);
             }
-            run(module, yaml);
-            assertThat(listing()).as("after %s", acts.get(done - 1).line()).isEqualTo(uninterrupted);
+            assertThat(listing()).as("after step %d of %d", done, steps.size()).isEqualTo(uninterrupted);
         }
     }
 
