@@ -19,6 +19,7 @@ import dev.rappel.modules.etcd.cluster.impact.ClusterFacts;
 import dev.rappel.modules.etcd.cluster.impact.HashCost;
 import dev.rappel.modules.etcd.cluster.impact.MemberTuning;
 import dev.rappel.modules.etcd.format.version.EtcdVersions;
+import dev.rappel.modules.etcd.member.metrics.DatabaseUsage;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -209,8 +210,7 @@ record GentleHashes(HostAccess host, MemberAccessByHost connections, ClusterStat
                             == 0) {
                 return Optional.empty();
             }
-            compactions.add(
-                    metrics.whole("etcd_debugging_mvcc_compact_revision").orElse(0));
+            compactions.add(DatabaseUsage.compactedRevision(metrics));
         }
         long compacted = Collections.min(compactions);
         if (compactions.size() > 1 || compacted <= 0) {

@@ -41,7 +41,7 @@ public record HashCost(long bytesInUse, long revisions, boolean hasSpaceToGrow, 
     /** @param disks those of the member that could be read */
     public static HashCost of(MemberStatus status, MetricSamples metrics, List<MemberDisk> disks) {
         long keys = metrics.whole("etcd_debugging_mvcc_keys_total").orElse(0);
-        long compacted = metrics.whole("etcd_debugging_mvcc_compact_revision").orElse(0);
+        long compacted = DatabaseUsage.compactedRevision(metrics);
         // A restore may have raised the revision by far more than the database can hold.
         long revisions = Math.min(keys + Math.max(0, status.revision() - compacted), status.dbInUse() / 64);
         // The clients' own writes also count, for the minutes that the copies take.

@@ -51,7 +51,7 @@ public record DatabaseUsage(String host, MemberStatus status, long quota, long u
      */
     public static Optional<DatabaseUsage> of(String host, MemberStatus status, String metrics) {
         MetricSamples samples = MetricSamples.parse(metrics, QUOTA, COMPACTED);
-        long compacted = Math.max(1, samples.whole(COMPACTED).orElse(0));
+        long compacted = Math.max(1, compactedRevision(samples));
         long quota = quota(samples).orElse(UNLIMITED);
         return quota == UNLIMITED
                 ? Optional.empty()
@@ -62,6 +62,11 @@ public record DatabaseUsage(String host, MemberStatus status, long quota, long u
     public static OptionalLong quota(MetricSamples metrics) {
         OptionalLong quota = metrics.whole(QUOTA);
         return quota.isPresent() && quota.getAsLong() <= 0 ? OptionalLong.of(UNLIMITED) : quota;
+    }
+
+    /** Returns the revision of a member's last compaction; 0 if there was none, or if it is not exported. */
+    public static long compactedRevision(MetricSamples metrics) {
+        return metrics.whole(COMPACTED).orElse(0);
     }
 
     public boolean isNearQuota() {
