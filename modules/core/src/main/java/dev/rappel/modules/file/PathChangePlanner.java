@@ -195,12 +195,13 @@ public record PathChangePlanner(HostPath path, FileArguments args) {
                             Change.Lifted.BY_PROGRAMS)
                     : wrongKind(state);
         }
+        boolean createsLink = !description.isEmpty();
         List<Step> steps = new ArrayList<>();
         if (state.at() instanceof PathEntry.RegularFile) {
             steps.add(PathChangeSteps.moveAside(path));
         }
         List<String> descriptions = new ArrayList<>();
-        if (!description.isEmpty()) {
+        if (createsLink) {
             if (!state.hasParentDirectory()) {
                 return new Change.Blocked<>(
                         "no such directory: " + path.parent().text(), "create it first", Change.Lifted.BY_PROGRAMS);
@@ -212,25 +213,25 @@ public record PathChangePlanner(HostPath path, FileArguments args) {
         }
         // A recreated link belongs to the task's user; its mode is irrelevant.
         PathEntry.Owned now =
-                state.at() instanceof PathEntry.Link link && description.isEmpty() ? link.owned() : state.own(0777);
+                state.at() instanceof PathEntry.Link link && !createsLink ? link.owned() : state.own(0777);
         PathEntry.Owned then =
-                description.isEmpty() ? args.ownership().on(now, state).mode(now.mode()) : owned;
+                createsLink ? owned : args.ownership().on(now, state).mode(now.mode());
         boolean chown = now.uid() != then.uid() || now.gid() != then.gid();
-        if (description.isEmpty()) {
+        if (!createsLink) {
             descriptions.addAll(FileOwnership.differences(now, then));
         } else if (chown || !(state.at() instanceof PathEntry.Link)) {
             descriptions.add(FileOwnership.names(then));
         }
         // Whether a new link inherits a setgid directory's group depends on where it is staged.
-        boolean setsOwner = chown
-                || (!description.isEmpty() && state.above().inheritedGroup().isPresent());
+        boolean setsOwner =
+                chown || (createsLink && state.above().inheritedGroup().isPresent());
         if (setsOwner) {
             Optional<FileOwnership.Obstacle> forbidden = FileOwnership.forbidden(path, now, then, state);
             if (forbidden.isPresent()) {
                 return forbidden.get().blocked();
             }
         }
-        if (!description.isEmpty()) {
+        if (createsLink) {
             steps.add(PathChangeSteps.link(path, target, setsOwner ? Optional.of(then.ids()) : Optional.empty()));
         } else if (setsOwner) {
             steps.add(PathChangeSteps.run(PathChangeSteps.LINK_OWNER, path.text(), then.ids()));
@@ -241,7 +242,7 @@ public record PathChangePlanner(HostPath path, FileArguments args) {
         Act.Kind kind = state.at() instanceof PathEntry.Absent ? Act.Kind.CREATE : Act.Kind.CHANGE;
         return some(
                 Act.quiet(kind, path.text(), String.join(", ", descriptions), steps.toArray(Step[]::new))
-                        .withEffects(description.isEmpty() ? List.of() : List.of(new PlannedLink(path.text(), target)))
+                        .withEffects(createsLink ? List.of(new PlannedLink(path.text(), target)) : List.of())
                         .withDetails(Map.of(
                                 "before",
                                 summary(state.at()),
