@@ -170,7 +170,10 @@ public final class LedgerFold {
                                 entries.update(id, entry -> entry.isReverting() ? entry : entry.with(State.REVERTING)));
             case Event.UndoProgressed progressed ->
                 progressed.entries().forEach(id -> entries.update(id, entry -> entry.with(progressed.reached())));
-            case Event.HostLost lost -> needingRepair.add(lost.host());
+            case Event.HostLost lost -> {
+                needingRepair.add(lost.host());
+                entries.updateHost(lost.host(), entry -> entry.with(Mark.UNSOAKED));
+            }
             case Event.UndoEnded ended when ended.stuck().isPresent() -> needingRepair.add(ended.host());
             case Event.UndoEnded ended -> needingRepair.remove(ended.host());
             case Event.Sampled sampled -> sampled.totals().ifPresent(latest -> totals.put(sampled.name(), latest));
@@ -491,7 +494,9 @@ public final class LedgerFold {
             if (host.crashed()) {
                 entries.updateHost(
                         host.host(),
-                        entry -> entry.place().play() == failure.play() ? entry.without(Mark.COMMITTED) : entry);
+                        entry -> entry.place().play() == failure.play()
+                                ? entry.without(Mark.COMMITTED).with(Mark.UNSOAKED)
+                                : entry);
             }
         }
     }
@@ -501,11 +506,12 @@ public final class LedgerFold {
         boolean stopped = kind.filter(Failure.Kind::isStop).isPresent();
         if (kind.equals(Optional.of(Failure.Kind.PAUSED))) {
             // The finished batches have had their soak and their checks. What becomes of their services during the
-            // pause
-            // is for the operator to judge, and no reason for a rollback.
+            // pause is for the operator to judge, and no reason for a rollback.
             batches.replaceAll(batch ->
                     new Ledger.Batch(batch.play(), batch.hosts(), batch.pinned() && !batch.ended(), batch.ended()));
-            entries.all().forEach(entry -> entries.replace(entry.withWatch(Optional.empty())));
+            entries.all()
+                    .forEach(entry ->
+                            entries.replace(entry.withWatch(Optional.empty()).without(Mark.UNSOAKED)));
         }
         // A resumed run tries a hook again, even after a stop request.
         outcomes.values()

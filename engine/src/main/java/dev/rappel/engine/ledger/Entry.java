@@ -114,7 +114,9 @@ public record Entry(long id, Place place, Invocation invocation, int batch, Inte
         /** It rests on work that has since been reverted or redone, so a resumed run repeats it. */
         OUTDATED,
         /** The operator has said that it need not run again. */
-        DECLARED_DONE
+        DECLARED_DONE,
+        /** Its host was lost afterwards, or its service crashed, so it has yet to pass a soak. */
+        UNSOAKED
     }
 
     public String on() {

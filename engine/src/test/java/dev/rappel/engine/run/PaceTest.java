@@ -11,6 +11,7 @@ import dev.rappel.engine.text.Failure;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -181,6 +182,25 @@ final class PaceTest {
         assertThat(resume(playbook, Pace.NONE).failure().map(Failure::kind)).contains(Failure.Kind.PAUSED);
 
         assertThat(restarted()).containsOnly("h2");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"'', true", "'', false", "'  serial: 1\n', true", "'  serial: 1\n', false"})
+    void a_failed_soak_is_repeated_before_the_next_member(String strategy, boolean rollsBack) throws Exception {
+        String playbook = PlayYaml.play(strategy, RESTART);
+        trial.rollsBack = rollsBack;
+        trial.pace = new Pace(false, Optional.of(Duration.ofSeconds(4)), OptionalInt.empty(), false);
+        trial.onPause = () -> trial.hosts.isGone("h2");
+        assertThat(trial.kindOf(playbook)).isEqualTo(Failure.Kind.UNREACHABLE);
+        trial.hosts.isBack("h2");
+        List<String> watched = new ArrayList<>();
+        trial.onPause = () -> watched.add(restarted().getLast());
+        Optional<RecordedRun> failed = RecordedRun.read(trial.journal);
+        trial.afterPlan = () -> trial.pace = Pace.NONE.orContinuing(failed, trial.plans.getLast());
+
+        assertThat(resume(playbook, Pace.NONE).failure()).isEmpty();
+
+        assertThat(watched).containsExactly("h2", "h3", "h1");
     }
 
     @Test

@@ -1,5 +1,6 @@
 package dev.rappel.e2e.etcd.runs;
 
+import static dev.rappel.testkit.ExitCodes.NEEDS_ATTENTION;
 import static dev.rappel.testkit.ExitCodes.PAUSED;
 import static dev.rappel.testkit.ExitCodes.REFUSED;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -24,6 +25,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The pace options and hooks in an operator's own playbooks. */
 @LabTest
@@ -179,14 +182,36 @@ final class PaceIT {
                         .out())
                 .doesNotContain("crashed");
 
-        Operator.exec(
-                roll,
-                "etcd1",
-                "systemctl kill -s KILL etcd; timeout 60 sh -c 'until systemctl show -p NRestarts etcd | grep -q =1"
-                        + " && systemctl -q is-active etcd; do sleep 0.2; done'");
+        crash("etcd1");
 
         LocalCommand.Result resumed = rappel(0, "resume", "-y");
         assertThat(resumed.out() + resumed.err()).contains("on etcd1 has crashed 1 time");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", "  serial: 1\n"})
+    void a_canary_that_has_crashed_in_its_soak_is_watched_again(String strategy) throws Exception {
+        String playbook = "- hosts: etcd\n  become: true\n" + strategy
+                + "  tasks:\n    - systemd: {name: etcd, state: restarted}\n";
+        Person person = start(playbook, "--soak", "1m", "--no-rollback");
+        person.sees("watching for 1m");
+        crash("etcd1");
+        assertThat(person.end()).isEqualTo(NEEDS_ATTENTION);
+
+        String resumed = rappel(0, "resume", "-y", "--soak", "1s").out();
+
+        assertThat(resumed.lines().filter(line -> line.contains("watching for 1s")))
+                .as(resumed)
+                .hasSize(3);
+    }
+
+    /** Kills a member, and waits until systemd has restarted it. */
+    private static void crash(String host) throws Exception {
+        Operator.exec(
+                roll,
+                host,
+                "systemctl kill -s KILL etcd; timeout 60 sh -c 'until systemctl show -p NRestarts etcd | grep -q =1"
+                        + " && systemctl -q is-active etcd; do sleep 0.2; done'");
     }
 
     @Test

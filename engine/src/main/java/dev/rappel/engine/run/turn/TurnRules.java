@@ -72,7 +72,7 @@ public record TurnRules(Plan plan, Pace pace, LedgerFold ledger) {
                                 .filter(entry -> entry.place().play() == batch.play() && !entry.isInHook())
                                 .limit(1))
                         .allMatch(entry -> soaked.contains(entry.id()));
-        return (hasChanged || wasSoaking(batch)) && !endedWithSoak;
+        return (hasChanged || wasSoaking(batch) || hasFailedSoak(batch)) && !endedWithSoak;
     }
 
     /** Whether the killed run had changed this batch and started no other, so that it may have been in its soak. */
@@ -94,6 +94,17 @@ public record TurnRules(Plan plan, Pace pace, LedgerFold ledger) {
                                 && batch.hosts().contains(entry.place().host()));
     }
 
+    /** Whether the last change in a group's partition is one of its own, and has yet to pass a soak. */
+    private boolean hasFailedSoak(Group group) {
+        return killed().entries().reversed().stream()
+                .filter(entry -> !entry.isInHook()
+                        && group.partition().contains(entry.place().host()))
+                .limit(1)
+                .anyMatch(last -> last.has(Entry.Mark.UNSOAKED)
+                        && last.place().play() == group.play()
+                        && group.hosts().contains(last.place().host()));
+    }
+
     /** Returns the finished interruptions of those hosts of a wave whose members are back. */
     List<Entry> interruptions(Group wave) {
         return wave.hosts().stream()
@@ -103,11 +114,12 @@ public record TurnRules(Plan plan, Pace pace, LedgerFold ledger) {
                 .toList();
     }
 
-    /** Returns the last interruption of a killed run among these hosts, in whose soak it may have been. */
-    Optional<Entry> interruptionBeforeKill(Group hosts) {
+    /** Returns an earlier run's last interruption among these hosts, if a kill or a failure may have ended its soak. */
+    Optional<Entry> unsoakedInterruption(Group hosts) {
         return interruptions(hosts).stream()
-                .filter(entry -> pace.inherited() && !ledger.isSincePlan(entry) && killed().isPinned(entry))
-                .max(Comparator.comparingLong(Entry::id));
+                .filter(entry -> pace.inherited() && !ledger.isSincePlan(entry))
+                .max(Comparator.comparingLong(Entry::id))
+                .filter(last -> killed().isPinned(last) || last.has(Entry.Mark.UNSOAKED));
     }
 
     /**

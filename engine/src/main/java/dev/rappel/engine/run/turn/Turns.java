@@ -27,8 +27,8 @@ import java.util.concurrent.ConcurrentHashMap;
  *       counting if it ends without a change.
  *   <li>Once one partition has halted, no other begins a turn that may pause or asks.
  *   <li>The {@code after} hook follows the committed work, so its failure rolls nothing back.
- *   <li>Each interruption is followed by one soak, also across a kill: a resumed run repeats the soak that may have been
- *       cut short.
+ *   <li>Each interruption is followed by one soak, also across a kill or a failure: a resumed run repeats the soak that
+ *       has failed or may have been cut short.
  *   <li>No turn begins while the soak of the previous one in its partition has not passed.
  * </ol>
  */
@@ -129,9 +129,9 @@ public final class Turns {
         return Ending.NEXT;
     }
 
-    /** Repeats the soak of the last wave of a killed run among these hosts. */
+    /** Repeats the soak of an earlier run's last wave among these hosts, unless it is known to have passed. */
     public Ending catchUp(Group hosts, Work work) throws InterruptedException {
-        return soakAfter(rules.interruptionBeforeKill(hosts).stream().toList(), hosts, work);
+        return soakAfter(rules.unsoakedInterruption(hosts).stream().toList(), hosts, work);
     }
 
     private Ending confirm(int play, List<String> changing, boolean mayPause) throws InterruptedException {
