@@ -42,6 +42,7 @@ import java.util.SequencedMap;
 import java.util.Set;
 import java.util.function.BiPredicate;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -480,7 +481,7 @@ public final class LedgerFold {
 
     /** Commits the host's play, and the changes of other hosts that did its work for it. */
     private void commit(String host, int play) {
-        entries.updateHost(host, entry -> entry.place().play() == play ? entry.with(Mark.COMMITTED) : entry);
+        updatePlay(host, play, entry -> entry.with(Mark.COMMITTED));
         for (Invocation call : Objects.requireNonNullElse(satisfied.remove(host), List.<Invocation>of())) {
             entries.withSameCall(call).stream()
                     .filter(entry -> entry.place().play() == play)
@@ -492,13 +493,17 @@ public final class LedgerFold {
         failures.add(failure);
         for (BatchFailure.HostState host : failure.hosts()) {
             if (host.crashed()) {
-                entries.updateHost(
-                        host.host(),
-                        entry -> entry.place().play() == failure.play()
-                                ? entry.without(Mark.COMMITTED).with(Mark.UNSOAKED)
-                                : entry);
+                updatePlay(host.host(), failure.play(), entry -> entry.without(Mark.COMMITTED));
+            }
+            // Without `serial`, a soak is in the middle of the play, and a crash in it counts as a failed task.
+            if (host.failure().isPresent() && !host.isStopped()) {
+                updatePlay(host.host(), failure.play(), entry -> entry.with(Mark.UNSOAKED));
             }
         }
+    }
+
+    private void updatePlay(String host, int play, UnaryOperator<Entry> change) {
+        entries.updateHost(host, entry -> entry.place().play() == play ? change.apply(entry) : entry);
     }
 
     private void end(Event.RunEnded ended) {

@@ -115,7 +115,7 @@ public record Entry(long id, Place place, Invocation invocation, int batch, Inte
         OUTDATED,
         /** The operator has said that it need not run again. */
         DECLARED_DONE,
-        /** Its host was lost afterwards, or its service crashed, so it has yet to pass a soak. */
+        /** Its host has failed or was lost afterwards, so it has yet to pass a soak. */
         UNSOAKED
     }
 

@@ -101,7 +101,7 @@ final class KeepModule implements Module<KeepModule.Arguments, KeepModule.State>
         String[] verbAndUnit = mode.split(" ", 2);
         Disruption.Target unit = new Disruption.Unit(verbAndUnit.length == 2 ? verbAndUnit[1] : "db");
         act = switch (verbAndUnit[0]) {
-            case "restarts", "fails_restart" ->
+            case "restarts", "restarts_watched", "fails_restart" ->
                 act.withAddedEffects(List.of(new Disruption(unit, Disruption.Extent.TEMPORARY)));
             case "reboots" ->
                 act.withAddedEffects(List.of(new Disruption(new Disruption.WholeHost(), Disruption.Extent.TEMPORARY)));
@@ -141,7 +141,7 @@ final class KeepModule implements Module<KeepModule.Arguments, KeepModule.State>
     /** Returns the value stored under {@code pid}. */
     @Override
     public Optional<String> process(State state, ModuleCall<Arguments> call) {
-        return call.args().mode().equals("runs") || call.args().mode().equals("boots")
+        return call.args().mode().matches("runs|boots|restarts_watched")
                 ? state.pid().map(pid -> "process " + pid)
                 : Optional.empty();
     }

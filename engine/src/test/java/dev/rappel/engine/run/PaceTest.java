@@ -193,14 +193,31 @@ final class PaceTest {
         trial.onPause = () -> trial.hosts.isGone("h2");
         assertThat(trial.kindOf(playbook)).isEqualTo(Failure.Kind.UNREACHABLE);
         trial.hosts.isBack("h2");
+
+        assertThat(watchedInResumedRun(playbook)).containsExactly("h2", "h3", "h1");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", "  serial: 1\n"})
+    void a_canary_that_has_crashed_is_watched_again(String strategy) throws Exception {
+        String playbook = PlayYaml.play(strategy, "keep: {key: pid, value: new, mode: restarts_watched}");
+        trial.rollsBack = false;
+        trial.pace = new Pace(false, Optional.of(Duration.ofSeconds(4)), OptionalInt.empty(), false);
+        trial.onPause = () -> trial.hosts.of("h2").put("pid", "other");
+        assertThat(trial.kindOf(playbook)).isEqualTo(Failure.Kind.STUCK);
+        trial.hosts.of("h2").put("pid", "new");
+
+        assertThat(watchedInResumedRun(playbook)).containsExactly("h2", "h3", "h1");
+    }
+
+    /** Returns the member that was restarted last, at each soak. */
+    private List<String> watchedInResumedRun(String playbook) throws Exception {
         List<String> watched = new ArrayList<>();
         trial.onPause = () -> watched.add(restarted().getLast());
         Optional<RecordedRun> failed = RecordedRun.read(trial.journal);
         trial.afterPlan = () -> trial.pace = Pace.NONE.orContinuing(failed, trial.plans.getLast());
-
         assertThat(resume(playbook, Pace.NONE).failure()).isEmpty();
-
-        assertThat(watched).containsExactly("h2", "h3", "h1");
+        return watched;
     }
 
     @Test
