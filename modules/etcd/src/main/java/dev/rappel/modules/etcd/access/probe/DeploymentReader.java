@@ -33,7 +33,8 @@ public final class DeploymentReader {
         if (facts.has("container")) {
             return container(unit.name(), unit.state(), Optional.of(unit));
         }
-        return unit.load() == Load.NOT_FOUND && unit.state().activity() == Activity.STOPPED
+        // systemd remembers that a unit has failed, even once its file is gone.
+        return unit.load() == Load.NOT_FOUND && unit.state().activity().isDown()
                 ? new Deployment.Absent(unit.name(), facts.find("parking"))
                 : unit;
     }
