@@ -78,7 +78,8 @@ record Damage(String name, List<String> scripts, List<Integer> extents, Set<Trai
             of("peer-key-usage", "replace_extensions peer extendedKeyUsage=serverAuth")
                     .on(1)
                     .needs("lacks clientAuth", "restore_file $pki/peer.pem; sleep 2"),
-            atStart("unforeseen-crash", "drop_in 'ExecStartPre=/bin/ls /srv/licence'")
+            // The journal cannot name the unit of a line whose process has already gone.
+            atStart("unforeseen-crash", "drop_in 'ExecStartPre=/bin/sh -c \"ls /srv/licence || ! sleep 0.3\"'")
                     .needs("/srv/licence", "touch /srv/licence"),
             // Certificates.
             of("expired-server", "expire server"),

@@ -5,6 +5,7 @@ import dev.rappel.engine.text.Failure;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -24,6 +25,10 @@ public final class JournalExplainer {
 
     /** Separates two starts. A unit of {@code Type=simple} logs no {@link #STARTING}. */
     private static final Pattern BETWEEN_STARTS = Pattern.compile(STARTING + "|^\\S+\\.service: Scheduled restart job");
+
+    /** Logged by systemd once a start or a run of the unit is over. */
+    private static final Pattern OVER = Pattern.compile(
+            "^Stopped .*\\.$|^Failed to start |^\\S+\\.service: (Failed with result|Scheduled restart job)");
 
     /** What systemd logs about any start or stop, whatever its outcome. */
     private static final Pattern PROGRESS =
@@ -118,7 +123,7 @@ public final class JournalExplainer {
                 .map(line -> line.substring(4))
                 .findFirst();
         List<String> log = sinceStart(
-                lines.stream().filter(line -> !line.startsWith("why ")).toList());
+                inOrder(lines.stream().filter(line -> !line.startsWith("why ")).toList()));
         Optional<String> fatal = reason(log);
         List<String> readable = withoutRepeats(readable(log));
         // A script that fails before the start prints its error first.
@@ -170,6 +175,25 @@ public final class JournalExplainer {
                 && !PROGRESS.matcher(line).find();
     }
 
+    /**
+     * Moves each announcement of a start before the output of its processes. systemd logs it after the fork, so a
+     * process that fails at once often comes first.
+     */
+    private static List<String> inOrder(List<String> log) {
+        List<String> ordered = new ArrayList<>();
+        OptionalInt nextStart = OptionalInt.empty();
+        for (String line : log) {
+            boolean starting = STARTING.matcher(line).find();
+            ordered.add(starting ? nextStart.orElse(ordered.size()) : ordered.size(), line);
+            if (OVER.matcher(line).find()) {
+                nextStart = OptionalInt.of(ordered.size());
+            } else if (starting) {
+                nextStart = OptionalInt.empty();
+            }
+        }
+        return ordered;
+    }
+
     /** Returns the log lines since the last start. */
     private static List<String> sinceStart(List<String> log) {
         for (int i = 0; i < log.size(); i++) {
@@ -184,7 +208,8 @@ public final class JournalExplainer {
      * Returns the fatal message of the most recent start that logged one. Older errors may have
      * been fixed, and the latest start may not have failed yet.
      */
-    public static Optional<String> reason(List<String> log) {
+    public static Optional<String> reason(List<String> journal) {
+        List<String> log = inOrder(journal);
         int end = log.size();
         for (int i = log.size() - 1; i >= 0; i--) {
             if (i == 0 || BETWEEN_STARTS.matcher(log.get(i)).find()) {

@@ -187,6 +187,23 @@ final class JournalExplainerTest {
                 .doesNotContain("\"level\"", "Usage:", "Run the proxy");
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "Stopped etcd.service., ls: no licence",
+        "Failed to start etcd.service., ls: no licence",
+        // After a power cut, the last line of the previous run precedes the start.
+        "Started etcd.service., 'Control process exited, code=exited, status=2'"
+    })
+    void output_may_precede_the_announcement_of_its_start(String earlier, String cause) {
+        assertThat(JournalExplainer.reason(List.of(
+                        "Starting etcd.service...",
+                        earlier,
+                        "ls: no licence",
+                        "Starting etcd.service...",
+                        "etcd.service: Control process exited, code=exited, status=2")))
+                .contains(cause);
+    }
+
     @Test
     void the_starts_of_a_simple_unit_are_told_apart() {
         assertThat(JournalExplainer.reason(List.of(
