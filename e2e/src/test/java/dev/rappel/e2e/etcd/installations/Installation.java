@@ -60,6 +60,15 @@ final class Installation {
         return installation;
     }
 
+    /** Creates an installation, and fails unless {@code etcd-health} accepts it. */
+    static Installation healthy(TestSite site, Traits traits, EtcdVersion version) throws Exception {
+        Installation installation = create(site, traits, version);
+        assertThat(installation.run("etcd-health"))
+                .as(traits.toString())
+                .doesNotContain("do not restart", "differently from systemd");
+        return installation;
+    }
+
     static void remove(TestSite site) throws Exception {
         LocalCommand.Result removed = site.host("etcd1").exec(SCRIPT + "remove_all");
         assertThat(removed.ok()).as(removed.err()).isTrue();

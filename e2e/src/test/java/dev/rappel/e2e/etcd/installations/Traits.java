@@ -1,5 +1,6 @@
 package dev.rappel.e2e.etcd.installations;
 
+import dev.rappel.shards.Seed;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.HashSet;
@@ -13,6 +14,7 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Named;
 
 /** A value for each {@link Trait}. */
 record Traits(Map<Trait, String> values) {
@@ -49,6 +51,17 @@ record Traits(Map<Trait, String> values) {
             }
         }
         return chosen;
+    }
+
+    /** Returns the combinations of this run's seed. {@code -Dinstallations=0,5} selects some by their position. */
+    static List<Named<Traits>> selected() {
+        List<Traits> all = pairwise(Seed.value());
+        List<String> selected =
+                List.of(System.getProperty("installations", "all").split(","));
+        return IntStream.range(0, all.size())
+                .filter(position -> selected.contains("all") || selected.contains(String.valueOf(position)))
+                .mapToObj(position -> Named.of(position + ": " + all.get(position), all.get(position)))
+                .toList();
     }
 
     static Set<List<String>> allPairs() {
