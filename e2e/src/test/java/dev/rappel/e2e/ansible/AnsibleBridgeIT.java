@@ -52,7 +52,7 @@ final class AnsibleBridgeIT {
                             .asText())
                     .isEqualTo("größe\n?");
         }
-        assertThat(use.version()).contains("2.19.15");
+        assertThat(use.version()).contains(AnsibleCore.VERSION);
     }
 
     @Test

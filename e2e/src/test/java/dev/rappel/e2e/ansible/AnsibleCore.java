@@ -14,8 +14,10 @@ import java.util.stream.Stream;
 
 /** ansible-core from PyPI, installed once into the user's cache. */
 final class AnsibleCore {
-    private static final String CORE = "ansible-core==2.19.15";
-    private static final String COLLECTIONS = "ansible==12.3.0";
+    static final String VERSION = "2.22.1";
+
+    private static final String CORE = "ansible-core==" + VERSION;
+    private static final String COLLECTIONS = "ansible==15.1.0";
     private static final Pattern CHANGED = Pattern.compile("(?m)^\\S+ +: ok=\\d+ +changed=(\\d+) ");
 
     private final Path environment;

@@ -1,7 +1,7 @@
 package dev.rappel.e2e.ansible;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
+import static org.junit.jupiter.api.Assumptions.abort;
 
 import dev.rappel.e2e.Launcher;
 import dev.rappel.engine.platform.LocalCommand;
@@ -21,30 +21,28 @@ import org.junit.jupiter.params.provider.MethodSource;
 @Tag("slow")
 @Tag("modules")
 final class AnsibleSeriesIT {
-    /** Each series with the oldest minor version of Python 3 that runs it. */
+    /** Each series with the oldest and the newest minor version of Python 3 that it supports. */
     static List<Arguments> series() {
         return Seed.sample(
                 3,
                 List.of(
-                        Arguments.of("2.14", 9),
-                        Arguments.of("2.15", 9),
-                        Arguments.of("2.16", 10),
-                        Arguments.of("2.17", 10),
-                        Arguments.of("2.18", 11),
-                        Arguments.of("2.19", 11),
-                        Arguments.of("2.20", 12)));
+                        Arguments.of("2.14", 9, 11),
+                        Arguments.of("2.15", 9, 11),
+                        Arguments.of("2.16", 10, 12),
+                        Arguments.of("2.17", 10, 12),
+                        Arguments.of("2.18", 11, 13),
+                        Arguments.of("2.19", 11, 13),
+                        Arguments.of("2.20", 12, 14),
+                        Arguments.of("2.21", 12, 14),
+                        Arguments.of("2.22", 13, 15)));
     }
 
     @ParameterizedTest
     @MethodSource("series")
-    void tasks_run_through_the_series(String series, int python, @TempDir Path directory) throws Exception {
-        assumeTrue(
-                LocalCommand.of("python3", "-c", "import sys; sys.exit(sys.version_info < (3, " + python + "))")
-                        .run()
-                        .ok(),
-                "ansible-core " + series + " needs Python 3." + python);
+    void tasks_run_through_the_series(String series, int oldest, int newest, @TempDir Path directory) throws Exception {
+        String python = python(oldest, newest);
         Path bin = directory.resolve("venv/bin");
-        LocalCommand.of("python3", "-m", "venv", directory + "/venv").expect();
+        LocalCommand.of(python, "-m", "venv", directory + "/venv").expect();
         LocalCommand.of(bin + "/pip", "install", "--quiet", "--no-compile", "ansible-core~=" + series + ".0")
                 .within(Duration.ofMinutes(10))
                 .expect();
@@ -85,6 +83,18 @@ final class AnsibleSeriesIT {
             assertHolds(bin, "rules.yml", false);
             assertHolds(bin, "native.yml", true);
         }
+    }
+
+    /** Returns the command of a Python in this range, or skips the test. */
+    private static String python(int oldest, int newest) throws Exception {
+        for (int minor = newest; minor >= oldest; minor--) {
+            String command = "python3." + minor;
+            // Debian's Python lacks ensurepip without python3-venv, and pyenv has commands that only fail.
+            if (LocalCommand.of("env", command, "-c", "import ensurepip").run().ok()) {
+                return command;
+            }
+        }
+        return abort("this series of ansible-core needs Python 3.%d to 3.%d".formatted(oldest, newest));
     }
 
     /** Runs a playbook with which ProjectSettingsTest checks Rappel's rules for earlier versions. */

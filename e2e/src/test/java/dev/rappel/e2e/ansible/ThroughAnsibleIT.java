@@ -109,10 +109,11 @@ final class ThroughAnsibleIT {
 
         site.write(
                 "old.json",
-                Files.readString(site.directory().resolve("cron.json")).replace("\"2.19.15\"", "\"2.18.1\""));
+                Files.readString(site.directory().resolve("cron.json"))
+                        .replace('"' + AnsibleCore.VERSION + '"', "\"2.18.1\""));
         LocalCommand.Result stale =
                 withAnsible(site.rappel("run", "old.json", "-y")).run();
-        assertThat(stale.out() + stale.err()).contains("ansible-core is now 2.19.15, not 2.18.1");
+        assertThat(stale.out() + stale.err()).contains("ansible-core is now " + AnsibleCore.VERSION + ", not 2.18.1");
         assertThat(site.on(RAPPEL, "crontab -l -u nobody")).isEmpty();
 
         withAnsible(site.rappel("run", "cron.json", "-y")).expect();
