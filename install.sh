@@ -36,7 +36,8 @@ fi
 missing=
 . "$top/.mvn/jdk.sh"
 jdk_find install.sh || missing=yes
-command -v mvn >/dev/null 2>&1 || { echo "install.sh: no Maven on the PATH (Debian: apt-get install maven)" >&2 && missing=yes; }
+. "$top/.mvn/maven.sh"
+maven_check install.sh || missing=yes
 [ ! "$missing" ] || exit 64
 mkdir -p "$prefix" && [ -w "$prefix" ] || { echo "install.sh: cannot write to $prefix; name another folder with --prefix" >&2 && exit 1; }
 "$top/rappel" --version >/dev/null

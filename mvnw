@@ -5,10 +5,8 @@ set -eu
 top=$(cd "$(dirname "$0")" && pwd)
 . "$top/.mvn/jdk.sh"
 jdk_find mvnw || exit 64
-command -v mvn >/dev/null 2>&1 || {
-    echo "mvnw: Maven is not on the PATH (Debian: apt-get install maven)" >&2
-    exit 64
-}
+. "$top/.mvn/maven.sh"
+maven_check mvnw || exit 64
 # Tests must not read the settings of this machine's Ansible.
 for name in $(env | sed -n 's/^\(ANSIBLE_[A-Z0-9_]*\)=.*/\1/p') RAPPEL_ANSIBLE_VERSION; do unset "$name"; done
 docker_runs() { pidof dockerd >/dev/null 2>&1; }

@@ -16,9 +16,15 @@ runs:
       with:
         distribution: temurin
         java-version: "25"
+    - uses: stCarolas/setup-maven@v5
+      with:
+        maven-version: 3.10.3
+    - uses: actions/setup-python@v5
+      with:
+        python-version-file: .python-version
     - uses: actions/setup-go@v5
       with:
-        go-version: "1.26"
+        go-version: "1.27"
         cache: false
     - uses: mamba-org/setup-micromamba@v2
     - name: Expire the cache monthly, so that the host image gets Debian's updates
