@@ -56,29 +56,30 @@
     <!-- Skips the tests of `test`, which CI has run before its second build. -->
     <skipQuickTests>${skipUTs}</skipQuickTests>
 
-    <archunit.version>1.5.0</archunit.version>
+    <archunit.version>1.5.1</archunit.version>
     <assertj.version>3.27.7</assertj.version>
     <bouncycastle.version>1.87</bouncycastle.version>
-    <cel.version>0.14.0</cel.version>
+    <!-- 0.16.0 cannot be resolved: its parts, such as dev.cel:common, are not published. -->
+    <cel.version>0.15.0</cel.version>
     <commons-compress.version>1.28.0</commons-compress.version>
     <conscrypt.version>2.10.0</conscrypt.version>
-    <errorprone.version>2.50.0</errorprone.version>
+    <errorprone.version>2.54.0</errorprone.version>
     <grpc.version>1.86.0</grpc.version>
     <java-diff-utils.version>4.18</java-diff-utils.version>
-    <jazzer.version>0.28.0</jazzer.version>
+    <jazzer.version>0.30.0</jazzer.version>
     <jetcd.version>0.8.7</jetcd.version>
-    <jline.version>4.5.0</jline.version>
+    <jline.version>4.7.1</jline.version>
     <jmh.version>1.37</jmh.version>
     <jspecify.version>1.0.1</jspecify.version>
-    <logback.version>1.5.38</logback.version>
-    <mina-sshd.version>2.17.1</mina-sshd.version>
+    <logback.version>1.6.10</logback.version>
+    <mina-sshd.version>2.21.0</mina-sshd.version>
     <mustache.version>0.9.14</mustache.version>
-    <nullaway.version>0.14.3</nullaway.version>
+    <nullaway.version>0.14.4</nullaway.version>
     <packager.version>0.21.0</packager.version>
     <picocli.version>4.7.7</picocli.version>
     <postgresql.version>42.7.15</postgresql.version>
     <snakeyaml.version>2.7</snakeyaml.version>
-    <sshj.version>0.41.2</sshj.version>
+    <sshj.version>0.50.0</sshj.version>
     <testcontainers.version>2.0.5</testcontainers.version>
   </properties>
 
@@ -95,21 +96,21 @@
       <dependency>
         <groupId>com.google.protobuf</groupId>
         <artifactId>protobuf-bom</artifactId>
-        <version>4.36.2</version>
+        <version>4.37.1</version>
         <type>pom</type>
         <scope>import</scope>
       </dependency>
       <dependency>
         <groupId>org.junit</groupId>
         <artifactId>junit-bom</artifactId>
-        <version>5.14.4</version>
+        <version>6.1.3</version>
         <type>pom</type>
         <scope>import</scope>
       </dependency>
       <dependency>
         <groupId>com.google.guava</groupId>
         <artifactId>guava-bom</artifactId>
-        <version>33.6.0-jre</version>
+        <version>33.8.0-jre</version>
         <type>pom</type>
         <scope>import</scope>
       </dependency>
@@ -123,7 +124,7 @@
       <dependency>
         <groupId>com.fasterxml.jackson</groupId>
         <artifactId>jackson-bom</artifactId>
-        <version>2.21.8</version>
+        <version>2.23.1</version>
         <type>pom</type>
         <scope>import</scope>
       </dependency>
@@ -305,7 +306,7 @@
       </dependency>
       <dependency>
         <groupId>com.tngtech.archunit</groupId>
-        <artifactId>archunit-junit5</artifactId>
+        <artifactId>archunit-junit6</artifactId>
         <version>${archunit.version}</version>
       </dependency>
       <dependency>
@@ -343,7 +344,7 @@
     </dependency>
     <dependency>
       <groupId>com.tngtech.archunit</groupId>
-      <artifactId>archunit-junit5</artifactId>
+      <artifactId>archunit-junit6</artifactId>
       <scope>test</scope>
     </dependency>
   </dependencies>
@@ -367,7 +368,7 @@
         <plugin>
           <groupId>org.codehaus.mojo</groupId>
           <artifactId>exec-maven-plugin</artifactId>
-          <version>3.6.4</version>
+          <version>3.8.1</version>
         </plugin>
         <plugin>
           <groupId>org.cyclonedx</groupId>
@@ -391,7 +392,7 @@
         </plugin>
         <plugin>
           <artifactId>maven-surefire-plugin</artifactId>
-          <version>3.6.1</version>
+          <version>3.7.0</version>
           <configuration>
             <argLine>${test.jvm} -Duser.home="${test.home}"</argLine>
             <skipTests>${skipUTs}</skipTests>
@@ -452,7 +453,7 @@
         </plugin>
         <plugin>
           <artifactId>maven-failsafe-plugin</artifactId>
-          <version>3.6.1</version>
+          <version>3.7.0</version>
           <configuration>
             <argLine>${test.jvm}</argLine>
             <groups>${tags}</groups>
@@ -483,7 +484,7 @@
         <plugin>
           <groupId>com.diffplug.spotless</groupId>
           <artifactId>spotless-maven-plugin</artifactId>
-          <version>3.11.0</version>
+          <version>3.12.0</version>
           <configuration>
             <java>
               <palantirJavaFormat>
@@ -535,7 +536,7 @@
         <plugins>
           <plugin>
             <artifactId>maven-enforcer-plugin</artifactId>
-            <version>3.7.0</version>
+            <version>3.8.0</version>
             <executions>
               <execution>
                 <id>one-version-of-everything</id>
@@ -545,7 +546,7 @@
                 <configuration>
                   <rules>
                     <requireMavenVersion>
-                      <version>[3.8.1,)</version>
+                      <version>[3.10,)</version>
                     </requireMavenVersion>
                     <dependencyConvergence>
                       <excludedScopes>
@@ -685,7 +686,7 @@
           <plugin>
             <groupId>org.jacoco</groupId>
             <artifactId>jacoco-maven-plugin</artifactId>
-            <version>0.8.14</version>
+            <version>0.8.16</version>
             <executions>
               <execution>
                 <goals>

@@ -4,9 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import com.networknt.schema.JsonSchema;
-import com.networknt.schema.JsonSchemaFactory;
-import com.networknt.schema.SpecVersion;
+import com.networknt.schema.InputFormat;
+import com.networknt.schema.Schema;
+import com.networknt.schema.SchemaRegistry;
+import com.networknt.schema.SpecificationVersion;
 import dev.rappel.engine.module.ModuleSpec;
 import dev.rappel.engine.playbook.read.PlaybookSchema;
 import dev.rappel.engine.registry.Modules;
@@ -22,12 +23,14 @@ import org.yaml.snakeyaml.Yaml;
 final class PlaybookSchemaTest {
     private static final Pattern PLAY = Pattern.compile("(?m)^[- ] (hosts|import_playbook):");
 
-    private final JsonSchema schema =
-            JsonSchemaFactory.getInstance(SpecVersion.VersionFlag.V7).getSchema(PlaybookSchema.of(Modules.installed()));
+    private final Schema schema = SchemaRegistry.withDefaultDialect(SpecificationVersion.DRAFT_7)
+            .getSchema(PlaybookSchema.of(Modules.installed()).toString());
 
     private List<String> mistakes(String playbook) {
         JsonNode node = new ObjectMapper().valueToTree(new Yaml().load(playbook));
-        return schema.validate(node).stream().map(Object::toString).toList();
+        return schema.validate(node.toString(), InputFormat.JSON).stream()
+                .map(Object::toString)
+                .toList();
     }
 
     @Test

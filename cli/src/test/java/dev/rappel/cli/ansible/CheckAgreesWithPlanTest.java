@@ -26,7 +26,7 @@ final class CheckAgreesWithPlanTest {
     }
 
     @ParameterizedTest
-    @CsvSource(delimiter = '#', quoteCharacter = '^', textBlock = """
+    @CsvSource(delimiter = '#', commentCharacter = '%', quoteCharacter = '^', textBlock = """
         65 # {debug: {msg: "{{ missing }}"}}
         65 # {debug: {}, loop: "{{ groups['absent'] }}"}
         65 # {debug: {}, loop: "{{ groups['absent'] }}", when: item.enabled}
@@ -50,7 +50,7 @@ final class CheckAgreesWithPlanTest {
     }
 
     @ParameterizedTest
-    @CsvSource(delimiter = '#', quoteCharacter = '^', textBlock = """
+    @CsvSource(delimiter = '#', commentCharacter = '%', quoteCharacter = '^', textBlock = """
         true  # {assert: {that: confirmed is defined}}
         true  # {fail: {msg: wrong site}, when: site != 'south'}
         false # {assert: {that: site == 'north'}}
@@ -160,7 +160,7 @@ final class CheckAgreesWithPlanTest {
     }
 
     @ParameterizedTest
-    @CsvSource(delimiter = '#', quoteCharacter = '^', textBlock = """
+    @CsvSource(delimiter = '#', commentCharacter = '%', quoteCharacter = '^', textBlock = """
         ^setup/{{ later.stdout }}/main.yml^                      # setup/a/main.yml
         ^{{ playbook_dir }}/other/{{ later.stdout }}.yml^        # other/main.yml other/x.yml
         ^other/{{ 'x' if later.rc > 0 else 'y' }}.yml^           # other/x.yml

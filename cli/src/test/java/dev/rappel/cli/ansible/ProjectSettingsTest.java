@@ -27,7 +27,7 @@ final class ProjectSettingsTest {
     }
 
     @ParameterizedTest
-    @CsvSource(delimiter = '#', textBlock = """
+    @CsvSource(delimiter = '#', commentCharacter = '%', textBlock = """
         force_handlers = true     # listed imported private
         strategy = free           # listed imported private
         private_role_vars = true  # private private private
@@ -77,7 +77,7 @@ final class ProjectSettingsTest {
     }
 
     @ParameterizedTest
-    @CsvSource(delimiter = '#', quoteCharacter = '^', textBlock = """
+    @CsvSource(delimiter = '#', commentCharacter = '%', quoteCharacter = '^', textBlock = """
         executable = /bin/bash            # {shell: 'test -n "$BASH_VERSINFO" && ! shopt -qo posix'}
         allow_broken_conditionals = true  # {assert: {that: "[1]"}}
         ^[tags]\nskip = slow, other^      # {fail: {}, tags: slow}

@@ -23,7 +23,7 @@ final class RefusalsTest {
     private Path directory;
 
     @ParameterizedTest
-    @CsvSource(delimiter = '#', quoteCharacter = '^', textBlock = """
+    @CsvSource(delimiter = '#', commentCharacter = '%', quoteCharacter = '^', textBlock = """
         {frobnicate: {}}                                              # the module `frobnicate` is not supported
         {frobnicate: {}, when: later.stdout == 'x'}                   # the module `frobnicate` is not supported
         {frobnicate: {}, loop: "{{ later.stdout_lines }}"}            # the module `frobnicate` is not supported

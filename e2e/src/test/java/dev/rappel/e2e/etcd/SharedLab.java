@@ -66,7 +66,7 @@ public final class SharedLab implements ParameterResolver, BeforeAllCallback, Af
 
     private static TestSite site(ExtensionContext context) {
         return store(context)
-                .getOrComputeIfAbsent(size(context), SharedLab::boot, Booted.class)
+                .computeIfAbsent(size(context), SharedLab::boot, Booted.class)
                 .site();
     }
 

@@ -103,12 +103,8 @@ final class CelErrorText {
         String operator = function.replace("_", "");
         Diagnostic error = switch (function) {
             case "_==_", "_!=_", "_<_", "_<=_", "_>_", "_>=_" -> comparison(operator, types);
-            case "_&&_", "_||_" -> error("`" + operator + "` needs a boolean on both sides");
             case "!_" -> error("`!` needs a boolean, but this is " + word(types, 0));
-            case "_?_:_" ->
-                types.isEmpty() || types.getFirst().equals("bool")
-                        ? error("both branches of `? :` must have the same type")
-                        : error("the condition before `?` must be a boolean");
+            case "_?_:_" -> error("both branches of `? :` must have the same type");
             case "@in", "in" -> membership(types);
             case "_[_]" -> error(word(types, 0) + " cannot be indexed by " + words(types, 1));
             case "_+_", "_-_", "_*_", "_/_", "_%_" ->

@@ -194,7 +194,7 @@ final class ExpressionReader {
                     .help(
                             "write `has(object.field)`; for an optional variable, set a default in the play's `defaults` and test for that value");
         }
-        if (message.startsWith("For input string") || message.contains("out of range")) {
+        if (message.startsWith("invalid int literal") || message.startsWith("invalid uint literal")) {
             return error(ExpressionErrorCode.SYNTAX, "this number is too large", span)
                     .note("the largest integer is 9223372036854775807");
         }

@@ -8,7 +8,7 @@ import java.net.SocketTimeoutException;
  * Shadows SSHJ's class of the same name, which allocates a 256 KB buffer per connection: 128 MB for
  * 500 hosts. The decoder accepts partial packets, so a small buffer is enough.
  *
- * <p>SSHJ 0.41 has no extension point for this. Without this class everything still works, with
+ * <p>SSHJ has no extension point for this. Without this class everything still works, with
  * more memory.
  */
 public final class Reader extends Thread {

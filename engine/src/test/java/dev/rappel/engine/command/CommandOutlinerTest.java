@@ -15,7 +15,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 final class CommandOutlinerTest {
     @ParameterizedTest
-    @CsvSource(delimiter = '#', quoteCharacter = '`', textBlock = """
+    @CsvSource(delimiter = '#', commentCharacter = '%', quoteCharacter = '`', textBlock = """
             systemctl restart db                                  # restart db.service # false
             sudo -n systemctl daemon-reload && service db restart # restart db.service # false
             systemctl start db >/dev/null 2>&1                    # start db.service   # false

@@ -39,7 +39,7 @@ final class ShardReportTest {
         assertThat(report(Variants.class))
                 .containsExactly(
                         "partial Variants 1 passed, 0 failed, 1 skipped",
-                        " skipped runs [2] 3.4: 3.4 is not available");
+                        " skipped runs [2] \"3.4\": 3.4 is not available");
     }
 
     @Test

@@ -16,7 +16,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 final class ManifestCommandsTest {
 
     @ParameterizedTest
-    @CsvSource(delimiter = '#', quoteCharacter = '`', textBlock = """
+    @CsvSource(delimiter = '#', commentCharacter = '%', quoteCharacter = '`', textBlock = """
         mv @/etcd.yaml /root/                               # etcd LASTING
         sudo rm -f "@/etcd.yaml"                            # etcd LASTING
         mv @/*.yaml /tmp                                    # etcd LASTING, kube-apiserver LASTING

@@ -167,7 +167,7 @@ final class JournalExplainerTest {
 
     /** The lines are those of 3.4.45, 3.5.33, 3.6.14 and 3.7.1, and of systemd 252; {@code ~} separates them. */
     @ParameterizedTest
-    @CsvSource(delimiter = '#', quoteCharacter = '`', textBlock = """
+    @CsvSource(delimiter = '#', commentCharacter = '%', quoteCharacter = '`', textBlock = """
         invalid value "abc" for flag -max-wals: parse error~Usage:~~  etcd [flags]~    Run the proxy.~ # exited # invalid value "abc" for flag -max-wals: parse error
         {"level":"warn","msg":"failed to verify flags","error":"bad timers"} # exited # failed to verify flags: bad timers
         2027-01-02 03:40:28.435201 C | etcdmain: listen tcp: address already in use # exited # listen tcp: address already in use
