@@ -25,6 +25,7 @@ import net.schmizz.sshj.transport.cipher.Cipher;
 import net.schmizz.sshj.transport.kex.Curve25519SHA256;
 import net.schmizz.sshj.transport.kex.DHGexSHA256;
 import net.schmizz.sshj.transport.kex.ECDHNistP;
+import net.schmizz.sshj.transport.kex.MLKEM768X25519SHA256;
 import net.schmizz.sshj.transport.mac.MAC;
 import net.schmizz.sshj.transport.random.SingletonRandomFactory;
 import org.jspecify.annotations.Nullable;
@@ -162,7 +163,7 @@ public final class SshAlgorithms {
         config.setRandomFactory(new SingletonRandomFactory(RandomPadding::new));
         config.setVersion("Rappel");
         config.setKeyExchangeFactories(List.of(
-                HybridKeyExchange.MLKEM768,
+                new MLKEM768X25519SHA256.Factory(),
                 new Curve25519SHA256.Factory(),
                 new Curve25519SHA256.FactoryLibSsh(),
                 new ECDHNistP.Factory256(),
@@ -173,9 +174,8 @@ public final class SshAlgorithms {
                 DHGroups.Group14SHA256(),
                 new DHGexSHA256.Factory(),
                 // Slower, so only chosen for hosts that accept nothing else.
-
-                HybridKeyExchange.SNTRUP761,
-                HybridKeyExchange.SNTRUP761_OPENSSH));
+                SntrupKeyExchange.STANDARD,
+                SntrupKeyExchange.OPENSSH));
         config.setMACFactories(Stream.concat(MACS.stream(), UNUSED_MACS.stream().map(UnusedMac::new))
                 .toList());
         config.setKeyAlgorithms(Stream.concat(
