@@ -5,6 +5,7 @@ import dev.rappel.engine.text.Failure;
 import dev.rappel.lab.cluster.LabCluster;
 import dev.rappel.lab.cluster.MemberVariables;
 import dev.rappel.lab.host.LabHost;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -84,6 +85,6 @@ record InventoryFile(RunningLab lab, Map<String, String> targetVariables) {
         }
         Map<String, Object> common = new TreeMap<>(all.getFirst());
         all.forEach(one -> common.entrySet().retainAll(one.entrySet()));
-        return common;
+        return Collections.unmodifiableMap(common);
     }
 }

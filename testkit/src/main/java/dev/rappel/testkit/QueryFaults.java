@@ -9,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -105,7 +106,7 @@ public final class QueryFaults extends LocalHost {
                         .ifPresent(answer -> violations.add(program + " killed: " + answer));
             }
         }
-        return violations;
+        return Collections.unmodifiableList(violations);
     }
 
     private String text(Query query) throws Failure, InterruptedException {

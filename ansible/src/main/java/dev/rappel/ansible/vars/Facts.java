@@ -6,6 +6,7 @@ import dev.rappel.engine.module.ModuleSpec;
 import dev.rappel.engine.text.Diagnostic;
 import dev.rappel.engine.value.Value;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -114,7 +115,7 @@ public final class Facts {
         }
         Map<String, Value> stored = new HashMap<>();
         facts.fields().forEach((name, value) -> stored.put(STORED + name, value));
-        return stored;
+        return Collections.unmodifiableMap(stored);
     }
 
     /** Returns the variable {@code ansible_facts}. */

@@ -17,6 +17,7 @@ import dev.rappel.engine.report.NextCommandText;
 import dev.rappel.engine.text.Failure;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -182,6 +183,6 @@ public final class RepairAdvice {
             lines.add("only if that run is not to be continued:");
             repairs.forEach(line -> lines.add("  " + line));
         }
-        return lines;
+        return Collections.unmodifiableList(lines);
     }
 }

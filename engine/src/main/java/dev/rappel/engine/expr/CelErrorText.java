@@ -8,6 +8,7 @@ import dev.rappel.engine.text.SourceSpan;
 import dev.rappel.engine.value.NameScope;
 import dev.rappel.engine.value.ValueType;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -285,7 +286,7 @@ final class CelErrorText {
         List<CelExpr> operands = new ArrayList<>();
         node.call().target().ifPresent(operands::add);
         operands.addAll(node.call().args());
-        return operands;
+        return Collections.unmodifiableList(operands);
     }
 
     /**

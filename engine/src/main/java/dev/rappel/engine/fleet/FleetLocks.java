@@ -9,6 +9,7 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -92,7 +93,7 @@ final class FleetLocks implements AutoCloseable {
         } catch (NoSuchFileException copiedWithoutLocks) {
             return Set.of();
         }
-        return running;
+        return Collections.unmodifiableSet(running);
     }
 
     @Override

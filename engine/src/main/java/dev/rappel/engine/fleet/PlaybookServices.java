@@ -19,6 +19,7 @@ import dev.rappel.engine.plan.resolve.TaskEvaluation;
 import dev.rappel.engine.playbook.model.Play;
 import dev.rappel.engine.text.Failure;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -64,7 +65,7 @@ public record PlaybookServices(Session session, List<Play> plays, Plan plan, Lea
                     .forEach(found -> problems.add(ServiceHealth.notHealthy(
                             found.host(), found.member().unit())));
         }
-        return problems;
+        return Collections.unmodifiableList(problems);
     }
 
     private List<String> hosts() {

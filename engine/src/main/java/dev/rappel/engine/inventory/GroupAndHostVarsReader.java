@@ -6,6 +6,7 @@ import dev.rappel.engine.value.Vault;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -93,7 +94,7 @@ record GroupAndHostVarsReader(Path baseDirectory) {
         Set<String> entries = new TreeSet<>(DirectoryListing.of(varsPath, problems));
         Map<String, VariableLayers.Layer> layers = new LinkedHashMap<>();
         if (entries.isEmpty()) {
-            return layers;
+            return Collections.unmodifiableMap(layers);
         }
         for (String name : names) {
             List<Path> files = files(varsPath, name, entries, problems);
@@ -103,7 +104,7 @@ record GroupAndHostVarsReader(Path baseDirectory) {
                 layers.put(name, VariableLayers.Layer.of(new VariableOrigin(origin, name), variables));
             }
         }
-        return layers;
+        return Collections.unmodifiableMap(layers);
     }
 
     /**
@@ -141,7 +142,7 @@ record GroupAndHostVarsReader(Path baseDirectory) {
         } else {
             found.add(chosen);
         }
-        return found;
+        return Collections.unmodifiableList(found);
     }
 
     private static Diagnostic shadowed(Path file, Path chosen, boolean directory) {

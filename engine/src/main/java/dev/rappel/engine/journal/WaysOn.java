@@ -12,6 +12,7 @@ import dev.rappel.engine.plan.PlayPlan;
 import dev.rappel.engine.secret.KnownSecrets;
 import dev.rappel.engine.text.Failure;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -73,7 +74,7 @@ public final class WaysOn {
             ways.add(commands.without(commands.resume(name), List.of(), lost));
             reversal(name, lost).ifPresent(ways::add);
         }
-        return ways;
+        return Collections.unmodifiableList(ways);
     }
 
     /** Returns the playbooks that take back what neither a rollback nor an undo does, unless the run has a rollback playbook. */

@@ -4,6 +4,7 @@ import dev.rappel.engine.platform.PooledTask;
 import dev.rappel.engine.text.Failure;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletionService;
@@ -99,7 +100,7 @@ public final class Parallel {
         if (!failures.isEmpty()) {
             throw failures.getFirst();
         }
-        return results;
+        return Collections.unmodifiableList(results);
     }
 
     /** Does the work on the calling thread, as nothing could run alongside it. */

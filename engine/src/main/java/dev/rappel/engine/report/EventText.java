@@ -14,6 +14,7 @@ import dev.rappel.engine.text.QuantityText;
 import dev.rappel.engine.text.TerminalCapabilities.TextStyle;
 import dev.rappel.engine.value.DurationText;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -384,7 +385,7 @@ public final class EventText implements RunText {
                         ? mark(TextStyle.WARNING, "<") + host(ended.host()) + "  " + reverted + " in part" + took
                         : mark(TextStyle.ERROR, "✗") + host(ended.host()) + "  could not be " + reverted + took);
         failures.lines("", ended.stuck().get()).forEach(l -> lines.add("     " + l));
-        return lines;
+        return Collections.unmodifiableList(lines);
     }
 
     private List<String> backgroundEnded(Event.BackgroundEnded background) {

@@ -7,6 +7,7 @@ import dev.rappel.engine.plan.TaskPlan;
 import dev.rappel.engine.plan.allowance.Cause;
 import dev.rappel.engine.text.TerminalCapabilities.TextStyle;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -80,7 +81,7 @@ record MoreWorkText(OutputSanitizer style, boolean runs) {
         List<String> lines = new ArrayList<>();
         hostsByName.forEach((name, hosts) ->
                 lines.addAll(line("may remove " + name + "  on " + HostNameRanges.brief(List.copyOf(hosts)))));
-        return lines;
+        return Collections.unmodifiableList(lines);
     }
 
     private List<String> line(String text) {

@@ -18,6 +18,7 @@ import java.time.Duration;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -171,7 +172,7 @@ public final class PlanText {
         String idle = plays.stream().allMatch(play -> play.hosts().isEmpty()) ? ": no hosts" : ": nothing to do";
         style.wrap(0, "", style.line(titles + (reads ? ": only read-only tasks" : idle)))
                 .forEach(line -> lines.add(style.paint(TextStyle.FAINT, line)));
-        return lines;
+        return Collections.unmodifiableList(lines);
     }
 
     /**

@@ -9,6 +9,7 @@ import dev.rappel.engine.secret.MaskedDiff;
 import dev.rappel.engine.text.TerminalCapabilities.TextStyle;
 import dev.rappel.engine.value.Value;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -190,7 +191,7 @@ record PlannedOutcomeText(OutputSanitizer style, boolean verbose, boolean comple
             String none = before.equals(after) ? "(empty)" : "(only line endings change)";
             shown.add("    " + style.paint(TextStyle.FAINT, none));
         }
-        return shown;
+        return Collections.unmodifiableList(shown);
     }
 
     private String coloured(String line) {

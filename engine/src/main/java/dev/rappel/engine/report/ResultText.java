@@ -7,6 +7,7 @@ import dev.rappel.engine.plan.Plan;
 import dev.rappel.engine.plan.PlayPlan;
 import dev.rappel.engine.text.TerminalCapabilities.TextStyle;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -135,7 +136,7 @@ public final class ResultText implements RunText {
                 .forEach(entry -> lines.addAll(style.message(
                         0, bare ? "" : prefix(entry.getValue()), entry.getKey().text())));
         pending.clear();
-        return lines;
+        return Collections.unmodifiableList(lines);
     }
 
     private String prefix(List<String> hosts) {

@@ -1,6 +1,7 @@
 package dev.rappel.engine.text;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.function.BiConsumer;
 import java.util.regex.Matcher;
@@ -42,7 +43,7 @@ public final class UrlSecrets {
         if (query != null && grantsAccess(query)) {
             secrets.add(query);
         }
-        return secrets;
+        return Collections.unmodifiableList(secrets);
     }
 
     /** Reports the start and the end of each secret part of the URLs in a text, which need not parse. */

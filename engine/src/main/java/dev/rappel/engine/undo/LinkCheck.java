@@ -8,6 +8,7 @@ import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.undo.Decision.Action;
 import dev.rappel.engine.undo.Decision.Reason;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -106,7 +107,7 @@ final class LinkCheck {
                 violations.add(violation(link, cause.subject()));
             }
         }
-        return violations;
+        return Collections.unmodifiableList(violations);
     }
 
     private List<String> parameters() {

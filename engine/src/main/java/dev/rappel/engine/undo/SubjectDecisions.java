@@ -13,6 +13,7 @@ import dev.rappel.engine.undo.Decision.Action;
 import dev.rappel.engine.undo.Decision.Reason;
 import dev.rappel.engine.undo.SubjectRules.Fact;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.EnumSet;
 import java.util.HashMap;
@@ -121,7 +122,8 @@ final class SubjectDecisions {
                 .toList();
         // Two passes, because the decision about a copy depends on the decision about its source, which may come later
         // in this order.
-        Stream.concat(ordered.stream(), ordered.stream())
+        Collections.nCopies(2, ordered).stream()
+                .flatMap(List::stream)
                 .forEach(history -> decisions.put(history.subject(), decide(history, staying)));
     }
 

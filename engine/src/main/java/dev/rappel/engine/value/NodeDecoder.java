@@ -82,7 +82,7 @@ public final class NodeDecoder {
     }
 
     private Optional<Value> scalar(YamlNode.Scalar scalar, ValueType type, Class<?> as, String path) {
-        switch (ScalarConverter.of(scalar, type)) {
+        return switch (ScalarConverter.of(scalar, type)) {
             case ScalarConverter.Wrong(var code, var title, var label, var help) -> {
                 Diagnostic wrong = Diagnostic.error(code, title, scalar.span()).label(label);
                 boolean omitted = isInsideVariable(scalar, path) && YamlNodes.isNull(scalar);
@@ -90,7 +90,7 @@ public final class NodeDecoder {
                     wrong = wrong.help(line);
                 }
                 problems.add(withPath(wrong, scalar, path));
-                return Optional.empty();
+                yield Optional.empty();
             }
             case ScalarConverter.Done(Value value) -> {
                 if ((as == int.class || as == Integer.class)
@@ -101,12 +101,12 @@ public final class NodeDecoder {
                                     (scalar.secret() ? "the number" : scalar.text()) + " is out of range",
                                     scalar.span())
                             .note("the allowed range is -2147483648 to 2147483647"));
-                    return Optional.empty();
+                    yield Optional.empty();
                 }
-                return Optional.of(
+                yield Optional.of(
                         scalar.secret() && !(value instanceof Value.Secret) ? new Value.Secret(value) : value);
             }
-        }
+        };
     }
 
     private Optional<Value> wrongKind(YamlNode node, ValueType type) {

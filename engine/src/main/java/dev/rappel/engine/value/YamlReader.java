@@ -6,6 +6,7 @@ import dev.rappel.engine.text.DiagnosticCollector;
 import dev.rappel.engine.text.SourceSpan;
 import dev.rappel.engine.text.SourceText;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import org.yaml.snakeyaml.LoaderOptions;
@@ -160,7 +161,7 @@ public final class YamlReader {
                 DocumentStartEvent start = (DocumentStartEvent) builder.next();
                 if (one && !found.isEmpty()) {
                     problems.add(second(offsets.span(source, start), first));
-                    return found;
+                    return Collections.unmodifiableList(found);
                 }
                 first = offsets.span(source, start);
                 found.add(builder.document());
@@ -185,7 +186,7 @@ public final class YamlReader {
         if (found.isEmpty()) {
             return empty(source, dialect, problems);
         }
-        return found;
+        return Collections.unmodifiableList(found);
     }
 
     private static List<YamlNode> empty(SourceText source, Dialect dialect, DiagnosticCollector problems) {

@@ -83,7 +83,8 @@ final class ScenarioGenerator {
         String host = pick(HOSTS);
         if (chance(65)) {
             // A late failure leaves more to roll back.
-            String task = tasks.get(Math.max(random.nextInt(tasks.size()), random.nextInt(tasks.size())));
+            int first = random.nextInt(tasks.size());
+            String task = tasks.get(Math.max(first, random.nextInt(tasks.size())));
             faults.add(new Fault(oneOf(Fault.Kind.TASK_FAILS, Fault.Kind.TASK_FAILS_ONCE), task, host, ""));
         }
         if (chance(45)) {

@@ -10,6 +10,7 @@ import dev.rappel.lab.release.Release;
 import java.security.KeyPair;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -133,7 +134,7 @@ record MemberInstallation(
             files.add(InstalledFile.ofRoot(MemberFileLayout.PKI + "/" + end + ".pem", identity.certificate()));
             files.add(new InstalledFile(MemberFileLayout.PKI + "/" + end + "-key.pem", "0600", user, identity.key()));
         }
-        return files;
+        return Collections.unmodifiableList(files);
     }
 
     ReadinessCheck readiness() {

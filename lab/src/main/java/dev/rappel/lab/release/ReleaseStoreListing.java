@@ -6,6 +6,7 @@ import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -27,7 +28,7 @@ record ReleaseStoreListing(Path directory) {
             }
         }
         found.sort(Comparator.comparing(StoredArchive::version).thenComparing(StoredArchive::arch));
-        return found;
+        return Collections.unmodifiableList(found);
     }
 
     /** Returns the files in the store directory and its version subdirectories. */

@@ -3,6 +3,7 @@ package dev.rappel.lab.twin;
 import dev.rappel.engine.text.QuantityText;
 import java.net.Inet6Address;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -99,7 +100,7 @@ final class TwinBlockers {
                 .filter(RESERVED.asMatchPredicate())
                 .distinct()
                 .forEach(path -> blockers.add(path + " cannot be created on a lab host"));
-        return blockers;
+        return Collections.unmodifiableList(blockers);
     }
 
     private static List<String> onMachine(CapturedMember member, TwinTopology topology, MachineProbe machine) {
@@ -117,7 +118,7 @@ final class TwinBlockers {
                 && topology.ownAddresses(member).stream().anyMatch(Inet6Address.class::isInstance)) {
             blockers.add("etcd uses IPv6, which is disabled on this machine");
         }
-        return blockers;
+        return Collections.unmodifiableList(blockers);
     }
 
     private static Optional<String> shortage(String what, long needed, long free) {

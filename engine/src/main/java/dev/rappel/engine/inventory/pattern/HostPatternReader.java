@@ -11,6 +11,7 @@ import dev.rappel.engine.text.Diagnostic;
 import dev.rappel.engine.text.DiagnosticCollector;
 import dev.rappel.engine.text.syntax.GlobPattern;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
@@ -169,7 +170,7 @@ final class HostPatternReader {
             }
             at++;
         }
-        return pieces;
+        return Collections.unmodifiableList(pieces);
     }
 
     private static String withoutBrackets(String name) {

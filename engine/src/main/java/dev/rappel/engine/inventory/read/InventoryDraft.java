@@ -15,6 +15,7 @@ import dev.rappel.engine.text.SourceSpan;
 import dev.rappel.engine.value.Value;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -174,7 +175,7 @@ final class InventoryDraft {
             if (host == null) {
                 if (hosts.size() >= MAX_HOSTS) {
                     tooMany(all);
-                    return found;
+                    return Collections.unmodifiableList(found);
                 }
                 DraftHost created = new DraftHost(name, all);
                 port.ifPresent(variable -> created.variables.put(variable.name(), variable));
@@ -186,7 +187,7 @@ final class InventoryDraft {
             group.hosts.add(name);
             found.add(host);
         }
-        return found;
+        return Collections.unmodifiableList(found);
     }
 
     private void tooMany(SourceSpan span) {

@@ -12,6 +12,7 @@ import dev.rappel.engine.plan.resolve.ResultJudge;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.text.QuantityText;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -97,7 +98,7 @@ record HandoverPlanner(
                 (step, act, tentative) -> downtimes.members(step, act).stream()
                         .filter(member -> member.member().handoverRewritesConfig())
                         .forEach(member -> found.add(new Interrupted(step, member, !tentative))));
-        return found;
+        return Collections.unmodifiableList(found);
     }
 
     /** Warns of the steps of earlier plays that may have edited a file, since the handover comes after them. */

@@ -7,6 +7,7 @@ import dev.rappel.engine.playbook.model.Task;
 import dev.rappel.engine.value.NameBindings;
 import dev.rappel.engine.value.Value;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.SequencedSet;
@@ -57,7 +58,7 @@ public final class IncludeConditionEvaluator {
                                 .anyMatch(section -> section.block().equals(ended.block())))
                         .findFirst())
                 .ifPresent(firstOfBlock -> ids.retainAll(includeIds(firstOfBlock)));
-        return ids;
+        return Collections.unmodifiableList(ids);
     }
 
     private static List<String> includeIds(Task task) {

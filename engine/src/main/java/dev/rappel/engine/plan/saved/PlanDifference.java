@@ -257,6 +257,6 @@ public final class PlanDifference {
             return List.of();
         }
         unnamed.removeAll(approved.removals());
-        return unnamed;
+        return Collections.unmodifiableList(unnamed);
     }
 }

@@ -274,7 +274,7 @@ public final class NameUseCheck {
             }
             definition.ifPresent(d -> key.add(d.variable().value()));
         }
-        return key;
+        return Collections.unmodifiableList(key);
     }
 
     private boolean fitsAlways(TemplatedValue.Filled filled) {

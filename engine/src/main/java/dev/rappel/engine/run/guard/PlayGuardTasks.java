@@ -62,16 +62,16 @@ record PlayGuardTasks(RunPlaybook playbook, RunHosts hosts, Place place) {
             String title = iteration instanceof CallResolution.Ready<?, ?> ready
                     ? ready.title()
                     : task.module().name();
-            switch (check(iteration)) {
+            return switch (check(iteration)) {
                 case Check.Passed(Value.MapValue result) -> {
                     evidence.put(title, new Value.Text("passes"));
-                    return Optional.of(result);
+                    yield Optional.of(result);
                 }
                 case Check.Failed(String why) -> {
                     failures.add("the play's guard \"" + title + "\" fails: " + why);
-                    return Optional.empty();
+                    yield Optional.empty();
                 }
-            }
+            };
         });
         return failures.stream()
                 .findFirst()

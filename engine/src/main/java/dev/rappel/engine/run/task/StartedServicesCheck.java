@@ -18,6 +18,7 @@ import dev.rappel.engine.run.state.RunLog;
 import dev.rappel.engine.run.task.ServiceQuery.Finding;
 import dev.rappel.engine.text.Failure;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -214,7 +215,7 @@ public final class StartedServicesCheck {
                 expected.add(finding.before());
             }
         }
-        return expected;
+        return Collections.unmodifiableList(expected);
     }
 
     /**

@@ -1,6 +1,7 @@
 package dev.rappel.modules.patroni.cluster;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -156,6 +157,6 @@ public record ClusterView(
         if (members.stream().filter(this::isSynchronous).count() < Math.min(eligible, synchronousCount())) {
             problems.add("a synchronous standby is missing");
         }
-        return problems;
+        return Collections.unmodifiableList(problems);
     }
 }

@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
 import org.apache.commons.compress.archivers.tar.TarArchiveInputStream;
@@ -47,6 +48,6 @@ final class ImageArchive {
         } catch (IOException otherFormat) {
             return List.of();
         }
-        return names;
+        return Collections.unmodifiableList(names);
     }
 }

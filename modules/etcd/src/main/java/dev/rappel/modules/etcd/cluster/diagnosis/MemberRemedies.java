@@ -17,6 +17,7 @@ import dev.rappel.modules.etcd.member.peer.PeerUrlCheck;
 import dev.rappel.modules.etcd.member.start.StartCheck;
 import dev.rappel.modules.etcd.member.start.StartFindings;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -267,7 +268,7 @@ record MemberRemedies(ClusterEvidence evidence, DataRemedies data) {
                     "its log shows no progress",
                     stalled.stream().map(HostEvidence::start).toList()));
         }
-        return remedies;
+        return Collections.unmodifiableList(remedies);
     }
 
     private boolean isStalled(HostEvidence host) {

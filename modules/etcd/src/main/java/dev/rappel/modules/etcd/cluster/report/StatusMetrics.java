@@ -62,7 +62,7 @@ final class StatusMetrics {
             samples.add(WARNINGS.sample(Collections.frequency(kinds, kind.id()), Map.of("kind", kind.id())));
         }
         records(result, "members").flatMap(member -> ofMember(member).stream()).forEach(samples::add);
-        return samples;
+        return Collections.unmodifiableList(samples);
     }
 
     private static List<Gauge.Sample> ofMember(Value.MapValue member) {

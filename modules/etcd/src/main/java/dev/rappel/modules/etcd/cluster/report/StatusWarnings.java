@@ -21,6 +21,7 @@ import dev.rappel.modules.etcd.member.peer.PeerUrlCheck;
 import dev.rappel.modules.etcd.member.start.StartFindings;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -241,7 +242,7 @@ final class StatusWarnings {
                         hosts,
                         finding.problem().what(),
                         finding.problem().help())));
-        return warnings;
+        return Collections.unmodifiableList(warnings);
     }
 
     private static StatusWarning unsafeRestart(List<String> hosts, HostProblem problem) {

@@ -10,6 +10,7 @@ import dev.rappel.modules.etcd.format.version.EtcdVersions;
 import dev.rappel.modules.etcd.format.version.MinorVersion;
 import dev.rappel.modules.etcd.member.discovery.Installation.Binaries.Directories;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -56,7 +57,7 @@ public final class VersionChangeCheck {
                     "cannot change directly from etcd " + from + " to " + to,
                     "change one minor version at a time, between %s and %s"
                             .formatted(EtcdVersions.OLDEST, EtcdVersions.NEWEST)));
-            return found;
+            return Collections.unmodifiableList(found);
         }
         if (member.etcd().isEmpty()) {
             found.add(missingBinary(member));
@@ -75,7 +76,7 @@ public final class VersionChangeCheck {
         }
         checkDataSpace(member, config, freeSpaceFactor, found);
         checkBinarySpace(member, release, found);
-        return found;
+        return Collections.unmodifiableList(found);
     }
 
     /**

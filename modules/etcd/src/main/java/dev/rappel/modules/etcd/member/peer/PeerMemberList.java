@@ -12,11 +12,11 @@ import dev.rappel.modules.etcd.access.rpc.ListedMember;
 import dev.rappel.modules.etcd.access.survey.PeerListener;
 import dev.rappel.modules.tls.TlsSettings;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.stream.Stream;
 
 /**
  * Reads the member list from a member's own peer port, which needs neither client credentials nor a quorum
@@ -55,7 +55,8 @@ public final class PeerMemberList {
             TlsSettings tls = PeerConnections.tlsSettings(
                     host, unit, listener.urls().stream().anyMatch(Endpoint.Url::tls));
             // Each URL is tried twice, because a request may time out on a busy machine.
-            for (Endpoint.Url url : Stream.concat(listener.urls().stream(), listener.urls().stream())
+            for (Endpoint.Url url : Collections.nCopies(2, listener.urls()).stream()
+                    .flatMap(List::stream)
                     .toList()) {
                 List<ListedMember> members = PeerProbe.get(host, url, tls, "/members")
                         .map(PeerMemberList::parse)
@@ -118,7 +119,7 @@ public final class PeerMemberList {
         } catch (JsonProcessingException e) {
             return List.of();
         }
-        return members;
+        return Collections.unmodifiableList(members);
     }
 
     private static List<String> texts(JsonNode array) {

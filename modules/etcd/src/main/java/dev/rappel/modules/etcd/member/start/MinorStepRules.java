@@ -13,6 +13,7 @@ import dev.rappel.modules.etcd.member.discovery.V2KeysCheck;
 import dev.rappel.modules.etcd.member.passwords.KeptAuthentication;
 import dev.rappel.modules.etcd.member.passwords.PasswordLog;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -128,7 +129,7 @@ final class MinorStepRules {
                         "etcd 3.4 ignores " + key.location().at() + ", and would accept any certificate of the CA",
                         "configure the member with flags or variables instead of a file"))
                 .forEach(problem -> faults.add(Fault.harm(problem).restingOn(StartInput.OPTIONS)));
-        return faults;
+        return Collections.unmodifiableList(faults);
     }
 
     private static Fault authentication(MemberStart start, boolean down) {
