@@ -21,7 +21,8 @@ import org.apache.sshd.common.keyprovider.KeyPairProvider;
 import org.apache.sshd.common.util.security.SecurityUtils;
 import org.apache.sshd.server.SshServer;
 import org.apache.sshd.server.forward.AcceptAllForwardingFilter;
-import org.apache.sshd.server.shell.ProcessShellFactory;
+import org.apache.sshd.server.shell.InvertedShellWrapper;
+import org.apache.sshd.server.shell.ProcessShell;
 
 /**
  * Runs the finished image so that the JVM writes its AOT caches. The JVM loads all classes of a cache at startup, so there
@@ -85,7 +86,7 @@ final class StartupTraining {
             String script = command.contains("/bin/sh -s")
                     ? "{ printf '%s\\n' \"$1\"; exec cat; } | { " + command + "; }"
                     : command;
-            return new ProcessShellFactory(command, "/bin/sh", "-c", script, "sh", prelude).createShell(channel);
+            return new InvertedShellWrapper(new ProcessShell("/bin/sh", "-c", script, "sh", prelude));
         });
         return server;
     }
