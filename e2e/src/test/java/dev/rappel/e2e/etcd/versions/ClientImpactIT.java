@@ -77,7 +77,8 @@ final class ClientImpactIT {
 
     @Test
     void a_busy_cluster_with_a_long_wal_is_downgraded_without_a_failed_write() throws Exception {
-        TestRoll roll = site.cluster(ClusterSpec.of(3, TestSite.OLD).flag("snapshot-count", "3000"));
+        // The load must not reach the count by itself before the downgrade is enabled, even on a slow machine.
+        TestRoll roll = site.cluster(ClusterSpec.of(3, TestSite.OLD).flag("snapshot-count", "8000"));
         write(roll, 70);
         roll.lead("etcd2");
         String output;
