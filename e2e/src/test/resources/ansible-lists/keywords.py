@@ -11,7 +11,7 @@ from ansible.playbook.task import Task
 from ansible.playbook.task_include import TaskInclude
 
 FLAGS = """any_errors_fatal become break_when changed_when check_mode delegate_facts diff extended extended_allitems failed_when
-force_handlers gather_facts ignore_errors ignore_unreachable no_log run_once until when"""
+force_handlers gather_facts ignore_errors ignore_unreachable no_log run_once until validate_argspec when"""
 NUMBERS = "async delay gather_timeout max_fail_percentage pause poll port retries serial throttle timeout"
 NAMES = "become_user debugger index_var label listen loop_var name register remote_user tags"
 TASKS = "always block handlers post_tasks pre_tasks rescue tasks"

@@ -40,7 +40,8 @@ import java.util.stream.Stream;
 final class AnsiblePlayReader {
     private static final Set<String> KEYWORDS = Keywords.union(Keywords.COMMON, Keywords.words("""
         allow_outage fact_path force_handlers gather_facts gather_subset gather_timeout handlers hosts
-        max_fail_percentage order post_tasks pre_tasks roles serial strategy tasks vars_files vars_prompt"""));
+        max_fail_percentage order post_tasks pre_tasks roles serial strategy tasks validate_argspec vars_files
+        vars_prompt"""));
 
     private final PlaybookState playbook;
     private final YamlNode.Mapping node;
@@ -186,6 +187,11 @@ final class AnsiblePlayReader {
     }
 
     private void rejectUnsupported() throws Refusal {
+        Optional<YamlNode> validation = Nodes.get(node, "validate_argspec").filter(value -> !Nodes.is(value, false));
+        if (validation.isPresent()) {
+            throw Refusal.unsupported("`validate_argspec`", Nodes.start(validation.get()))
+                    .help("remove it, and check the variables with `assert`");
+        }
         for (YamlNode prompt : Nodes.elements(node, "vars_prompt")) {
             String name = Nodes.get(Nodes.mapping(prompt, "a prompt"), "name")
                     .map(String::valueOf)

@@ -58,7 +58,7 @@ final class AnsibleListsIT {
             "Ansible's own output",
             ".*(color|cow|warning|callback|display_|log_|verbos|debug|stats|syslog|target_log).*|diff\\..*|.*(editor|pager|docsite_root_url|max_diff_size|duplicate_dict_key)",
             "its transport and its files",
-            "(paramiko_|persistent_|netconf_)?connection\\..*|selinux\\..*|.*(pipelining|become_prompt|same_user|poll_interval|remote_files|local_tmp|compression|persistent_connections|retry_files.*|async_startup_timeout|\\.su)",
+            "(paramiko_|persistent_|netconf_)?connection\\..*|selinux\\..*|.*(pipelining|become_prompt|same_user|poll_interval|remote_files|local_tmp|compression|persistent_connections|retry_files.*|async_startup_timeout|worker_session_isolation|\\.su)",
             "ansible-core applies it to the tasks that it runs",
             ".*(_plugins?|plugin_filters_cfg|library|module_utils|module_ignore_exts|utf8_response|rlimit_nofile|plugin_cache_clear|scan_sys_path|version_mismatch|group_modules|group_metadata)",
             "other commands, and encrypting",

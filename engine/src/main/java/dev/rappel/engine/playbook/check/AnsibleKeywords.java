@@ -18,13 +18,13 @@ public final class AnsibleKeywords {
         """;
     private static final Set<String> OF_PLAYS = words(COMMON + """
         fact_path force_handlers gather_subset gather_timeout max_fail_percentage order post_tasks pre_tasks
-        vars_prompt""");
+        validate_argspec vars_prompt""");
     private static final Set<String> OF_TASKS = words(COMMON + """
         action args async changed_when delegate_facts failed_when import_role include_role include_vars
         local_action loop_control poll""");
 
     /** The keywords that are also refused with {@code --ansible}. */
-    private static final Set<String> NEVER_SUPPORTED = words("async fact_path poll");
+    private static final Set<String> NEVER_SUPPORTED = words("async fact_path poll validate_argspec");
 
     private static final String ROLES = "list the role under the play's `roles`";
     private static final String DEADLINE = "set `deadline` on the module";

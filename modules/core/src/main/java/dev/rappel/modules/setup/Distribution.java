@@ -1,5 +1,6 @@
 package dev.rappel.modules.setup;
 
+import dev.rappel.engine.value.Value;
 import dev.rappel.modules.ResultBuilder;
 import java.util.List;
 import java.util.Map;
@@ -28,8 +29,7 @@ record Distribution(String name, String family, String version, String release, 
 
     /** Identifies the distribution by os-release(5); empty if Ansible's name for it is not known. */
     static Optional<Distribution> of(HostReport host) {
-        Map<String, String> os =
-                host.assignments(host.file("/etc/os-release").isPresent() ? "/etc/os-release" : "/usr/lib/os-release");
+        Map<String, String> os = osRelease(host);
         Map<String, String> lsb = lsb(host);
         String version = os.getOrDefault("VERSION_ID", lsb.getOrDefault("release", UNKNOWN));
         String redhatRelease = host.file("/etc/redhat-release").orElse("");
@@ -73,6 +73,16 @@ record Distribution(String name, String family, String version, String release, 
                 known("Alpine", "Alpine", host.file("/etc/alpine-release").orElse(version), release);
             default -> Optional.empty();
         };
+    }
+
+    private static Map<String, String> osRelease(HostReport host) {
+        return host.assignments(host.file("/etc/os-release").isPresent() ? "/etc/os-release" : "/usr/lib/os-release");
+    }
+
+    /** Returns the fact {@code distribution_cpe_name}, which is null where os-release has none. */
+    static Value cpeName(HostReport host) {
+        String name = osRelease(host).getOrDefault("CPE_NAME", "");
+        return name.isEmpty() ? new Value.Nothing() : new Value.Text(name);
     }
 
     private static Optional<Distribution> known(String name, String family, String version, String release) {

@@ -126,6 +126,7 @@ public final class SetupModule implements QueryModule<SetupArguments> {
         HardwareFacts.addTo(facts, host);
         VirtualizationFacts.addTo(facts, host);
         facts.put("mounts", MountFacts.of(host)).put("local", LocalFacts.of(host));
+        facts.put("distribution_cpe_name", Distribution.cpeName(host));
         List<String> unsupported = new ArrayList<>(UNSUPPORTED_FACTS);
         Distribution.of(host)
                 .ifPresentOrElse(found -> found.addTo(facts, host), () -> unsupported.addAll(Distribution.FACTS));

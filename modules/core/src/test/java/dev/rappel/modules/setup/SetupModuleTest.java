@@ -52,6 +52,14 @@ class SetupModuleTest {
     }
 
     @Test
+    void reports_the_cpe_name_of_any_distribution() {
+        assertThat(facts(files("/etc/os-release", "ID=other\nCPE_NAME=\"cpe:/o:other:9\""), "distribution_cpe_name"))
+                .isEqualTo("cpe:/o:other:9");
+        assertThat(facts(files("/etc/os-release", "ID=debian"), "distribution_cpe_name"))
+                .isEqualTo("null");
+    }
+
+    @Test
     void reports_whether_python_has_tls() {
         String report = "\u001epython\n3 11 2 final 0 cpython %s /usr/bin/python3\n";
 
