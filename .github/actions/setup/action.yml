@@ -21,7 +21,10 @@ runs:
         maven-version: 3.10.3
     - uses: actions/setup-python@v5
       with:
-        python-version-file: .python-version
+        # The last is the default. The first is for older series of ansible-core.
+        python-version: |
+          3.11
+          3.15
     - uses: actions/setup-go@v5
       with:
         go-version: "1.27"

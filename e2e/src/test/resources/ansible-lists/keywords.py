@@ -11,9 +11,9 @@ from ansible.playbook.task import Task
 from ansible.playbook.task_include import TaskInclude
 
 FLAGS = """any_errors_fatal become break_when changed_when check_mode delegate_facts diff extended extended_allitems failed_when
-force_handlers gather_facts ignore_errors ignore_unreachable no_log run_once until validate_argspec when"""
+force_handlers gather_facts ignore_errors ignore_unreachable no_log run_once until when"""
 NUMBERS = "async delay gather_timeout max_fail_percentage pause poll port retries serial throttle timeout"
-NAMES = "become_user debugger index_var label listen loop_var name register remote_user tags"
+NAMES = "become_user debugger index_var label listen loop_var name register remote_user tags validate_argspec"
 TASKS = "always block handlers post_tasks pre_tasks rescue tasks"
 # These name the task's action or the imported thing, or are the loader's own names for other keywords.
 STRUCTURAL = "action async_val hosts import_playbook loop_with role"

@@ -16,8 +16,6 @@ import java.util.stream.Stream;
 final class AnsibleCore {
     static final String VERSION = "2.22.1";
 
-    private static final String CORE = "ansible-core==" + VERSION;
-    private static final String COLLECTIONS = "ansible==15.1.0";
     private static final Pattern CHANGED = Pattern.compile("(?m)^\\S+ +: ok=\\d+ +changed=(\\d+) ");
 
     private final Path environment;
@@ -26,21 +24,31 @@ final class AnsibleCore {
         this.environment = environment;
     }
 
+    /** Installs the latest release, with which Rappel runs the tasks that it does not implement. */
     static AnsibleCore install() throws Exception {
-        Path environment = CacheDirectory.ofThisUser().root().resolve(CORE + "," + COLLECTIONS);
+        return install("python3", "ansible-core==" + VERSION, "ansible==15.1.0");
+    }
+
+    /** Installs the series that Rappel's own modules follow. It needs Python 3.11 to 3.13. */
+    static AnsibleCore installReference(String python) throws Exception {
+        return install(python, "ansible-core==2.19.15", "ansible==12.3.0");
+    }
+
+    private static AnsibleCore install(String python, String core, String collections) throws Exception {
+        Path environment = CacheDirectory.ofThisUser().root().resolve(core + "," + collections);
         Path complete = environment.resolve("installed");
         // Test classes in other JVMs may install it at the same time.
         try (var _ = InterprocessLock.hold(Path.of(environment + ".lock"))) {
             if (!Files.exists(complete)) {
-                LocalCommand.of("python3", "-m", "venv", "--clear", environment.toString())
+                LocalCommand.of(python, "-m", "venv", "--clear", environment.toString())
                         .expect();
                 LocalCommand.of(
                                 environment.resolve("bin/pip").toString(),
                                 "install",
                                 "--quiet",
                                 "--no-compile",
-                                CORE,
-                                COLLECTIONS)
+                                core,
+                                collections)
                         .within(Duration.ofMinutes(10))
                         .expect();
                 Files.createFile(complete);

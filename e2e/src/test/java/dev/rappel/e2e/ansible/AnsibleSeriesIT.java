@@ -1,7 +1,6 @@
 package dev.rappel.e2e.ansible;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.abort;
 
 import dev.rappel.e2e.Launcher;
 import dev.rappel.engine.platform.LocalCommand;
@@ -40,7 +39,7 @@ final class AnsibleSeriesIT {
     @ParameterizedTest
     @MethodSource("series")
     void tasks_run_through_the_series(String series, int oldest, int newest, @TempDir Path directory) throws Exception {
-        String python = python(oldest, newest);
+        String python = Pythons.between(oldest, newest);
         Path bin = directory.resolve("venv/bin");
         LocalCommand.of(python, "-m", "venv", directory + "/venv").expect();
         LocalCommand.of(bin + "/pip", "install", "--quiet", "--no-compile", "ansible-core~=" + series + ".0")
@@ -83,18 +82,6 @@ final class AnsibleSeriesIT {
             assertHolds(bin, "rules.yml", false);
             assertHolds(bin, "native.yml", true);
         }
-    }
-
-    /** Returns the command of a Python in this range, or skips the test. */
-    private static String python(int oldest, int newest) throws Exception {
-        for (int minor = newest; minor >= oldest; minor--) {
-            String command = "python3." + minor;
-            // Debian's Python lacks ensurepip without python3-venv, and pyenv has commands that only fail.
-            if (LocalCommand.of("env", command, "-c", "import ensurepip").run().ok()) {
-                return command;
-            }
-        }
-        return abort("this series of ansible-core needs Python 3.%d to 3.%d".formatted(oldest, newest));
     }
 
     /** Runs a playbook with which ProjectSettingsTest checks Rappel's rules for earlier versions. */

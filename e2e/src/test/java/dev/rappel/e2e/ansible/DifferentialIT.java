@@ -26,8 +26,9 @@ final class DifferentialIT {
 
     @Test
     void both_leave_the_same_state_and_report_the_same_changes_twice(@TempDir Path directory) throws Exception {
+        String python = Pythons.between(11, 13);
         try (ExecutorService background = Executors.newCachedThreadPool()) {
-            Future<AnsibleCore> installing = background.submit(AnsibleCore::install);
+            Future<AnsibleCore> installing = background.submit(() -> AnsibleCore.installReference(python));
             Site site = Site.up(LabName.of("differential"), 2, directory);
             try {
                 TestRoles.install(site, List.of(ANSIBLE, RAPPEL));
