@@ -12,6 +12,8 @@ import java.util.List;
  * fsyncs flush nothing else. Their images are in the lab's directory, and only the host's container mounts them.
  */
 public record HostDisks(LabHost host) {
+    private static final int KILLED_BY_SIGBUS = 128 + 7;
+
     boolean exist() {
         return Files.exists(typeFile());
     }
@@ -59,7 +61,11 @@ public record HostDisks(LabHost host) {
 
     /** Halts the host and discards what it has not flushed. The container must be restarted afterwards. */
     void cutPower() throws Failure, InterruptedException {
-        host.exec(script("cut.sh")).orFail("cannot cut the power of host " + host.name(), 5);
+        LocalCommand.Result cut = host.exec(script("cut.sh"));
+        // The script shuts its own file system down last, and dies if it then needs a page that is not in memory.
+        if (cut.status() != KILLED_BY_SIGBUS) {
+            cut.orFail("cannot cut the power of host " + host.name(), 5);
+        }
     }
 
     private Path typeFile() {
