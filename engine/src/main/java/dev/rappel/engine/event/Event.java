@@ -237,8 +237,16 @@ public sealed interface Event {
      */
     record ChangeFailed(Instant at, long entry, boolean lost) implements Bookkeeping {}
 
-    /** A service has or may have overwritten a change before loading it, so a resumed run repeats it. */
-    record ChangeOverwritten(Instant at, long entry) implements Bookkeeping {}
+    /**
+     * A service has or may have overwritten a change before loading it, so a resumed run repeats it.
+     *
+     * @param suspected whether a later task may have done that on purpose; see {@link Entry.Mark#SUSPECT}
+     */
+    record ChangeOverwritten(Instant at, long entry, boolean suspected) implements Bookkeeping {
+        public ChangeOverwritten(Instant at, long entry) {
+            this(at, entry, false);
+        }
+    }
 
     /**
      * These services were seen to run with a change, and must stay up.

@@ -149,7 +149,7 @@ public final class LedgerFold {
                                 : entry.isReverting() ? entry : entry.with(State.FAILED));
             case Event.ChangeOverwritten lost -> {
                 overwritten.add(lost.entry());
-                entries.update(lost.entry(), entry -> entry.with(Mark.OUTDATED));
+                entries.update(lost.entry(), entry -> entry.with(lost.suspected() ? Mark.SUSPECT : Mark.OUTDATED));
             }
             case Event.ServicesSeen seen -> {
                 ServiceWatch watch = new ServiceWatch(seen.services(), entries.nextId(), seen.restored());

@@ -116,7 +116,12 @@ public record Entry(long id, Place place, Invocation invocation, int batch, Inte
         /** The operator has said that it need not run again. */
         DECLARED_DONE,
         /** Its host has failed or was lost afterwards, so it has yet to pass a soak. */
-        UNSOAKED
+        UNSOAKED,
+        /**
+         * Its edit is gone, through a later task or a change of leader. It becomes {@link #OUTDATED} only when the run
+         * has ended with that failure, so that a kill alone repeats no command.
+         */
+        SUSPECT
     }
 
     public String on() {

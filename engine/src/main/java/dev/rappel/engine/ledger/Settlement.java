@@ -73,8 +73,10 @@ public final class Settlement {
                             .with(Mark.COMMITTED);
         }
         // After a failure, an operator may stop or kill a service to repair it, which is no reason for a rollback.
-        settled = settled.withWatch(Optional.empty());
-        boolean outdated = isRepeated(entry.place()) || (settled.state() == State.FAILED && hasFailed(entry.place()));
+        settled = settled.withWatch(Optional.empty()).without(Mark.SUSPECT);
+        boolean outdated = isRepeated(entry.place())
+                || entry.has(Mark.SUSPECT)
+                || (settled.state() == State.FAILED && hasFailed(entry.place()));
         // What the operator has declared does not cover a later rollback.
         return Optional.of(outdated ? settled.with(Mark.OUTDATED).without(Mark.DECLARED_DONE) : settled);
     }

@@ -143,6 +143,26 @@ final class RareScenariosTest {
         assertThat(violations).isEmpty();
     }
 
+    /** After the first kill, it is unknown whether the handler or a change of leader has overwritten the edit. */
+    @Test
+    void a_second_kill_does_not_repeat_a_handler_that_has_overwritten_an_edit() throws Exception {
+        PlaySpec edit = new PlaySpec(
+                0,
+                List.of(call("t1", "put", "path: a, content: one")
+                        .with("notify: t2")
+                        .with("when: \"inventory_hostname == 'h2'\"")),
+                List.of(call("t2", "exec", "writes: a")));
+        List<PlaySpec> plays = List.of(edit, play(1, call("t3", "unit", "state: restarted")));
+
+        List<Invariant.Violation> violations = new Simulation(scenario("h3", true, plays), directory)
+                .killTwice(killed -> killed.lastRun()
+                        .events(Event.ChangeOverwritten.class)
+                        .findAny()
+                        .isPresent());
+
+        assertThat(violations).isEmpty();
+    }
+
     private static boolean onlyFollowersHaveSkippedOverwrittenCommand(Trace killed) {
         Trace run = killed.lastRun();
         return run.events(Event.ChangeOverwritten.class).findAny().isPresent()

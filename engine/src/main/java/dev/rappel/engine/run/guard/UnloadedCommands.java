@@ -122,6 +122,7 @@ final class UnloadedCommands {
         return new LostChange(
                 command,
                 "the leader has changed since \"%s\" ran on %s, so %s may have overwritten its changes"
-                        .formatted(command.place().title(), member.host(), member.service()));
+                        .formatted(command.place().title(), member.host(), member.service()),
+                false);
     }
 }

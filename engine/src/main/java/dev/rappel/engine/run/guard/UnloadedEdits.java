@@ -207,7 +207,7 @@ public final class UnloadedEdits {
     /** Journals the losses, and describes the first. */
     private Optional<String> report(List<LostChange> losses) {
         losses.forEach(loss ->
-                log.emit(new Event.ChangeOverwritten(log.now(), loss.change().id())));
+                log.emit(new Event.ChangeOverwritten(log.now(), loss.change().id(), loss.suspected())));
         return losses.stream().findFirst().map(LostChange::why);
     }
 
@@ -231,26 +231,42 @@ public final class UnloadedEdits {
         for (Entry edit : changes) {
             // All changes count here, because the task that has replaced an edit may have been loaded since.
             Optional<String> file = atRisk.test(edit) ? revertedFile(edit, finished.all()) : Optional.empty();
-            if (file.isPresent() && !isReplacedByProgram(play, edit, changes, member)) {
-                losses.add(new LostChange(
-                        edit,
-                        "%s on %s has lost the edit of \"%s\"; %s rewrites its configuration files when its leader changes"
-                                .formatted(
-                                        file.get(), member.host(), edit.place().title(), member.service())));
+            if (file.isPresent()) {
+                judge(play, edit, file.get(), possibleOverwriter(edit, changes), member)
+                        .ifPresent(losses::add);
             }
         }
         return losses;
     }
 
-    /** Whether a later program, and no change of leader, explains a difference. After a kill, that is not known. */
-    private boolean isReplacedByProgram(int play, Entry edit, List<Entry> changes, AffectedMember member)
+    /** Returns the loss of an edit that is gone, unless a later program, and no change of leader, explains that. */
+    private Optional<LostChange> judge(
+            int play, Entry edit, String file, Optional<Entry> program, AffectedMember member)
             throws Failure, InterruptedException {
-        return log.ledger().isSincePlan(edit)
-                && !reverted.contains(edit.id())
-                && lastProgramAfter(edit, changes)
-                        .filter(program -> !ruledOut.contains(new EditAndProgram(edit.id(), program.id())))
-                        .isPresent()
-                && !leaders.hasFailedOver(play, member);
+        String lost = "%s on %s has lost the edit of \"%s\""
+                .formatted(file, member.host(), edit.place().title());
+        String rewrites = member.service() + " rewrites its configuration files when its leader changes";
+        if (program.isEmpty()) {
+            return Optional.of(new LostChange(edit, lost + "; " + rewrites, false));
+        }
+        // This run has not watched the leader since an earlier run's edit.
+        if (!log.ledger().isSincePlan(edit)) {
+            String why = "%s; \"%s\" may have overwritten it, but %s"
+                    .formatted(lost, program.get().place().title(), rewrites);
+            return Optional.of(new LostChange(edit, why, true));
+        }
+        return leaders.hasFailedOver(play, member)
+                ? Optional.of(new LostChange(edit, lost + "; " + rewrites, false))
+                : Optional.empty();
+    }
+
+    /** Returns the later program that may be the reason why an edit is gone. */
+    private Optional<Entry> possibleOverwriter(Entry edit, List<Entry> changes) {
+        if (reverted.contains(edit.id())) {
+            return Optional.empty();
+        }
+        return lastProgramAfter(edit, changes)
+                .filter(program -> !ruledOut.contains(new EditAndProgram(edit.id(), program.id())));
     }
 
     /** Another service counts as a program, because it may rewrite a file of its own when it starts. */
