@@ -311,6 +311,8 @@ public sealed interface Event {
      * @param pointOfNoReturn whether changes were kept because an irreversible act relies on them
      * @param kept the subjects that were left as they are
      * @param restVerified whether it is stuck only for changes that stay, and the others were reverted and verified
+     * @param revertedAboveKept the entries that were reverted although their subject is kept, as when the second edit
+     *     of a new file is reverted and the file stays
      */
     record UndoEnded(
             Instant at,
@@ -321,16 +323,18 @@ public sealed interface Event {
             boolean pointOfNoReturn,
             List<String> kept,
             Duration took,
-            boolean restVerified)
+            boolean restVerified,
+            List<Long> revertedAboveKept)
             implements Event {
         public UndoEnded {
             left = List.copyOf(left);
             kept = List.copyOf(kept);
+            revertedAboveKept = List.copyOf(revertedAboveKept);
         }
 
         public UndoEnded(
                 Instant at, String host, Optional<Failure> stuck, List<String> left, boolean partly, Duration took) {
-            this(at, host, stuck, left, partly, false, List.of(), took, false);
+            this(at, host, stuck, left, partly, false, List.of(), took, false, List.of());
         }
     }
 

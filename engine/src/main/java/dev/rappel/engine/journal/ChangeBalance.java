@@ -11,6 +11,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.SequencedSet;
+import java.util.Set;
 
 /** Divides the acts in a ledger into those that were reverted and those that stay. */
 final class ChangeBalance {
@@ -19,15 +20,22 @@ final class ChangeBalance {
     /**
      * @param entries as they are before the ledger is settled, which forgets the reverted ones
      * @param kept the subjects that each host's rollback has left in place
+     * @param revertedAboveKept the IDs of the entries that were reverted although their subject was kept
      */
-    static EndState of(List<EndState.Service> services, List<Entry> entries, Map<String, List<String>> kept) {
+    static EndState of(
+            List<EndState.Service> services,
+            List<Entry> entries,
+            Map<String, List<String>> kept,
+            Set<Long> revertedAboveKept) {
         SequencedSet<EndState.Work> reverted = new LinkedHashSet<>();
         SequencedSet<EndState.Work> remaining = new LinkedHashSet<>();
         for (Entry entry : entries) {
             if (entry.onlyRead() || entry.isFailedCheck() || entry.has(Entry.Mark.HOOKS_CLOSED)) {
                 continue;
             }
-            List<String> subjects = kept.getOrDefault(entry.place().host(), List.of());
+            List<String> subjects = revertedAboveKept.contains(entry.id())
+                    ? List.of()
+                    : kept.getOrDefault(entry.place().host(), List.of());
             // A precaution leaves nothing to revert or to know about.
             for (Act act : ClientImpact.withoutPrecautions(entry.acts())) {
                 if (isReverted(entry)

@@ -190,7 +190,8 @@ public final class EventJson {
                 omitEmpty("point_of_no_return"),
                 omitEmpty("kept"),
                 "took",
-                omitEmpty("rest_verified"));
+                omitEmpty("rest_verified"),
+                omitEmpty("reverted_above_kept").journalOnly());
     }
 
     /** @param fields the fields of the components that follow {@code at} */

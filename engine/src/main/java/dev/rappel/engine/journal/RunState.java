@@ -69,6 +69,7 @@ public final class RunState {
     private final Map<HostState, HostStatus> revertedByOthers = new HashMap<>();
 
     private final Map<String, List<String>> kept = new HashMap<>();
+    private final Set<Long> revertedAboveKept = new HashSet<>();
     private List<PlayPlan> plays = List.of();
     private boolean countsLoopOnce;
 
@@ -168,6 +169,7 @@ public final class RunState {
                 }
                 revertedByOthers.clear();
                 kept.computeIfAbsent(ended.host(), _ -> new ArrayList<>()).addAll(ended.kept());
+                revertedAboveKept.addAll(ended.revertedAboveKept());
                 of(ended.host()).unfinished.clear();
                 of(ended.host()).status = undone(ended, of(ended.host()).status);
                 if (isUnreachable(ended.stuck())) {
@@ -233,7 +235,7 @@ public final class RunState {
 
     /** Returns what the run leaves behind if it ends now. */
     public synchronized EndState endState(List<EndState.Service> services) {
-        return ChangeBalance.of(services, ledger.all(), kept);
+        return ChangeBalance.of(services, ledger.all(), kept, revertedAboveKept);
     }
 
     /** Returns how to roll back the current play, if that is known. */

@@ -84,7 +84,8 @@ final class RareScenariosTest {
         "1050459, a repeated restart that precedes a reverted edit",
         "1050806, an undo whose handover rewrites a file that was as before",
         "1050821, a handover after the command of a killed run on a host without edits",
-        "1050982, a kill between two edits after a play that has stopped the leader"
+        "1050982, a kill between two edits after a play that has stopped the leader",
+        "1637984, a rollback that reverts one write of a file and keeps an older one"
     })
     void generated_scenarios_that_have_found_a_fault_still_pass(long seed, String situation) throws Exception {
         Simulation.Result result =

@@ -8,6 +8,7 @@ import dev.rappel.engine.ledger.Place;
 import dev.rappel.engine.ledger.RollbackScope;
 import dev.rappel.engine.ledger.SharedPaths;
 import dev.rappel.engine.ledger.Subject;
+import dev.rappel.engine.ledger.Subjects;
 import dev.rappel.engine.ledger.UndoOptions;
 import dev.rappel.engine.module.Act;
 import dev.rappel.engine.module.Undo;
@@ -372,12 +373,17 @@ public final class HostRollback {
                 scope.pointOfNoReturn().isPresent() && !scope.kept().isEmpty(),
                 outcome.kept(),
                 watch.elapsed(),
-                failed.isEmpty() && remaining.isPresent() && !scope.reverted().isEmpty()));
+                failed.isEmpty() && remaining.isPresent() && !scope.reverted().isEmpty(),
+                outcome.revertedAboveKept()));
         return stuck;
     }
 
-    /** @param kept the subjects that were left as they are */
-    private record Outcome(Rollback.Result result, List<String> kept) {}
+    /** The components after the first are those of {@link Event.UndoEnded}. */
+    private record Outcome(Rollback.Result result, List<String> kept, List<Long> revertedAboveKept) {
+        Outcome(Rollback.Result result) {
+            this(result, List.of(), List.of());
+        }
+    }
 
     private Outcome run(String host, RunControl.Wait<Reversal, Failure> plan) {
         Reversal reversal;
@@ -387,10 +393,9 @@ public final class HostRollback {
             return new Outcome(
                     failure.kind() == Failure.Kind.UNREACHABLE
                             ? new Rollback.Stuck(failure)
-                            : new Rollback.Refused(failure),
-                    List.of());
+                            : new Rollback.Refused(failure));
         } catch (InterruptedException | RuntimeException e) {
-            return new Outcome(Rollback.interrupted(e), List.of());
+            return new Outcome(Rollback.interrupted(e));
         }
         Place place = reversal.scope().reverted().stream()
                 .map(Entry::place)
@@ -411,7 +416,12 @@ public final class HostRollback {
                                 ? "may hold data that exists nowhere else"
                                 : "is still in use"));
         kept.forEach((subject, why) -> log.report(place, "stays: " + subject + " " + why));
-        return new Outcome(result, List.copyOf(kept.keySet()));
+        List<Long> revertedAboveKept = rollback.revertedAboveKept().stream()
+                .filter(change ->
+                        Subjects.of(change).stream().map(Subject::text).noneMatch(reversal.kept()::containsKey))
+                .map(Entry::id)
+                .toList();
+        return new Outcome(result, List.copyOf(kept.keySet()), revertedAboveKept);
     }
 
     /**

@@ -136,6 +136,11 @@ final class Rollback {
         return verification.kept();
     }
 
+    /** See {@link RollbackVerification#revertedAboveKept}. */
+    List<Entry> revertedAboveKept() {
+        return verification.revertedAboveKept();
+    }
+
     Result run(RestoredHostCheck check) {
         try (pass) {
             Optional<Entry> guarded = pending.stream().filter(Entry::isGuarded).findFirst();

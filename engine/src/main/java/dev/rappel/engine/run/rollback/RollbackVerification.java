@@ -92,6 +92,14 @@ final class RollbackVerification {
         return List.copyOf(staying);
     }
 
+    /** Returns the changes that were inspected and have kept nothing, although another change has kept their subject. */
+    List<Entry> revertedAboveKept() {
+        return unrestored.keySet().stream()
+                .filter(change -> !kept.containsKey(change))
+                .filter(change -> Subjects.of(change).stream().anyMatch(staying::contains))
+                .toList();
+    }
+
     void inspect(Entry change) throws Failure, InterruptedException {
         unrestored.put(change, findUnrestored(change));
         if (!kept.containsKey(change) && change.acts().stream().anyMatch(act -> act.kind() != Act.Kind.CHANGE)) {
