@@ -65,11 +65,15 @@ public final class RunState {
     private final Set<String> changingHosts = new LinkedHashSet<>();
     private final Set<String> lost = new LinkedHashSet<>();
 
+    /** The hosts that an earlier run has taken through the current play, and this one has not. */
+    private final Set<String> unconfirmed = new HashSet<>();
+
     /** The results of hosts that an undo had finished when another host's turn began to revert a file that they share. */
     private final Map<HostState, HostStatus> revertedByOthers = new HashMap<>();
 
     private final Map<String, List<String>> kept = new HashMap<>();
     private final Set<Long> revertedAboveKept = new HashSet<>();
+    private EarlierWork earlier = EarlierWork.of(Ledger.EMPTY);
     private List<PlayPlan> plays = List.of();
     private boolean countsLoopOnce;
 
@@ -107,13 +111,14 @@ public final class RunState {
                 ledger.all().stream()
                         .filter(Entry::isOpen)
                         .forEach(entry -> markChanged(entry.place().host(), true));
+                earlier = EarlierWork.of(started.plan().resumed());
+                hosts.keySet().stream().filter(earlier::hasChanged).forEach(host -> markChanged(host, true));
                 started.plan().resumed().leftOut().forEach(host -> of(host).status = HostStatus.LEFT_OUT);
             }
             case Event.PlayStarted started -> {
                 changingHosts.clear();
-                started.hosts().stream()
-                        .filter(host -> of(host).status == HostStatus.DONE)
-                        .forEach(host -> markChanged(host, of(host).changed));
+                unconfirmed.clear();
+                started.hosts().forEach(host -> enter(host, started.play()));
             }
             case Event.ChangeStarted started
             when !ledger.isInHook(started.place()) ->
@@ -129,16 +134,21 @@ public final class RunState {
             }
             case Event.ActRefused refused -> {
                 String host = refused.place().host();
-                markChanged(
-                        host,
-                        ledger.entries(host).stream().anyMatch(entry -> ledger.isSincePlan(entry) || entry.isOpen()));
+                boolean hasChanges =
+                        ledger.entries(host).stream().anyMatch(entry -> ledger.isSincePlan(entry) || entry.isOpen());
+                markChanged(host, hasChanges || earlier.hasChanged(host));
             }
+            // The host had finished this play before the run was resumed, but no longer passes it.
+            case Event.TaskFailed failed
+            when unconfirmed.contains(failed.place().host()) ->
+                markChanged(failed.place().host(), true);
             case Event.TaskEnded ended -> end(ended.place(), ended.end());
             case Event.HostDone done -> {
                 changingHosts.remove(done.host());
+                unconfirmed.remove(done.host());
                 lost.remove(done.host());
                 of(done.host()).unfinished.clear(); // what a rescued failure has left
-                of(done.host()).status = HostStatus.DONE;
+                of(done.host()).status = isOpenAfter(done.host(), done.play()) ? HostStatus.PARTLY : HostStatus.DONE;
             }
             case Event.HostLost gone -> {
                 of(gone.host()).status = HostStatus.UNREACHABLE;
@@ -181,6 +191,26 @@ public final class RunState {
             case Event.RunEnded ended -> ended.hosts().forEach(host -> of(host.host()).status = host.standing());
             default -> {}
         }
+    }
+
+    /** A resumed run may end before it gets to a host that had finished the play. */
+    private void enter(String name, int play) {
+        HostState host = of(name);
+        boolean takesPart = host.status == HostStatus.DONE || host.status == HostStatus.PARTLY;
+        if (takesPart && earlier.hasFinished(name, play) && !isOpenAfter(name, play)) {
+            host.status = HostStatus.DONE;
+            unconfirmed.add(name);
+        } else if (host.status == HostStatus.DONE) {
+            markChanged(name, host.changed);
+        }
+    }
+
+    /** Whether an earlier run has left a host in the middle of a later play, which this run has yet to continue. */
+    private boolean isOpenAfter(String host, int play) {
+        return ledger.open(host).stream()
+                .map(entry -> entry.place().play())
+                .filter(later -> later > play && later < plays.size())
+                .anyMatch(later -> plays.get(later).hosts().contains(host));
     }
 
     private static boolean isUnreachable(Optional<Failure> failure) {

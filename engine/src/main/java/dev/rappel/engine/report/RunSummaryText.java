@@ -242,13 +242,13 @@ public record RunSummaryText(
         return style.paint(TextStyle.ERROR, word) + " " + numbers + ".";
     }
 
-    /** A task that has failed halfway has changed its host too, although it is not among the host's changed tasks. */
+    /** The count of changed tasks lacks one that has failed halfway, and those of the runs before a resumed one. */
     private static boolean isLeftChanged(HostSummary host, Set<String> withRemains) {
         return switch (host.standing()) {
-            case PARTLY -> host.changed() > 0 || withRemains.contains(host.host());
+            case PARTLY, DONE -> host.changed() > 0 || withRemains.contains(host.host());
             case PARTLY_PUT_BACK, STUCK -> true;
             case PUT_BACK, LEFT_OUT -> false;
-            case DONE, UNTOUCHED, UNREACHABLE -> host.changed() > 0;
+            case UNTOUCHED, UNREACHABLE -> host.changed() > 0;
         };
     }
 

@@ -69,7 +69,7 @@ enum Invariant {
     /** A stopped and resumed run succeeds with the same files if the run does so without the stop. */
     STOPPED_RUN_RESUMES,
 
-    /** The result's lists of services, of reverted acts and of those that stay agree with the hosts. */
+    /** The status of each host, and the lists of services, reverted acts and remaining acts, agree with the hosts. */
     RESULT_IS_TRUE,
 
     /** In a play with hooks, no task or undo interrupts a member unless the first hook has finished, and the second has not begun. */

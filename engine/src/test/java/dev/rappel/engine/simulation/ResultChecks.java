@@ -1,9 +1,10 @@
 package dev.rappel.engine.simulation;
 
 import dev.rappel.engine.event.EndState;
+import dev.rappel.engine.event.Event;
 import java.util.List;
 
-/** Compares the three lists of a run that has not succeeded with what has happened on the hosts. */
+/** Compares the result of a run that has not succeeded with what has happened on the hosts. */
 record ResultChecks(Trace trace, Invariant.Reporter reporter) {
 
     void check() {
@@ -13,12 +14,48 @@ record ResultChecks(Trace trace, Invariant.Reporter reporter) {
         }
         EndState result = trace.end().state();
         result.services().forEach(this::checkService);
+        trace.end().hosts().forEach(this::checkStatus);
         for (int i = 0; i < operations.size(); i++) {
             Operation operation = operations.get(i);
             if (operation.kind().isChange() && operation.succeeded()) {
                 checkChange(operation, operations.subList(i, operations.size()), result);
             }
         }
+    }
+
+    /** A status covers the runs that this one continues. */
+    private void checkStatus(Event.HostSummary summary) {
+        String host = summary.host();
+        if (summary.standing() == Event.HostStatus.DONE) {
+            require(hasFinishedLastChangingPlay(host), host + " is called done in the middle of a play");
+        } else if (summary.standing() == Event.HostStatus.UNTOUCHED && !trace.wasRefused()) {
+            trace.operations(host)
+                    .filter(this::isWriteInPlace)
+                    .forEach(write -> require(false, host + " is called untouched after " + write));
+        }
+    }
+
+    private boolean hasFinishedLastChangingPlay(String host) {
+        int play = trace.events(Event.ActStarted.class)
+                .filter(started -> started.place().host().equals(host) && isChangeInPlace(started))
+                .mapToInt(started -> started.place().play())
+                .max()
+                .orElse(0);
+        return trace.events(Event.HostDone.class).anyMatch(done -> done.host().equals(host) && done.play() >= play);
+    }
+
+    private boolean isChangeInPlace(Event.ActStarted started) {
+        return trace.operations(started.place().host())
+                .anyMatch(write -> write.task().equals(started.place().title()) && isWriteInPlace(write));
+    }
+
+    private boolean isWriteInPlace(Operation operation) {
+        if (operation.kind() != Operation.Kind.WRITE || !operation.succeeded()) {
+            return false;
+        }
+        String content = trace.state().host(operation.host()).file(operation.subject());
+        return content.equals(operation.after().file(operation.subject()))
+                && !content.equals(trace.initial().host(operation.host()).file(operation.subject()));
     }
 
     private void checkService(EndState.Service service) {
