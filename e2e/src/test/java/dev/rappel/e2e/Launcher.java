@@ -2,6 +2,7 @@ package dev.rappel.e2e;
 
 import dev.rappel.engine.platform.LocalCommand;
 import dev.rappel.engine.text.Failure;
+import dev.rappel.engine.text.syntax.ShellWords;
 import dev.rappel.testkit.LabTest;
 import java.io.IOException;
 import java.net.URISyntaxException;
@@ -22,6 +23,21 @@ public final class Launcher {
 
     public static List<String> commandLine(String... arguments) {
         return Stream.concat(Stream.of(PATH.toString()), Stream.of(arguments)).toList();
+    }
+
+    /**
+     * Returns a command line whose JVM has a directory on its class path, after the jar. Any other place, such as the
+     * boot class path, would make the JVM discard its class cache, and double the command's CPU time.
+     */
+    public static List<String> commandLineWithClassPath(Path directory, List<String> arguments) throws IOException {
+        String classPath = "-cp \"$home/rappel.jar\"";
+        String script = Files.readString(PATH);
+        if (!script.contains(classPath)) {
+            throw new IllegalStateException(PATH + " no longer has " + classPath);
+        }
+        String extended = script.replace(classPath, classPath + ":" + ShellWords.quote(directory.toString()));
+        return Stream.concat(Stream.of("/bin/sh", "-c", extended, PATH.toString()), arguments.stream())
+                .toList();
     }
 
     /** Makes local runs lock the command's home directory instead of this machine, as the testkit does for any JVM. */

@@ -11,7 +11,6 @@ import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
@@ -38,19 +37,22 @@ public final class FaultedRun {
      * @param errors where its standard error goes
      */
     public static FaultedRun start(Path directory, Path state, Path errors, List<String> arguments) throws IOException {
-        return start(directory, state, errors, arguments, Map.of());
+        return start(directory, state, errors, arguments, Optional.empty());
     }
 
+    /** @param classPath a directory to add to the command's class path */
     public static FaultedRun start(
-            Path directory, Path state, Path errors, List<String> arguments, Map<String, String> environment)
+            Path directory, Path state, Path errors, List<String> arguments, Optional<Path> classPath)
             throws IOException {
         List<String> all = new ArrayList<>(arguments);
         all.add("--json");
-        ProcessBuilder builder = new ProcessBuilder(Launcher.commandLine(all.toArray(String[]::new)))
+        List<String> command = classPath.isPresent()
+                ? Launcher.commandLineWithClassPath(classPath.get(), all)
+                : Launcher.commandLine(all.toArray(String[]::new));
+        ProcessBuilder builder = new ProcessBuilder(command)
                 .directory(directory.toFile())
                 .redirectError(ProcessBuilder.Redirect.appendTo(errors.toFile()));
         builder.environment().put("RAPPEL_STATE", state.toString());
-        builder.environment().putAll(environment);
         return new FaultedRun(builder.start());
     }
 

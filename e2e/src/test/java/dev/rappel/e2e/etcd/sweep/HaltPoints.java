@@ -48,18 +48,18 @@ final class HaltPoints implements SweepMoment {
     private final Map<String, List<String>> hostsByAct = new HashMap<>();
     private boolean hasPlan;
 
-    /** @param directory an empty one, without spaces in its path */
+    /** @param directory an empty one */
     HaltPoints(Path directory) throws IOException {
         this.classPath = directory;
         this.held = Files.createDirectories(directory.resolve("dev/rappel/engine/run/state/halt-points"));
     }
 
     @Override
-    public Map<String, String> environment() throws IOException {
+    public Optional<Path> prepareRun() throws IOException {
         for (String left : heldActs()) {
             Files.delete(held.resolve(left));
         }
-        return Map.of("RAPPEL_JAVA_OPTS", "-Xbootclasspath/a:" + classPath);
+        return Optional.of(classPath);
     }
 
     @Override

@@ -8,8 +8,15 @@ import dev.rappel.lab.host.HostOptions;
 import dev.rappel.testkit.LabName;
 import dev.rappel.testkit.LabTest;
 import java.nio.file.Files;
+import java.util.ArrayList;
 import java.util.Collections;
+import java.util.List;
+import java.util.Objects;
 import java.util.Set;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
@@ -25,27 +32,49 @@ final class HaltSweepIT {
     /** More than any scenario has points. */
     private static final int MAX_KILLS = 200;
 
+    /** CI runs another class beside this one. */
     @TestFactory
     Stream<DynamicTest> the_downgrade_and_its_rollback() {
-        return sweep(scenario -> IN_CI.contains(scenario.name()));
+        return sweep(1, scenario -> IN_CI.contains(scenario.name()));
     }
 
+    /** A scenario waits for its hosts half of the time, so two cores carry two of them. */
     @TestFactory
     @Tag("slow")
     Stream<DynamicTest> every_other_etcd_playbook() {
-        return sweep(scenario -> !IN_CI.contains(scenario.name()) && !scenario.has(SweepScenario.Trait.PATRONI));
+        return sweep(2, scenario -> !IN_CI.contains(scenario.name()) && !scenario.has(SweepScenario.Trait.PATRONI));
     }
 
-    private static Stream<DynamicTest> sweep(Predicate<SweepScenario> filter) {
-        return SweepScenarios.ALL.stream()
-                .filter(filter)
-                .filter(SweepScenario::isSelected)
-                .map(scenario -> DynamicTest.dynamicTest(scenario.name(), () -> haltEverywhere(scenario)));
+    private static Stream<DynamicTest> sweep(int labsAtOnce, Predicate<SweepScenario> filter) {
+        ExecutorService labs = Executors.newFixedThreadPool(labsAtOnce);
+        List<DynamicTest> tests = new ArrayList<>();
+        for (SweepScenario scenario : SweepScenarios.ALL) {
+            if (filter.test(scenario) && scenario.isSelected()) {
+                Future<?> trial = labs.submit(() -> {
+                    haltEverywhere(scenario);
+                    return null;
+                });
+                tests.add(DynamicTest.dynamicTest(scenario.name(), () -> await(trial)));
+            }
+        }
+        return tests.stream().onClose(() -> {
+            labs.shutdownNow();
+            labs.close();
+        });
+    }
+
+    private static void await(Future<?> trial) throws Throwable {
+        try {
+            trial.get();
+        } catch (ExecutionException e) {
+            throw Objects.requireNonNullElse(e.getCause(), e);
+        }
     }
 
     private static void haltEverywhere(SweepScenario scenario) throws Exception {
         assumeTrue(scenario.isAvailable(), "etcd 3.4.45 is not available; see docs/reference/lab.md");
-        TestSite site = TestSite.up(LabName.of("halts"), scenario.hosts(), HostOptions.standard());
+        String lab = LabName.of("halts-" + SweepScenarios.ALL.indexOf(scenario));
+        TestSite site = TestSite.up(lab, scenario.hosts(), HostOptions.standard());
         try {
             SweepTrial trial = new SweepTrial(site, scenario);
             HaltPoints points =

@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.rappel.e2e.etcd.FaultMoment;
 import dev.rappel.e2e.etcd.FaultedRun;
 import java.io.IOException;
-import java.util.Map;
+import java.nio.file.Path;
 import java.util.Optional;
 
 /** The moment at which a trial of the sweep interferes with a run. */
@@ -12,9 +12,9 @@ interface SweepMoment {
     /** Waits for the event; empty if the run ends without it. */
     Optional<JsonNode> await(FaultedRun run) throws IOException, InterruptedException;
 
-    /** Returns what the next run needs in its environment. */
-    default Map<String, String> environment() throws IOException {
-        return Map.of();
+    /** Prepares for the next run, and returns the directory that it needs on its class path. */
+    default Optional<Path> prepareRun() throws IOException {
+        return Optional.empty();
     }
 
     /** A share of the way through the acts of the run's own plan; needs no reference run. */

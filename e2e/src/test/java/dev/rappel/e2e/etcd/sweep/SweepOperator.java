@@ -10,7 +10,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -70,16 +69,16 @@ final class SweepOperator {
 
     /** Starts a command, and approves its plan if it has one to approve. */
     FaultedRun start(List<String> arguments) throws IOException {
-        return start(arguments, Map.of());
+        return start(arguments, Optional.empty());
     }
 
-    FaultedRun start(List<String> arguments, Map<String, String> environment) throws IOException {
+    FaultedRun start(List<String> arguments, Optional<Path> classPath) throws IOException {
         List<String> all = new ArrayList<>(arguments);
         if (Set.of("run", "resume").contains(arguments.getFirst())) {
             all.add("--yes");
         }
         return FaultedRun.start(
-                directory, directory.resolve("sweep-state"), directory.resolve("errors.txt"), all, environment);
+                directory, directory.resolve("sweep-state"), directory.resolve("errors.txt"), all, classPath);
     }
 
     Outcome finish(List<String> arguments, FaultedRun run) throws InterruptedException {

@@ -141,7 +141,7 @@ final class SweepTrial {
             fault.install();
         }
         while (true) {
-            FaultedRun run = operator.start(command, moment.environment());
+            FaultedRun run = operator.start(command, moment.prepareRun());
             Optional<JsonNode> reached = remaining.hasNext() ? moment.await(run) : Optional.empty();
             reached.ifPresent(_ -> run.kill());
             Outcome outcome = operator.finish(command, run);
