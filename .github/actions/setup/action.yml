@@ -19,12 +19,15 @@ runs:
     - uses: stCarolas/setup-maven@v5
       with:
         maven-version: 3.10.3
-    - uses: actions/setup-python@v5
+    - name: Install the Pythons that older series of ansible-core need
+      uses: actions/setup-python@v5
       with:
-        # The last is the default. The first is for older series of ansible-core.
         python-version: |
           3.11
-          3.15
+          3.13
+    - uses: actions/setup-python@v5
+      with:
+        python-version-file: .python-version
     - uses: actions/setup-go@v5
       with:
         go-version: "1.27"

@@ -29,7 +29,7 @@ final class AnsibleCore {
         return install("python3", "ansible-core==" + VERSION, "ansible==15.1.0");
     }
 
-    /** Installs the series that Rappel's own modules follow. It needs Python 3.11 to 3.13. */
+    /** Installs a release of {@link AnsibleSeries#REFERENCE}. */
     static AnsibleCore installReference(String python) throws Exception {
         return install(python, "ansible-core==2.19.15", "ansible==12.3.0");
     }

@@ -13,36 +13,23 @@ import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** A module, a filter and a lookup through the latest patch release of each series of ansible-core. */
 @Tag("slow")
 @Tag("modules")
 final class AnsibleSeriesIT {
-    /** Each series with the oldest and the newest minor version of Python 3 that it supports. */
-    static List<Arguments> series() {
-        return Seed.sample(
-                3,
-                List.of(
-                        Arguments.of("2.14", 9, 11),
-                        Arguments.of("2.15", 9, 11),
-                        Arguments.of("2.16", 10, 12),
-                        Arguments.of("2.17", 10, 12),
-                        Arguments.of("2.18", 11, 13),
-                        Arguments.of("2.19", 11, 13),
-                        Arguments.of("2.20", 12, 14),
-                        Arguments.of("2.21", 12, 14),
-                        Arguments.of("2.22", 13, 15)));
+    static List<AnsibleSeries> series() {
+        return Seed.sample(3, AnsibleSeries.ALL);
     }
 
     @ParameterizedTest
     @MethodSource("series")
-    void tasks_run_through_the_series(String series, int oldest, int newest, @TempDir Path directory) throws Exception {
-        String python = Pythons.between(oldest, newest);
+    void tasks_run_through_the_series(AnsibleSeries series, @TempDir Path directory) throws Exception {
+        String python = series.findPython();
         Path bin = directory.resolve("venv/bin");
         LocalCommand.of(python, "-m", "venv", directory + "/venv").expect();
-        LocalCommand.of(bin + "/pip", "install", "--quiet", "--no-compile", "ansible-core~=" + series + ".0")
+        LocalCommand.of(bin + "/pip", "install", "--quiet", "--no-compile", "ansible-core~=" + series.version() + ".0")
                 .within(Duration.ofMinutes(10))
                 .expect();
         Files.writeString(
@@ -78,7 +65,7 @@ final class AnsibleSeriesIT {
 
         assertThat(result.status()).as(result.out() + result.err()).isZero();
         assertThat(directory.resolve("result")).hasContent("ONE two");
-        if (List.of("2.16", "2.17", "2.18").contains(series)) {
+        if (List.of("2.16", "2.17", "2.18").contains(series.version())) {
             assertHolds(bin, "rules.yml", false);
             assertHolds(bin, "native.yml", true);
         }

@@ -26,7 +26,7 @@ final class DifferentialIT {
 
     @Test
     void both_leave_the_same_state_and_report_the_same_changes_twice(@TempDir Path directory) throws Exception {
-        String python = Pythons.between(11, 13);
+        String python = AnsibleSeries.REFERENCE.findPython();
         try (ExecutorService background = Executors.newCachedThreadPool()) {
             Future<AnsibleCore> installing = background.submit(() -> AnsibleCore.installReference(python));
             Site site = Site.up(LabName.of("differential"), 2, directory);
