@@ -87,6 +87,14 @@ final class RefusalsTest {
         assertRefused(play(task), message, "site.yml:5");
     }
 
+    @ParameterizedTest
+    @CsvSource({"validate_argspec, true", "vars_prompt, [{name: release}]"})
+    void a_play_keyword_is_refused(String keyword, String value) throws Exception {
+        Path site = play("{debug: {}}\n  " + keyword + ": " + value);
+
+        assertRefused(site, "`" + keyword + "` is not supported", "site.yml:6");
+    }
+
     @Test
     void an_unknown_module_is_harmless_where_no_host_reaches_it() throws Exception {
         write("other.yml", "- frobnicate: {}\n");
