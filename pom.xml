@@ -59,7 +59,7 @@
     <archunit.version>1.5.1</archunit.version>
     <assertj.version>3.27.7</assertj.version>
     <bouncycastle.version>1.87</bouncycastle.version>
-    <!-- 0.16.0 cannot be resolved: its parts, such as dev.cel:common, are not published. -->
+    <!-- Before updating, check that its parts, such as dev.cel:common, resolve: those of 0.16.0 did not. -->
     <cel.version>0.15.0</cel.version>
     <commons-compress.version>1.28.0</commons-compress.version>
     <conscrypt.version>2.10.0</conscrypt.version>
