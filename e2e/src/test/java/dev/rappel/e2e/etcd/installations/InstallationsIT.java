@@ -3,12 +3,11 @@ package dev.rappel.e2e.etcd.installations;
 import dev.rappel.e2e.etcd.SharedLab;
 import dev.rappel.e2e.etcd.TestRoll;
 import dev.rappel.e2e.etcd.TestSite;
+import dev.rappel.e2e.etcd.restore.RecoveryIT;
 import dev.rappel.shards.Seed;
 import dev.rappel.testkit.LabTest;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -60,12 +59,8 @@ final class InstallationsIT {
         installation.run("etcd-clean-up");
         installation.assertServes(TestSite.OLD);
 
-        Path snapshot;
-        try (Stream<Path> files = Files.walk(installation.roll().directory().resolve("backups"))) {
-            snapshot = files.filter(file -> file.toString().endsWith(".db"))
-                    .findFirst()
-                    .orElseThrow();
-        }
+        // That of the downgrade. The rollback has taken one of 3.6, which 3.7 does not restore.
+        Path snapshot = RecoveryIT.snapshot(installation.roll().directory());
         installation.stopMembers();
         installation.nameUnit();
         installation.run("etcd-restore", "-e", "etcd_snapshot=" + snapshot);

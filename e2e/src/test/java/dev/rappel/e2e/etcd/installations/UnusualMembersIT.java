@@ -14,11 +14,9 @@ import dev.rappel.lab.cluster.ClusterSpec;
 import dev.rappel.lab.release.ReleaseStore;
 import dev.rappel.testkit.ExitCodes;
 import dev.rappel.testkit.LabTest;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -56,12 +54,7 @@ final class UnusualMembersIT {
         String pid = installation.shell("pgrep -x etcd");
         assertThat(output(installation.rappel("etcd-health"), 0)).contains("etcd_unit=etcd3, as found on etcd1");
         assertThat(output(installation.rappel("etcd-backup"), 0)).contains("etcd_unit=etcd3, as found on etcd1");
-        Path snapshot;
-        try (Stream<Path> files = Files.walk(installation.roll().directory().resolve("backups"))) {
-            snapshot = files.filter(file -> file.toString().endsWith(".db"))
-                    .findFirst()
-                    .orElseThrow();
-        }
+        Path snapshot = RecoveryIT.snapshot(installation.roll().directory());
 
         assertThat(output(
                         installation.rappel(

@@ -213,9 +213,12 @@ public final class RecoveryIT {
         assertThat(roll.cluster().etcdctl("put", "k", value).ok()).isTrue();
     }
 
+    /** Returns the oldest snapshot in a working directory. */
     public static Path snapshot(Path directory) throws Exception {
         try (Stream<Path> files = Files.list(directory.resolve("backups"))) {
-            return files.filter(f -> f.toString().endsWith(".db")).findFirst().orElseThrow();
+            return files.filter(f -> f.toString().endsWith(".db"))
+                    .min(Comparator.comparingLong(f -> f.toFile().lastModified()))
+                    .orElseThrow();
         }
     }
 }
