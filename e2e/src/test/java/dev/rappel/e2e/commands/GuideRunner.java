@@ -97,7 +97,7 @@ final class GuideRunner {
     /** Versions must match. {@code […]} stands for any text; times, counts, host numbers and alignment may differ. */
     private static Pattern pattern(String line) {
         String regex = Pattern.quote(line)
-                .replaceAll("[0-9.]+s\\b|(?<![0-9.])[0-9]+(?![0-9.])", "\\\\E[0-9.ms]+\\\\Q")
+                .replaceAll("[0-9.]+s\\b|(?<![0-9.])[0-9]+(?!\\.?[0-9])", "\\\\E[0-9.ms]+\\\\Q")
                 .replaceAll(" {2,}", "\\\\E +\\\\Q")
                 .replace("[…]", "\\E.*\\Q");
         return Pattern.compile("(?m)^" + regex + "$");
