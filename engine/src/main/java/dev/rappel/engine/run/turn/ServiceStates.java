@@ -10,6 +10,8 @@ import dev.rappel.engine.ledger.Subjects;
 import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.module.Parallel;
 import dev.rappel.engine.module.ServiceInstance;
+import dev.rappel.engine.plan.CommandTurns;
+import dev.rappel.engine.plan.GuardedCluster;
 import dev.rappel.engine.plan.Plan;
 import dev.rappel.engine.plan.PlayPlan;
 import dev.rappel.engine.plan.observe.AffectedMember;
@@ -149,8 +151,10 @@ public record ServiceStates(RunLog log, RunControl control, Plan plan, RunHosts 
         Set<Target> others = new HashSet<>();
         for (PlayPlan play : plan.plays()) {
             for (String host : play.hosts().size() <= MAX_CLUSTER_SIZE ? play.hosts() : List.<String>of()) {
-                play.clusters().stream()
-                        .map(cluster -> new Target(host, cluster.service()))
+                Stream.concat(
+                                play.clusters().stream().map(GuardedCluster::service),
+                                play.turns().stream().map(CommandTurns::service))
+                        .map(service -> new Target(host, service))
                         .filter(target ->
                                 queries.putIfAbsent(target, () -> ofMember(target, play.number(), Optional.empty()))
                                         == null)
