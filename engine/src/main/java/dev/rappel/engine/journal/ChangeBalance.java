@@ -29,7 +29,7 @@ final class ChangeBalance {
             Set<Long> revertedAboveKept) {
         SequencedSet<EndState.Work> reverted = new LinkedHashSet<>();
         SequencedSet<EndState.Work> remaining = new LinkedHashSet<>();
-        for (Entry entry : entries) {
+        for (Entry entry : Entry.withoutRetriedCommands(entries)) {
             if (entry.onlyRead() || entry.isFailedCheck() || entry.has(Entry.Mark.HOOKS_CLOSED)) {
                 continue;
             }

@@ -9,6 +9,7 @@ import dev.rappel.engine.module.Undo;
 import dev.rappel.engine.module.UndoInspection;
 import dev.rappel.engine.value.Value;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -225,6 +226,22 @@ public record Entry(long id, Place place, Invocation invocation, int batch, Inte
     /** Whether it is irreversible and has finished. The effects of one that has not are unknown. */
     public boolean isIrrevocablyDone() {
         return isIrreversible() && state() == State.DONE && !onlyRead();
+    }
+
+    /** Returns the entries without the failed attempts of commands that have succeeded since. */
+    public static List<Entry> withoutRetriedCommands(List<Entry> entries) {
+        Map<List<Object>, Long> succeeded = entries.stream()
+                .filter(entry -> entry.isCommand() && entry.hasSucceeded())
+                .collect(Collectors.toMap(Entry::commandKey, Entry::id, Math::max));
+        return entries.stream()
+                .filter(entry -> !entry.isCommand()
+                        || entry.hasSucceeded()
+                        || succeeded.getOrDefault(entry.commandKey(), Long.MIN_VALUE) < entry.id())
+                .toList();
+    }
+
+    private List<Object> commandKey() {
+        return List.of(place, on(), invocation.arguments());
     }
 
     public boolean hasSideEffects() {

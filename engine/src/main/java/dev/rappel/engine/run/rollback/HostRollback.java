@@ -273,7 +273,7 @@ public final class HostRollback {
     }
 
     private void reportIrreversible(RollbackScope scope) {
-        scope.irreversible().stream()
+        Entry.withoutRetriedCommands(scope.irreversible()).stream()
                 .filter(entry -> !entry.isFailedCheck())
                 .forEach(entry ->
                         log.reportKept(entry, log.ledger().isUndo() ? "cannot be undone" : "cannot be rolled back"));
@@ -364,7 +364,7 @@ public final class HostRollback {
                 log.now(),
                 host,
                 stuck,
-                scope.irreversible().stream()
+                Entry.withoutRetriedCommands(scope.irreversible()).stream()
                         .filter(entry -> !entry.hasSucceeded() && !entry.isFailedCheck())
                         .map(entry -> entry.place().title())
                         .distinct()
