@@ -7,6 +7,7 @@ import dev.rappel.engine.event.Event.HostSummary;
 import dev.rappel.engine.event.Event.TaskEnd;
 import dev.rappel.engine.ledger.Entry;
 import dev.rappel.engine.ledger.Ledger;
+import dev.rappel.engine.ledger.OpenHooks;
 import dev.rappel.engine.ledger.Place;
 import dev.rappel.engine.ledger.TaskIndex;
 import dev.rappel.engine.module.RollbackRecipe;
@@ -65,15 +66,18 @@ public final class RunState {
     private final Set<String> changingHosts = new LinkedHashSet<>();
     private final Set<String> lost = new LinkedHashSet<>();
 
-    /** The hosts that an earlier run has taken through the current play, and this one has not. */
-    private final Set<String> unconfirmed = new HashSet<>();
+    /** The hosts that this run has yet to take through the last play that an earlier one had begun. */
+    private final Set<String> catchingUp = new HashSet<>();
+
+    /** Those of them that have finished a play before that one. */
+    private final Set<String> passedEarlierPlay = new HashSet<>();
 
     /** The results of hosts that an undo had finished when another host's turn began to revert a file that they share. */
     private final Map<HostState, HostStatus> revertedByOthers = new HashMap<>();
 
     private final Map<String, List<String>> kept = new HashMap<>();
     private final Set<Long> revertedAboveKept = new HashSet<>();
-    private EarlierWork earlier = EarlierWork.of(Ledger.EMPTY);
+    private EarlierWork earlier = EarlierWork.NONE;
     private List<PlayPlan> plays = List.of();
     private boolean countsLoopOnce;
 
@@ -111,14 +115,13 @@ public final class RunState {
                 ledger.all().stream()
                         .filter(Entry::isOpen)
                         .forEach(entry -> markChanged(entry.place().host(), true));
-                earlier = EarlierWork.of(started.plan().resumed());
-                hosts.keySet().stream().filter(earlier::hasChanged).forEach(host -> markChanged(host, true));
+                earlier = EarlierWork.of(started.plan().resumed(), plays);
+                hosts.keySet().forEach(this::carryOver);
                 started.plan().resumed().leftOut().forEach(host -> of(host).status = HostStatus.LEFT_OUT);
             }
             case Event.PlayStarted started -> {
                 changingHosts.clear();
-                unconfirmed.clear();
-                started.hosts().forEach(host -> enter(host, started.play()));
+                enter(started);
             }
             case Event.ChangeStarted started
             when !ledger.isInHook(started.place()) ->
@@ -138,17 +141,16 @@ public final class RunState {
                         ledger.entries(host).stream().anyMatch(entry -> ledger.isSincePlan(entry) || entry.isOpen());
                 markChanged(host, hasChanges || earlier.hasChanged(host));
             }
-            // The host had finished this play before the run was resumed, but no longer passes it.
+            // An earlier run has finished the host, which no longer passes.
             case Event.TaskFailed failed
-            when unconfirmed.contains(failed.place().host()) ->
+            when catchingUp.contains(failed.place().host()) && of(failed.place().host()).status == HostStatus.DONE ->
                 markChanged(failed.place().host(), true);
             case Event.TaskEnded ended -> end(ended.place(), ended.end());
             case Event.HostDone done -> {
                 changingHosts.remove(done.host());
-                unconfirmed.remove(done.host());
                 lost.remove(done.host());
                 of(done.host()).unfinished.clear(); // what a rescued failure has left
-                of(done.host()).status = isOpenAfter(done.host(), done.play()) ? HostStatus.PARTLY : HostStatus.DONE;
+                finish(done.host(), done.play());
             }
             case Event.HostLost gone -> {
                 of(gone.host()).status = HostStatus.UNREACHABLE;
@@ -193,24 +195,59 @@ public final class RunState {
         }
     }
 
-    /** A resumed run may end before it gets to a host that had finished the play. */
-    private void enter(String name, int play) {
-        HostState host = of(name);
-        boolean takesPart = host.status == HostStatus.DONE || host.status == HostStatus.PARTLY;
-        if (takesPart && earlier.hasFinished(name, play) && !isOpenAfter(name, play)) {
-            host.status = HostStatus.DONE;
-            unconfirmed.add(name);
-        } else if (host.status == HostStatus.DONE) {
-            markChanged(name, host.changed);
+    private void carryOver(String name) {
+        of(name).changed |= earlier.hasChanged(name);
+        if (earlier.lastPlay(name) != EarlierWork.NO_PLAY) {
+            catchingUp.add(name);
+        }
+        restoreEarlierStatus(name);
+    }
+
+    private void restoreEarlierStatus(String name) {
+        markChanged(name, of(name).changed);
+        if (earlier.hasFinished(name, ledger.entries(name))) {
+            of(name).status = HostStatus.DONE;
         }
     }
 
-    /** Whether an earlier run has left a host in the middle of a later play, which this run has yet to continue. */
-    private boolean isOpenAfter(String host, int play) {
-        return ledger.open(host).stream()
-                .map(entry -> entry.place().play())
-                .filter(later -> later > play && later < plays.size())
-                .anyMatch(later -> plays.get(later).hosts().contains(host));
+    private void enter(Event.PlayStarted started) {
+        Set<String> selected = Set.copyOf(started.hosts());
+        for (String name : List.copyOf(passedEarlierPlay)) {
+            // A play that selects its hosts during the run may have dropped this one, which has then finished.
+            if (earlier.lastPlay(name) == started.play() && !selected.contains(name)) {
+                finish(name, started.play());
+            }
+        }
+        for (String name : started.hosts()) {
+            if (of(name).status == HostStatus.DONE && started.play() > earlier.lastPlay(name)) {
+                markChanged(name, of(name).changed);
+            }
+        }
+    }
+
+    private void finish(String name, int play) {
+        if (play < earlier.lastPlay(name)) {
+            passedEarlierPlay.add(name);
+            restoreEarlierStatus(name);
+            return;
+        }
+        passedEarlierPlay.remove(name);
+        catchingUp.remove(name);
+        of(name).status = HostStatus.DONE;
+    }
+
+    /** A host between its hooks, such as one that is still drained, is neither done nor untouched. */
+    private HostStatus statusOf(String name, Set<String> inHooks) {
+        HostStatus status = of(name).status;
+        boolean seemsAtRest = status == HostStatus.DONE || status == HostStatus.UNTOUCHED;
+        return seemsAtRest && inHooks.contains(name) ? HostStatus.PARTLY : status;
+    }
+
+    /** An undo reports its own progress, whatever hooks the playbook's run has left open. */
+    private Set<String> hostsInHooks() {
+        return ledger.isUndo()
+                ? Set.of()
+                : ledger.openHooks().stream().map(OpenHooks::host).collect(Collectors.toSet());
     }
 
     private static boolean isUnreachable(Optional<Failure> failure) {
@@ -254,9 +291,10 @@ public final class RunState {
     /** Every host with its state, in the plan's order. */
     public synchronized List<HostSummary> hosts() {
         List<HostSummary> all = new ArrayList<>();
+        Set<String> inHooks = hostsInHooks();
         hosts.forEach((name, host) -> all.add(new HostSummary(
                 name,
-                host.status,
+                statusOf(name, inHooks),
                 host.count(TaskEnd.CHANGED),
                 host.count(TaskEnd.SAME),
                 host.count(TaskEnd.SKIPPED))));
@@ -289,9 +327,9 @@ public final class RunState {
 
     /** Returns the hosts with the given status. */
     public synchronized List<String> hosts(HostStatus status) {
-        return hosts.entrySet().stream()
-                .filter(host -> host.getValue().status == status)
-                .map(Map.Entry::getKey)
+        return hosts().stream()
+                .filter(host -> host.standing() == status)
+                .map(HostSummary::host)
                 .toList();
     }
 

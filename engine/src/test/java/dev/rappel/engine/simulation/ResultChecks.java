@@ -2,6 +2,7 @@ package dev.rappel.engine.simulation;
 
 import dev.rappel.engine.event.EndState;
 import dev.rappel.engine.event.Event;
+import dev.rappel.engine.ledger.OpenHooks;
 import java.util.List;
 
 /** Compares the result of a run that has not succeeded with what has happened on the hosts. */
@@ -14,7 +15,7 @@ record ResultChecks(Trace trace, Invariant.Reporter reporter) {
         }
         EndState result = trace.end().state();
         result.services().forEach(this::checkService);
-        trace.end().hosts().forEach(this::checkStatus);
+        checkStatuses();
         for (int i = 0; i < operations.size(); i++) {
             Operation operation = operations.get(i);
             if (operation.kind().isChange() && operation.succeeded()) {
@@ -24,29 +25,41 @@ record ResultChecks(Trace trace, Invariant.Reporter reporter) {
     }
 
     /** A status covers the runs that this one continues. */
+    void checkStatuses() {
+        if (!trace.wasRefused()) {
+            trace.end().hosts().forEach(this::checkStatus);
+        }
+    }
+
     private void checkStatus(Event.HostSummary summary) {
         String host = summary.host();
+        if (summary.standing() == Event.HostStatus.DONE || summary.standing() == Event.HostStatus.UNTOUCHED) {
+            require(!isBetweenHooks(host), host + " is called " + summary.standing() + " between its hooks");
+        }
         if (summary.standing() == Event.HostStatus.DONE) {
-            require(hasFinishedLastChangingPlay(host), host + " is called done in the middle of a play");
-        } else if (summary.standing() == Event.HostStatus.UNTOUCHED && !trace.wasRefused()) {
+            require(hasFinishedLastBegunPlay(host), host + " is called done before it has finished the latest play");
+        } else if (summary.standing() == Event.HostStatus.UNTOUCHED) {
             trace.operations(host)
                     .filter(this::isWriteInPlace)
                     .forEach(write -> require(false, host + " is called untouched after " + write));
         }
     }
 
-    private boolean hasFinishedLastChangingPlay(String host) {
-        int play = trace.events(Event.ActStarted.class)
-                .filter(started -> started.place().host().equals(host) && isChangeInPlace(started))
-                .mapToInt(started -> started.place().play())
-                .max()
-                .orElse(0);
-        return trace.events(Event.HostDone.class).anyMatch(done -> done.host().equals(host) && done.play() >= play);
+    private boolean isBetweenHooks(String host) {
+        return trace.events(Event.HooksProgressed.class)
+                .filter(hooks -> hooks.host().equals(host))
+                .reduce((_, later) -> later)
+                .filter(last -> last.stage() != OpenHooks.Stage.CLOSED)
+                .isPresent();
     }
 
-    private boolean isChangeInPlace(Event.ActStarted started) {
-        return trace.operations(started.place().host())
-                .anyMatch(write -> write.task().equals(started.place().title()) && isWriteInPlace(write));
+    /** Every simulated play has all hosts. */
+    private boolean hasFinishedLastBegunPlay(String host) {
+        int play = trace.events(Event.BatchStarted.class)
+                .mapToInt(Event.BatchStarted::play)
+                .max()
+                .orElse(0);
+        return trace.events(Event.HostDone.class).anyMatch(done -> done.host().equals(host) && done.play() == play);
     }
 
     private boolean isWriteInPlace(Operation operation) {

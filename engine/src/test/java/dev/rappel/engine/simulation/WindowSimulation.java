@@ -102,6 +102,8 @@ final class WindowSimulation {
         try {
             Optional<Trace> result = engine.execute(command, past, faults, pace, beforeStep);
             result.ifPresent(trace -> new HookChecks(window, trace, reporterFor(trace)).check());
+            result.filter(trace -> !trace.isUndo())
+                    .ifPresent(trace -> new ResultChecks(trace, reporterFor(trace)).checkStatuses());
             return result;
         } catch (Failure | RuntimeException e) {
             throw new AssertionError("seed " + window.scenario().seed() + ": " + window.playbook(), e);

@@ -1,0 +1,101 @@
+package dev.rappel.cli.command;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.rappel.cli.ansible.LocalRuns;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The summary of a resumed run covers the earlier attempts, on three names of this machine. */
+@Tag("full")
+final class ResumedStatusTest {
+    @TempDir
+    private Path directory;
+
+    /** A check fails while the file with its name and the host's exists; the gate only after the plan has passed it. */
+    @BeforeEach
+    void createPlaybook() throws IOException {
+        write(
+                "hosts.ini",
+                "one ansible_connection=local\ntwo ansible_connection=local\nzed ansible_connection=local\n");
+        write("site.yml", """
+            - hosts: all
+              tasks:
+                - copy: {dest: '@/{{inventory_hostname}}.staged', content: new}
+                - shell: {cmd: 'test ! -e @/gate.{{inventory_hostname}} || mkdir @/passed', read_only: true}
+            - hosts: all
+              strategy:
+                serial: 1
+                before: [{name: Drain, shell: {cmd: 'true'}}]
+                after: [{name: Enable, shell: {cmd: 'test ! -e @/enable.{{inventory_hostname}}'}}]
+              tasks:
+                - copy: {dest: '@/{{inventory_hostname}}.conf', content: new}
+                - command: {cmd: 'test ! -e @/roll.{{inventory_hostname}}', read_only: true}
+                - command: {cmd: 'true', disrupts: app}
+            """);
+    }
+
+    @Test
+    void a_resumed_run_that_fails_in_an_earlier_play_keeps_the_status_of_the_other_hosts() throws Exception {
+        write("roll.two", "");
+        assertThat(run()).contains("one done", "two rolled back", "zed waiting");
+        write("gate.zed", "");
+
+        assertThat(rappel("resume", "-y")).contains("one done", "two waiting", "zed started, not finished");
+        assertThat(rappel("status")).contains("one done", "two waiting");
+    }
+
+    @Test
+    void a_finished_host_that_fails_a_check_of_the_resumed_run_is_not_done() throws Exception {
+        write("roll.two", "");
+        assertThat(run()).contains("one done");
+        write("gate.one", "");
+
+        assertThat(rappel("resume", "-y")).contains("one started, not finished");
+    }
+
+    @Test
+    void a_host_whose_second_hook_has_failed_is_done_only_once_that_has_passed() throws Exception {
+        write("enable.two", "");
+        assertThat(run()).contains("one done", "two started, not finished", "zed waiting");
+        assertThat(rappel("resume", "-y")).contains("one done", "two started, not finished", "zed waiting");
+        Files.delete(directory.resolve("enable.two"));
+
+        assertThat(rappel("resume", "-y")).contains("one done", "two done", "zed done");
+    }
+
+    @Test
+    void a_command_that_has_succeeded_in_the_end_is_not_called_partially_applied() throws Exception {
+        write("site.yml", """
+            - hosts: one
+              tasks:
+                - copy: {dest: '@/one.conf', content: new}
+                - {name: Migrate, shell: {cmd: 'test ! -e @/migrate'}}
+            """);
+        write("migrate", "");
+        assertThat(run()).contains("may be partially applied");
+        Files.delete(directory.resolve("migrate"));
+        assertThat(rappel("resume", "-y")).contains("one done");
+
+        assertThat(rappel("undo", "-y"))
+                .containsOnlyOnce("cannot be undone and is kept: \"Migrate\"")
+                .doesNotContain("partially applied", "partial changes");
+    }
+
+    private void write(String file, String text) throws IOException {
+        Files.writeString(directory.resolve(file), text.replace("@", directory.toString()));
+    }
+
+    private String run() throws InterruptedException {
+        return rappel("run", directory + "/site.yml", "-i", directory + "/hosts.ini", "-y");
+    }
+
+    private String rappel(String... arguments) throws InterruptedException {
+        return LocalRuns.rappel(directory, arguments).text().replaceAll("\\s+", " ");
+    }
+}
