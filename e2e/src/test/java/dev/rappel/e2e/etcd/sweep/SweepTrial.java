@@ -35,7 +35,9 @@ final class SweepTrial {
     static final String OTHER_CLUSTER_HOST = "etcd5";
 
     private static final int WRITES_PER_SECOND = 10;
-    private static final Duration FIRST_WRITE_TIMEOUT = Duration.ofSeconds(30);
+
+    /** A client that has waited for a new cluster reconnects after gRPC's backoff, of up to two minutes and a fifth. */
+    private static final Duration FIRST_WRITE_TIMEOUT = Duration.ofSeconds(150);
 
     private final TestSite site;
     private final SweepScenario scenario;
