@@ -63,16 +63,22 @@ final class StepChecks {
     /** No guard can foresee the crash of a peer between its verdict and the step that it has allowed. */
     private boolean followsBoot(int index) {
         int last = index - 1;
-        // Where a handover rewrites files, a rollback reads them once more after the verdict, before it journals the
-        // step.
-        if (last > 0
+        // Where a handover rewrites files, they are read once more after the verdict, before the step is journalled.
+        while (last > 0
                 && trace.initial().rewritesConfig()
-                && trace.entries().get(last) instanceof Trace.Logged(Event.UndoStepStarted _)) {
+                && announcesStep(trace.entries().get(last))) {
             last--;
         }
         return last >= 0
                 && trace.entries().get(last) instanceof Operation previous
                 && previous.kind() == Operation.Kind.BOOT;
+    }
+
+    private static boolean announcesStep(Trace.Entry entry) {
+        return entry instanceof Trace.Logged(Event event)
+                && (event instanceof Event.UndoStepStarted
+                        || event instanceof Event.GuardAsked
+                        || event instanceof Event.ActStarted);
     }
 
     private void checkAvailability(Operation operation, ClusterState state) {
@@ -118,8 +124,10 @@ final class StepChecks {
                 .toList();
         // No guard watches the start of a member that the run has not taken down.
         boolean hasCrashed = controls.stream().anyMatch(operation -> operation.kind() == Operation.Kind.CRASH);
+        // A boot may bring up a member whose start has failed.
         if (!controls.isEmpty()
                 && !hasCrashed
+                && !before.state().host(host).isServing()
                 && controls.getLast().kind().isStart()
                 && !controls.getLast().after().isServing()) {
             reporter.report(Invariant.DONE_IS_VERIFIED, host + " does not serve");
