@@ -87,6 +87,22 @@ final class ResumedStatusTest {
                 .doesNotContain("partially applied", "partial changes");
     }
 
+    @Test
+    void a_host_whose_first_hook_has_failed_is_not_called_untouched() throws Exception {
+        write("site.yml", """
+            - hosts: all
+              strategy:
+                serial: 1
+                before: [{name: Drain, shell: {cmd: 'test {{inventory_hostname}} != two'}}]
+                after: [{name: Enable, shell: {cmd: 'true'}}]
+              tasks:
+                - command: {cmd: 'true', disrupts: app}
+            """);
+
+        assertThat(run()).contains("one done", "two only hooks ran", "zed untouched");
+        assertThat(rappel("status")).contains("two only hooks ran", "zed untouched");
+    }
+
     private void write(String file, String text) throws IOException {
         Files.writeString(directory.resolve(file), text.replace("@", directory.toString()));
     }

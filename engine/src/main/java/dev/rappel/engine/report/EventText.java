@@ -47,8 +47,7 @@ public final class EventText implements RunText {
 
     private final PrintedFailures reported = new PrintedFailures();
     private final LocalWriters localWriters = new LocalWriters();
-    private final AdHocEnds adHocEnds = new AdHocEnds();
-    private final WaitingHosts waiting = new WaitingHosts();
+    private final HostLabels labels = new HostLabels();
 
     /** Maps each host to the number of the first play that changed it. */
     private final Map<String, Integer> changed = new HashMap<>();
@@ -84,8 +83,7 @@ public final class EventText implements RunText {
     @Override
     public List<String> lines(Event event) {
         localWriters.on(event);
-        adHocEnds.on(event);
-        waiting.on(event);
+        labels.on(event);
         List<String> lines = render(event);
         if (event instanceof Event.PlayStarted started) {
             heading = verbose || !idlePlays.contains(started.play()) ? List.of() : lines;
@@ -146,8 +144,7 @@ public final class EventText implements RunText {
             case Event.HostLost(var _, String host, Failure failure) -> lost(host, failure);
             case Event.BackgroundEnded background -> backgroundEnded(background);
             case Event.RunEnded ended ->
-                new RunSummaryText(style, isUndo, localWriters, adHocEnds, waiting, verbose)
-                        .lines(ended, reported::withoutRepeats);
+                new RunSummaryText(style, isUndo, localWriters, labels, verbose).lines(ended, reported::withoutRepeats);
             case Event.TaskStarted started -> remember(started);
             case Event.Progress _,
                     Event.ChangeStarted _,
@@ -367,7 +364,7 @@ public final class EventText implements RunText {
             boolean earlier = changed.getOrDefault(ended.host(), play) < play;
             return List.of(mark(TextStyle.ADDED, "✓")
                     + host(ended.host())
-                    + "  " + RunSummaryText.reverted(isUndo)
+                    + "  " + HostLabels.reverted(isUndo)
                     + (ended.partly() || !ended.kept().isEmpty()
                             ? " in part"
                             : earlier ? " to its state before this play" : "")
@@ -379,7 +376,7 @@ public final class EventText implements RunText {
                     + took);
         }
         List<String> lines = new ArrayList<>();
-        String reverted = RunSummaryText.reverted(isUndo);
+        String reverted = HostLabels.reverted(isUndo);
         lines.add(
                 ended.restVerified()
                         ? mark(TextStyle.WARNING, "<") + host(ended.host()) + "  " + reverted + " in part" + took

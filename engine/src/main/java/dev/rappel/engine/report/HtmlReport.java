@@ -132,12 +132,12 @@ public final class HtmlReport {
     private Page page(Optional<Failure> failure) {
         Map<String, TimeAxis.Row> rows = timeline.rows(allEvents());
         LocalWriters localWriters = LocalWriters.of(run.events());
-        AdHocEnds adHocEnds = AdHocEnds.of(run.events());
+        HostLabels labels = HostLabels.of(run.events());
         return new Page(
                 checks(),
                 failure.map(FailurePanel::of).stream().toList(),
                 run.hosts().stream()
-                        .map(host -> host(host, rows, localWriters, adHocEnds))
+                        .map(host -> host(host, rows, localWriters, labels))
                         .toList(),
                 timeline.ticks(),
                 rows.values().stream()
@@ -159,11 +159,13 @@ public final class HtmlReport {
     }
 
     private HostRow host(
-            HostSummary host, Map<String, TimeAxis.Row> rows, LocalWriters localWriters, AdHocEnds adHocEnds) {
-        boolean ok = adHocEnds.standing(host) == HostStatus.DONE || host.standing() == HostStatus.UNTOUCHED;
+            HostSummary host, Map<String, TimeAxis.Row> rows, LocalWriters localWriters, HostLabels labels) {
+        boolean ok = labels.standing(host) == HostStatus.DONE
+                || host.standing() == HostStatus.UNTOUCHED
+                || labels.isWaiting(host);
         return new HostRow(
                 host.host(),
-                RunSummaryText.statusLabel(host, run.isUndo(), adHocEnds),
+                labels.label(host, run.isUndo()),
                 ok ? "" : "bad",
                 RunSummaryText.counts(host, localWriters),
                 Optional.ofNullable(rows.get(host.host())).stream().toList());

@@ -23,12 +23,7 @@ import java.util.stream.Collectors;
  * @param isUndo whether the run is an {@code undo}, whose hosts are "undone" instead of "rolled back"
  */
 public record RunSummaryText(
-        OutputSanitizer style,
-        boolean isUndo,
-        LocalWriters localWriters,
-        AdHocEnds adHocEnds,
-        WaitingHosts waiting,
-        boolean verbose) {
+        OutputSanitizer style, boolean isUndo, LocalWriters localWriters, HostLabels labels, boolean verbose) {
     private static final int MAX_HOSTS_WIDTH = 40;
     private static final int MAX_UNGROUPED_HOSTS = 12;
 
@@ -39,8 +34,7 @@ public record RunSummaryText(
 
     /** Returns the renderer for a run with these events. */
     public static RunSummaryText of(OutputSanitizer style, boolean isUndo, List<Event> events, boolean verbose) {
-        return new RunSummaryText(
-                style, isUndo, LocalWriters.of(events), AdHocEnds.of(events), WaitingHosts.of(events), verbose);
+        return new RunSummaryText(style, isUndo, LocalWriters.of(events), HostLabels.of(events), verbose);
     }
 
     public List<String> lines(Event.RunEnded ended) {
@@ -69,7 +63,7 @@ public record RunSummaryText(
                 .toList();
         // The output of a failed `exec` has said what its one command has done.
         boolean isKnown =
-                ended.state().services().isEmpty() && ended.hosts().stream().anyMatch(adHocEnds::hasFailed);
+                ended.state().services().isEmpty() && ended.hosts().stream().anyMatch(labels::hasFailed);
         List<String> work = isKnown
                 ? List.of()
                 : pause.isPresent()
@@ -140,14 +134,7 @@ public record RunSummaryText(
 
     private HostResult result(HostSummary host, boolean counted, String services) {
         String counts = host.standing() == HostStatus.PUT_BACK || !counted ? "" : counts(host, localWriters);
-        if (waiting.contains(host) && adHocEnds.standing(host) == HostStatus.PARTLY) {
-            return new HostResult(mark(HostStatus.UNTOUCHED), "waiting", counts, services);
-        }
-        return new HostResult(
-                adHocEnds.hasFailed(host) ? style.paint(TextStyle.ERROR, "✗") : mark(adHocEnds.standing(host)),
-                statusLabel(host, isUndo, adHocEnds),
-                counts,
-                services);
+        return new HostResult(mark(host), labels.label(host, isUndo), counts, services);
     }
 
     private String what(HostResult alike) {
@@ -169,25 +156,11 @@ public record RunSummaryText(
         }
     }
 
-    static String reverted(boolean isUndo) {
-        return isUndo ? "undone" : "rolled back";
-    }
-
-    static String statusLabel(HostSummary host, boolean isUndo, AdHocEnds adHocEnds) {
-        return switch (adHocEnds.standing(host)) {
-            case DONE -> "done";
-            case UNTOUCHED -> "untouched";
-            case PARTLY -> adHocEnds.hasFailed(host) ? "failed" : "started, not finished";
-            case PUT_BACK -> reverted(isUndo);
-            case PARTLY_PUT_BACK -> reverted(isUndo) + " in part";
-            case STUCK -> "NEEDS ATTENTION";
-            case UNREACHABLE -> "unreachable";
-            case LEFT_OUT -> "left out";
-        };
-    }
-
-    private String mark(HostStatus standing) {
-        return switch (standing) {
+    private String mark(HostSummary host) {
+        if (labels.hasFailed(host)) {
+            return style.paint(TextStyle.ERROR, "✗");
+        }
+        return switch (labels.isWaiting(host) ? HostStatus.UNTOUCHED : labels.standing(host)) {
             case DONE -> style.paint(TextStyle.ADDED, "✓");
             case UNTOUCHED -> style.paint(TextStyle.FAINT, "-");
             case PARTLY, LEFT_OUT -> style.paint(TextStyle.WARNING, "~");
@@ -197,27 +170,19 @@ public record RunSummaryText(
     }
 
     private String last(Event.RunEnded ended) {
-        Set<String> withRemains =
-                ended.state().remaining().stream().map(EndState.Work::host).collect(Collectors.toSet());
-        long changed = ended.hosts().stream()
-                .filter(h -> !localWriters.contains(h.host()) && !adHocEnds.hasFailed(h))
-                .filter(h -> ended.failure().isEmpty()
-                        ? h.changed() > 0 || h.standing().isRolledBack()
-                        : isLeftChanged(h, withRemains))
-                .count();
         long rolledBack = ended.hosts().stream()
                 .filter(h -> ended.failure().isPresent() && h.standing() == HostStatus.PUT_BACK)
                 .count();
-        long failed = ended.hosts().stream().filter(adHocEnds::hasFailed).count();
+        long failed = ended.hosts().stream().filter(labels::hasFailed).count();
         List<String> leftOut = ended.hosts().stream()
                 .filter(h -> h.standing() == HostStatus.LEFT_OUT)
                 .map(HostSummary::host)
                 .toList();
         String numbers = QuantityText.count(ended.hosts().size() - leftOut.size(), "host")
                 + ", "
-                + changed
-                + " changed, " + (failed == 0 ? "" : failed + " failed, ")
-                + (rolledBack == 0 ? "" : rolledBack + " " + reverted(isUndo) + ", ")
+                + changedHosts(ended)
+                + ", " + (failed == 0 ? "" : failed + " failed, ")
+                + (rolledBack == 0 ? "" : rolledBack + " " + HostLabels.reverted(isUndo) + ", ")
                 + OutputSanitizer.time(ended.took())
                 + (leftOut.isEmpty() ? "" : ". Left out: " + style.line(HostNameRanges.brief(leftOut)));
         if (ended.failure()
@@ -242,6 +207,30 @@ public record RunSummaryText(
         return style.paint(TextStyle.ERROR, word) + " " + numbers + ".";
     }
 
+    private String changedHosts(Event.RunEnded ended) {
+        Set<String> withRemains =
+                ended.state().remaining().stream().map(EndState.Work::host).collect(Collectors.toSet());
+        List<HostSummary> changed = ended.hosts().stream()
+                .filter(h -> !localWriters.contains(h.host()) && !labels.hasFailed(h))
+                .filter(h -> ended.failure().isEmpty()
+                        ? h.changed() > 0 || h.standing().isRolledBack()
+                        : isLeftChanged(h, withRemains))
+                .toList();
+        // A run that has begun a change is not refused, so what remains is from the attempts that it resumes.
+        boolean isEarlier =
+                ended.failure().filter(failure -> isRefusal(failure.kind())).isPresent()
+                        && !changed.isEmpty()
+                        && changed.stream().allMatch(host -> host.changed() == 0);
+        return changed.size() + (isEarlier ? " changed earlier" : " changed");
+    }
+
+    private static boolean isRefusal(Failure.Kind kind) {
+        return switch (kind) {
+            case REFUSED, STALE, LOCKED, USAGE, INVALID -> true;
+            case STUCK, INTERRUPTED, PAUSED, FAILED, PUT_BACK, UNREACHABLE -> false;
+        };
+    }
+
     /** The count of changed tasks lacks one that has failed halfway, and those of the runs before a resumed one. */
     private static boolean isLeftChanged(HostSummary host, Set<String> withRemains) {
         return switch (host.standing()) {
@@ -255,10 +244,9 @@ public record RunSummaryText(
     static String verdict(Failure.Kind kind) {
         return switch (kind) {
             case STUCK -> "Manual action needed.";
-            case REFUSED, STALE, LOCKED, USAGE, INVALID -> "Refused.";
             case INTERRUPTED -> "Stopped.";
             case PAUSED -> "Paused.";
-            case FAILED, PUT_BACK, UNREACHABLE -> "Failed.";
+            default -> isRefusal(kind) ? "Refused." : "Failed.";
         };
     }
 }

@@ -2,16 +2,20 @@ package dev.rappel.engine.report;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.rappel.engine.event.EndState;
 import dev.rappel.engine.event.Event;
 import dev.rappel.engine.ledger.Place;
 import dev.rappel.engine.module.Act;
 import dev.rappel.engine.module.ControlMachineWrite;
 import dev.rappel.engine.module.Undo;
+import dev.rappel.engine.text.Failure;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 final class RunSummaryTextTest {
     private static Event change(String host, Act act) {
@@ -42,8 +46,30 @@ final class RunSummaryTextTest {
 
         assertThat(String.join(
                         "\n",
-                        new RunSummaryText(Samples.plain(), false, writers, new AdHocEnds(), new WaitingHosts(), false)
-                                .lines(ended)))
+                        new RunSummaryText(Samples.plain(), false, writers, new HostLabels(), false).lines(ended)))
                 .contains("h1  done   1 saved locally", "h2  done   2 changed", "2 hosts, 1 changed");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        REFUSED | Refused. 2 hosts, 1 changed earlier,
+        FAILED  | Failed. 2 hosts, 1 changed,
+        """)
+    void a_refusal_does_not_claim_the_changes_of_the_run_that_it_resumes(Failure.Kind kind, String lastLine) {
+        Event.RunEnded ended = new Event.RunEnded(
+                Instant.EPOCH,
+                "run",
+                List.of(
+                        new Event.HostSummary("h1", Event.HostStatus.DONE, 0, 1, 0),
+                        new Event.HostSummary("h2", Event.HostStatus.UNTOUCHED, 0, 1, 0)),
+                Optional.of(Failure.of(kind, "no quorum")),
+                List.of(),
+                Duration.ZERO,
+                new EndState(List.of(), List.of(), List.of(new EndState.Work("h1", "Configure", "file", true))));
+
+        List<String> lines =
+                RunSummaryText.of(Samples.plain(), false, List.of(), false).lines(ended);
+
+        assertThat(lines.getLast()).startsWith(lastLine);
     }
 }
