@@ -144,6 +144,19 @@ final class RuntimeGroupsTest {
         assertLog("replica a", "replica c", "primary b");
     }
 
+    @Test
+    void a_host_that_the_last_play_does_not_select_stays_done_in_a_resumed_run() throws Exception {
+        String playbook = play("db", log("{{ inventory_hostname }}"))
+                + ELECTION
+                + play("primary", "command: test -e {{ playbook_dir }}/fixed");
+
+        LocalRuns.Outcome failedAgain = resume(rappel("run", playbook, "-y"));
+
+        assertThat(failedAgain.text().replaceAll("\\s+", " "))
+                .contains("a done", "c done")
+                .doesNotContain("b done");
+    }
+
     @ParameterizedTest
     @CsvSource({"group_vars/primary.yml, primary", "group_vars/pool/main.yml, spare"})
     void a_group_with_connection_variables_is_refused_in_the_plan(String file, String group) throws Exception {

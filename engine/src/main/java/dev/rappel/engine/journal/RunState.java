@@ -66,11 +66,8 @@ public final class RunState {
     private final Set<String> changingHosts = new LinkedHashSet<>();
     private final Set<String> lost = new LinkedHashSet<>();
 
-    /** The hosts that this run has yet to take through the last play that an earlier one had begun. */
-    private final Set<String> catchingUp = new HashSet<>();
-
-    /** Those of them that have finished a play before that one. */
-    private final Set<String> passedEarlierPlay = new HashSet<>();
+    /** The last play that this run has finished for each host. */
+    private final Map<String, Integer> finishedPlays = new HashMap<>();
 
     /** The results of hosts that an undo had finished when another host's turn began to revert a file that they share. */
     private final Map<HostState, HostStatus> revertedByOthers = new HashMap<>();
@@ -143,7 +140,7 @@ public final class RunState {
             }
             // An earlier run has finished the host, which no longer passes.
             case Event.TaskFailed failed
-            when catchingUp.contains(failed.place().host()) && of(failed.place().host()).status == HostStatus.DONE ->
+            when isCatchingUp(failed.place().host()) && of(failed.place().host()).status == HostStatus.DONE ->
                 markChanged(failed.place().host(), true);
             case Event.TaskEnded ended -> end(ended.place(), ended.end());
             case Event.HostDone done -> {
@@ -197,10 +194,12 @@ public final class RunState {
 
     private void carryOver(String name) {
         of(name).changed |= earlier.hasChanged(name);
-        if (earlier.lastPlay(name) != EarlierWork.NO_PLAY) {
-            catchingUp.add(name);
-        }
         restoreEarlierStatus(name);
+    }
+
+    /** Whether this run has yet to take a host through the last play that an earlier one had begun. */
+    private boolean isCatchingUp(String name) {
+        return finishedPlays.getOrDefault(name, EarlierWork.NO_PLAY) < earlier.lastPlay(name);
     }
 
     private void restoreEarlierStatus(String name) {
@@ -212,7 +211,7 @@ public final class RunState {
 
     private void enter(Event.PlayStarted started) {
         Set<String> selected = Set.copyOf(started.hosts());
-        for (String name : List.copyOf(passedEarlierPlay)) {
+        for (String name : List.copyOf(finishedPlays.keySet())) {
             // A play that selects its hosts during the run may have dropped this one, which has then finished.
             if (earlier.lastPlay(name) == started.play() && !selected.contains(name)) {
                 finish(name, started.play());
@@ -226,14 +225,12 @@ public final class RunState {
     }
 
     private void finish(String name, int play) {
-        if (play < earlier.lastPlay(name)) {
-            passedEarlierPlay.add(name);
+        finishedPlays.put(name, play);
+        if (isCatchingUp(name)) {
             restoreEarlierStatus(name);
-            return;
+        } else {
+            of(name).status = HostStatus.DONE;
         }
-        passedEarlierPlay.remove(name);
-        catchingUp.remove(name);
-        of(name).status = HostStatus.DONE;
     }
 
     /** A host between its hooks, such as one that is still drained, is neither done nor untouched. */
