@@ -103,6 +103,15 @@ final class RollServiceIT {
         return all.toString().lines().toList();
     }
 
+    @Test
+    void undoing_the_installation_does_not_call_the_removed_service_down() throws Exception {
+        LocalCommand.Result undo = site.rappel("undo", "--yes").run();
+
+        assertThat(undo.status()).as(undo.out() + undo.err()).isZero();
+        assertThat(site.on("host1", "systemctl show -P LoadState hello")).isEqualToIgnoringWhitespace("not-found");
+        assertThat(undo.out()).contains("undone").doesNotContain("DOWN");
+    }
+
     /** The hosts of the rolling play's batches, in the order in which they were begun. */
     private static List<String> rolled() throws Exception {
         return site.journal().stream()

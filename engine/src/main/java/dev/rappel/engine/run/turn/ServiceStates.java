@@ -42,6 +42,9 @@ public record ServiceStates(RunLog log, RunControl control, Plan plan, RunHosts 
         }
     }
 
+    /** Observes a target; empty if there is nothing to report. */
+    private interface Query extends Parallel.Piece<Optional<EndState.Service>> {}
+
     /** Whether the host's members are seen to serve. Without a guarded one, the units that the play has started count. */
     public boolean serves(int play, String host) throws InterruptedException {
         control.expireObservations();
@@ -64,7 +67,7 @@ public record ServiceStates(RunLog log, RunControl control, Plan plan, RunHosts 
         List<EndState.Service> members = new ArrayList<>();
         for (var service : services(play, host).entrySet()) {
             Target target = new Target(host, service.getKey());
-            members.add(answer(target, () -> ofMember(target, play, service.getValue())));
+            answer(target, member(target, play, service.getValue())).ifPresent(members::add);
         }
         return members;
     }
@@ -77,15 +80,16 @@ public record ServiceStates(RunLog log, RunControl control, Plan plan, RunHosts 
     public List<EndState.Service> atEnd(List<String> lost) {
         control.expireObservations();
         try {
-            Map<Target, Parallel.Piece<EndState.Service>> queries = queries();
+            Map<Target, Query> queries = queries();
             Set<Target> others = addOtherMembers(queries);
             return control
                     .each(
                             List.copyOf(queries.entrySet()),
                             query -> lost.contains(query.getKey().host())
-                                    ? query.getKey().in(EndState.Condition.UNKNOWN)
+                                    ? Optional.of(query.getKey().in(EndState.Condition.UNKNOWN))
                                     : answer(query.getKey(), query.getValue()))
                     .stream()
+                    .flatMap(Optional::stream)
                     // Such a host may never have had a member.
                     .filter(seen -> seen.serves() || !others.contains(new Target(seen.host(), seen.name())))
                     .toList();
@@ -95,17 +99,16 @@ public record ServiceStates(RunLog log, RunControl control, Plan plan, RunHosts 
     }
 
     /** Nothing that goes wrong here may keep the run from recording its end. */
-    private static EndState.Service answer(Target target, Parallel.Piece<EndState.Service> query)
-            throws InterruptedException {
+    private static Optional<EndState.Service> answer(Target target, Query query) throws InterruptedException {
         try {
             return query.run();
         } catch (Failure | RuntimeException | LinkageError noAnswer) {
-            return target.in(EndState.Condition.UNKNOWN);
+            return Optional.of(target.in(EndState.Condition.UNKNOWN));
         }
     }
 
-    private Map<Target, Parallel.Piece<EndState.Service>> queries() {
-        Map<Target, Parallel.Piece<EndState.Service>> queries =
+    private Map<Target, Query> queries() {
+        Map<Target, Query> queries =
                 new TreeMap<>(Comparator.comparing(Target::name).thenComparing(Target::host));
         for (PlayPlan play : plan.plays()) {
             Stream.concat(
@@ -115,8 +118,7 @@ public record ServiceStates(RunLog log, RunControl control, Plan plan, RunHosts 
                             play.turns().stream()
                                     .flatMap(cluster ->
                                             cluster.hosts().stream().map(host -> new Target(host, cluster.service()))))
-                    .forEach(target ->
-                            queries.putIfAbsent(target, () -> ofMember(target, play.number(), Optional.empty())));
+                    .forEach(target -> queries.putIfAbsent(target, member(target, play.number(), Optional.empty())));
         }
         List<Entry> changes = log.ledger().all().stream()
                 .filter(change -> !log.ledger().isLeftOut(change.place().host()))
@@ -126,7 +128,7 @@ public record ServiceStates(RunLog log, RunControl control, Plan plan, RunHosts 
             for (Interruption interruption : change.interruptions()) {
                 Interruption.Member member = interruption.member();
                 Target target = new Target(member.host(), member.service());
-                queries.put(target, () -> ofMember(target, change.place().play(), Optional.of(change)));
+                queries.put(target, member(target, change.place().play(), Optional.of(change)));
                 memberUnits.add(unitOn(member.host(), member.unit()));
             }
         }
@@ -139,7 +141,7 @@ public record ServiceStates(RunLog log, RunControl control, Plan plan, RunHosts 
                     Stream.concat(Subjects.units(change).stream(), restored).toList()) {
                 Target target = unitOn(change.on(), unit);
                 if (!memberUnits.contains(target)) {
-                    queries.putIfAbsent(target, () -> target.in(ofUnit(change, unit)));
+                    queries.putIfAbsent(target, () -> ofUnit(change, unit).map(target::in));
                 }
             }
         }
@@ -147,7 +149,7 @@ public record ServiceStates(RunLog log, RunControl control, Plan plan, RunHosts 
     }
 
     /** Adds and returns the hosts of a small play on which it does not interrupt the service. One of them may lead. */
-    private Set<Target> addOtherMembers(Map<Target, Parallel.Piece<EndState.Service>> queries) {
+    private Set<Target> addOtherMembers(Map<Target, Query> queries) {
         Set<Target> others = new HashSet<>();
         for (PlayPlan play : plan.plays()) {
             for (String host : play.hosts().size() <= MAX_CLUSTER_SIZE ? play.hosts() : List.<String>of()) {
@@ -156,8 +158,7 @@ public record ServiceStates(RunLog log, RunControl control, Plan plan, RunHosts 
                                 play.turns().stream().map(CommandTurns::service))
                         .map(service -> new Target(host, service))
                         .filter(target ->
-                                queries.putIfAbsent(target, () -> ofMember(target, play.number(), Optional.empty()))
-                                        == null)
+                                queries.putIfAbsent(target, member(target, play.number(), Optional.empty())) == null)
                         .forEach(others::add);
             }
         }
@@ -166,6 +167,10 @@ public record ServiceStates(RunLog log, RunControl control, Plan plan, RunHosts 
 
     private static Target unitOn(String host, String unit) {
         return new Target(host, unit.replaceFirst("\\.service$", ""));
+    }
+
+    private Query member(Target target, int play, Optional<Entry> change) {
+        return () -> Optional.of(ofMember(target, play, change));
     }
 
     private EndState.Service ofMember(Target target, int play, Optional<Entry> change)
@@ -211,12 +216,20 @@ public record ServiceStates(RunLog log, RunControl control, Plan plan, RunHosts 
                 .filter(member -> member.service().equals(service));
     }
 
-    private EndState.Condition ofUnit(Entry change, String unit) throws Failure, InterruptedException {
+    private Optional<EndState.Condition> ofUnit(Entry change, String unit) throws Failure, InterruptedException {
         UnitStatus status =
                 UnitStatus.query(hosts.connect(change.on(), change.invocation().user()), unit);
-        return status.isActive()
-                ? EndState.Condition.RUNNING
-                : status.get("ActiveState").isEmpty() ? EndState.Condition.UNKNOWN : EndState.Condition.DOWN;
+        if (status.isActive()) {
+            return Optional.of(EndState.Condition.RUNNING);
+        }
+        if (status.get("ActiveState").isEmpty()) {
+            return Optional.of(EndState.Condition.UNKNOWN);
+        }
+        // The run had installed the unit, and a successful rollback has removed it.
+        boolean isRemoved = status.get("LoadState").equals("not-found")
+                && !change.isInEffect()
+                && !log.ledger().needsRepair(change.place().host());
+        return isRemoved ? Optional.empty() : Optional.of(EndState.Condition.DOWN);
     }
 
     /** A member that was never seen to return may be running, but still loading or in a crash loop. */
