@@ -4,7 +4,8 @@ package dev.rappel.engine.simulation;
  * Something that has happened on a host.
  *
  * @param task the name of the task whose step or undo step this is; empty if there is none
- * @param subject the file, the command or the new leader
+ * @param subject the file, the command or the new leader; for a boot, the hosts whose interruption the guard has
+ *     already allowed
  */
 record Operation(
         Kind kind, String host, String task, String subject, boolean succeeded, HostState before, HostState after)

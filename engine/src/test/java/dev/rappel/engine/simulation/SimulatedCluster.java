@@ -27,6 +27,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
@@ -87,6 +88,9 @@ final class SimulatedCluster implements Hosts {
     /** The hosts whose start the guard has reviewed since the run has last changed them. */
     private final Set<String> reviewed = new HashSet<>();
 
+    /** The hosts that the guard has allowed an interruption which has not begun. */
+    private final Set<String> allowed = new TreeSet<>();
+
     /** How often each host has lost its connection in a crash. */
     private final Map<String, Integer> losses = new HashMap<>();
 
@@ -124,7 +128,13 @@ final class SimulatedCluster implements Hosts {
 
     /** Crashes a host and boots it. A script that is on its way fails, but the next connection succeeds. */
     synchronized void crash(String host) {
-        apply(Operation.Kind.BOOT, host, "", "", true, state.boot(host).after());
+        apply(
+                Operation.Kind.BOOT,
+                host,
+                "",
+                String.join(" ", allowed),
+                true,
+                state.boot(host).after());
         losses.merge(host, 1, Integer::sum);
         disconnected.add(host);
         observations.changed(host);
@@ -140,6 +150,9 @@ final class SimulatedCluster implements Hosts {
         Operation operation = new Operation(kind, host, task, subject, succeeded, state.host(host), after);
         state = state.after(operation);
         recorder.accept(operation);
+        if (operation.interruptsMember() && !kind.isExternal()) {
+            allowed.remove(host);
+        }
         boolean starts = kind.isStart()
                 || (kind == Operation.Kind.RESTORE_SERVICE
                         && after.isRunning()
@@ -150,6 +163,14 @@ final class SimulatedCluster implements Hosts {
                 || kind == Operation.Kind.RESTORE_FILE
                 || kind == Operation.Kind.COMMAND) {
             reviewed.remove(host);
+        }
+    }
+
+    synchronized void recordVerdict(String host, boolean isAllowed) {
+        if (isAllowed) {
+            allowed.add(host);
+        } else {
+            allowed.remove(host);
         }
     }
 

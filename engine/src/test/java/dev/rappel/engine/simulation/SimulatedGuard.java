@@ -157,6 +157,12 @@ record SimulatedGuard(SimulatedCluster cluster, Optional<String> id, ServiceClus
         public GuardVerdict canSpare(HostAccess host, Situation situation) throws Failure, InterruptedException {
             interleaving.before(CHECK);
             cluster.requireReachable(host.name());
+            GuardVerdict verdict = judge(host, situation);
+            cluster.recordVerdict(host.name(), verdict instanceof GuardVerdict.Allowed);
+            return verdict;
+        }
+
+        private GuardVerdict judge(HostAccess host, Situation situation) {
             ClusterState state = cluster.state();
             long remaining = state.servingPeers(host.name()).count()
                     + situation.started().size()

@@ -41,7 +41,7 @@ final class StepChecks {
                 case Operation operation -> {
                     if (operation.kind() == Operation.Kind.COMMAND) {
                         checkTurn(operation, trace.prefix(i));
-                    } else if (!followsBoot(i)) {
+                    } else if (!followsBoot(operation, i)) {
                         checkAvailability(operation, state);
                     }
                     checkUndo(operation, state);
@@ -61,7 +61,7 @@ final class StepChecks {
     }
 
     /** No guard can foresee the crash of a peer between its verdict and the step that it has allowed. */
-    private boolean followsBoot(int index) {
+    private boolean followsBoot(Operation step, int index) {
         int last = index - 1;
         // Where a handover rewrites files, they are read once more after the verdict, before the step is journalled.
         while (last > 0
@@ -69,9 +69,12 @@ final class StepChecks {
                 && announcesStep(trace.entries().get(last))) {
             last--;
         }
-        return last >= 0
-                && trace.entries().get(last) instanceof Operation previous
-                && previous.kind() == Operation.Kind.BOOT;
+        if (last < 0 || !(trace.entries().get(last) instanceof Operation boot) || boot.kind() != Operation.Kind.BOOT) {
+            return false;
+        }
+        // A member that was down needed no verdict, and its own boot has started it.
+        return boot.host().equals(step.host())
+                || List.of(boot.subject().split(" ")).contains(step.host());
     }
 
     private static boolean announcesStep(Trace.Entry entry) {
