@@ -6,7 +6,6 @@ import dev.rappel.engine.text.syntax.ShellWords;
 import dev.rappel.testkit.LabTest;
 import java.io.IOException;
 import java.net.URISyntaxException;
-import java.net.URL;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -26,29 +25,29 @@ public final class Launcher {
     }
 
     /**
-     * Returns a command line whose JVM has a directory on its class path, after the jar. Any other place, such as the
+     * Returns a command line whose JVM has a directory or jar on its class path, after the jar. Any other place, such as the
      * boot class path, would make the JVM discard its class cache, and double the command's CPU time.
      */
-    public static List<String> commandLineWithClassPath(Path directory, List<String> arguments) throws IOException {
+    public static List<String> commandLineWithClassPath(Path entry, List<String> arguments) throws IOException {
         String classPath = "-cp \"$home/rappel.jar\"";
         String script = Files.readString(PATH);
         if (!script.contains(classPath)) {
             throw new IllegalStateException(PATH + " no longer has " + classPath);
         }
-        String extended = script.replace(classPath, classPath + ":" + ShellWords.quote(directory.toString()));
+        String extended = script.replace(classPath, classPath + ":" + ShellWords.quote(entry.toString()));
         return Stream.concat(Stream.of("/bin/sh", "-c", extended, PATH.toString()), arguments.stream())
                 .toList();
     }
 
-    /** Makes local runs lock the command's home directory instead of this machine, as the testkit does for any JVM. */
-    public static LocalCommand lockingItsHome(LocalCommand command) {
+    /** Returns a command line whose local runs lock its home directory instead of this machine, as in any test's JVM. */
+    public static List<String> commandLineLockingItsHome(String... arguments) {
         try {
-            URL testkit = LabTest.class.getProtectionDomain().getCodeSource().getLocation();
-            // RAPPEL_JAVA_OPTS is split at spaces, which the checkout's path may contain.
-            Path options = Files.createTempFile("rappel-java", ".options");
-            options.toFile().deleteOnExit();
-            Files.writeString(options, "\"-Xbootclasspath/a:" + Path.of(testkit.toURI()) + "\"");
-            return command.with("RAPPEL_JAVA_OPTS", "@" + options);
+            Path testkit = Path.of(LabTest.class
+                    .getProtectionDomain()
+                    .getCodeSource()
+                    .getLocation()
+                    .toURI());
+            return commandLineWithClassPath(testkit, List.of(arguments));
         } catch (IOException | URISyntaxException e) {
             throw new IllegalStateException("cannot pass the testkit to the command", e);
         }

@@ -400,7 +400,7 @@ final class AnsiblePluginsIT {
     }
 
     private String execute(int status, String... arguments) throws Exception {
-        LocalCommand command = LocalCommand.of(Launcher.commandLine(arguments))
+        LocalCommand command = LocalCommand.of(Launcher.commandLineLockingItsHome(arguments))
                 .in(directory)
                 .with("RAPPEL_ANSIBLE_PATH", "")
                 .with("PATH", AnsibleCore.install().bin() + File.pathSeparator + System.getenv("PATH"))
@@ -408,7 +408,7 @@ final class AnsiblePluginsIT {
                 .with("ANSIBLE_HOME", directory.resolve("ansible-home").toString())
                 .with("RAPPEL_STATE", directory.resolve("state").toString())
                 .within(Duration.ofMinutes(4));
-        LocalCommand.Result result = Launcher.lockingItsHome(command).run();
+        LocalCommand.Result result = command.run();
         assertThat(result.status()).as(result.out() + result.err()).isEqualTo(status);
         return result.out() + result.err();
     }

@@ -53,14 +53,14 @@ final class AnsibleSeriesIT {
                     - copy: {dest: "{{ playbook_dir }}/result", content: "{{ echoed.text }} {{ lookup('pipe', 'echo two') }}"}
                 """.formatted(bin));
 
-        LocalCommand.Result result = Launcher.lockingItsHome(
-                        LocalCommand.of(Launcher.commandLine("run", "-y", "--ansible", "site.yml"))
-                                .in(directory)
-                                .with("RAPPEL_ANSIBLE_PATH", "")
-                                .with("PATH", bin + File.pathSeparator + System.getenv("PATH"))
-                                .with("HOME", directory.toString())
-                                .with("RAPPEL_STATE", directory + "/state")
-                                .within(Duration.ofMinutes(4)))
+        LocalCommand.Result result = LocalCommand.of(
+                        Launcher.commandLineLockingItsHome("run", "-y", "--ansible", "site.yml"))
+                .in(directory)
+                .with("RAPPEL_ANSIBLE_PATH", "")
+                .with("PATH", bin + File.pathSeparator + System.getenv("PATH"))
+                .with("HOME", directory.toString())
+                .with("RAPPEL_STATE", directory + "/state")
+                .within(Duration.ofMinutes(4))
                 .run();
 
         assertThat(result.status()).as(result.out() + result.err()).isZero();

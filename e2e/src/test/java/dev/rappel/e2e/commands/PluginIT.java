@@ -164,8 +164,7 @@ final class PluginIT {
     }
 
     private LocalCommand rappel(String... arguments) {
-        return Launcher.lockingItsHome(
-                        command(site, Launcher.commandLine(arguments).toArray(String[]::new)))
+        return command(site, Launcher.commandLineLockingItsHome(arguments).toArray(String[]::new))
                 .with("RAPPEL_STATE", site.resolve("state").toString());
     }
 

@@ -12,7 +12,6 @@ import dev.rappel.lab.cluster.ClusterSpec;
 import dev.rappel.lab.cluster.KeyFormat;
 import dev.rappel.lab.cluster.TlsMode;
 import dev.rappel.testkit.LabTest;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
@@ -84,14 +83,11 @@ final class RestoreEvidenceIT {
     }
 
     private static LocalCommand.Result plan(TestRoll roll, String... options) throws Exception {
-        try (Stream<Path> files = Files.list(roll.directory().resolve("backups"))) {
-            Path snapshot =
-                    files.filter(f -> f.toString().endsWith(".db")).findFirst().orElseThrow();
-            return roll.rappel(
-                    "plan",
-                    Command.PLAYBOOKS.resolve("etcd-restore.yml"),
-                    Stream.concat(Stream.of("-e", "etcd_snapshot=" + snapshot), Stream.of(options))
-                            .toArray(String[]::new));
-        }
+        Path snapshot = RecoveryIT.snapshot(roll.directory());
+        return roll.rappel(
+                "plan",
+                Command.PLAYBOOKS.resolve("etcd-restore.yml"),
+                Stream.concat(Stream.of("-e", "etcd_snapshot=" + snapshot), Stream.of(options))
+                        .toArray(String[]::new));
     }
 }

@@ -12,6 +12,7 @@ import dev.rappel.e2e.etcd.SharedLab;
 import dev.rappel.e2e.etcd.TestRoll;
 import dev.rappel.e2e.etcd.TestSite;
 import dev.rappel.e2e.etcd.maintenance.LeadershipTransferCost;
+import dev.rappel.e2e.etcd.restore.RecoveryIT;
 import dev.rappel.engine.platform.LocalCommand;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.lab.cluster.ClusterSpec;
@@ -26,7 +27,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -140,10 +140,7 @@ final class Downgrade37IT {
 
     /** Asserts that the run's snapshot restores to a cluster of the old minor with every key. */
     private static void assertSnapshotRestores(TestRoll roll, long seeded) throws Exception {
-        Path file;
-        try (Stream<Path> all = Files.list(roll.directory().resolve("backups"))) {
-            file = all.filter(f -> f.toString().endsWith(".db")).findFirst().orElseThrow();
-        }
+        Path file = RecoveryIT.snapshot(roll.directory());
         JsonNode metadata = new ObjectMapper().readTree(Files.readString(Path.of(file + ".json")));
         System.out.println(metadata.toPrettyString());
         assertThat(metadata.toString()).contains("etcdutl snapshot restore");
