@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.rappel.engine.event.Event.HostStatus;
 import dev.rappel.engine.event.Event.HostSummary;
 import dev.rappel.engine.event.NextCommand;
+import dev.rappel.engine.ledger.Ledger;
 import dev.rappel.engine.secret.KnownSecrets;
 import dev.rappel.engine.text.Failure;
 import java.io.InputStream;
@@ -37,6 +38,21 @@ final class ReleasedJournalTest {
         assertThat(run.next())
                 .extracting(NextCommand::purpose)
                 .containsExactly(NextCommand.Purpose.RESUME, NextCommand.Purpose.RUN_AGAIN, NextCommand.Purpose.UNDO);
+    }
+
+    /** Written by a9644346. Two hosts have failed in turn in a roll with hooks, and the first has then been resumed. */
+    @Test
+    void a_resumed_roll_with_hooks_keeps_the_changes_of_both_attempts() throws Exception {
+        RecordedRun run = run("format4-hooks");
+        assertThat(run.hosts())
+                .extracting(HostSummary::standing)
+                .containsExactly(HostStatus.DONE, HostStatus.DONE, HostStatus.PUT_BACK);
+        Ledger ledger = RunState.after(run.events()).ledger();
+        assertThat(ledger.openHooks()).isEmpty();
+        assertThat(ledger.entries())
+                .filteredOn(entry -> entry.isInEffect() && entry.place().title().equals("Configure"))
+                .extracting(entry -> entry.place().host())
+                .containsExactly("one", "two");
     }
 
     @Test
