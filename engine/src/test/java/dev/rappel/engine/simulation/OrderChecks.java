@@ -103,7 +103,10 @@ record OrderChecks(Trace run, Invariant.Reporter reporter) {
         return operation.kind() == Operation.Kind.RESTART || operation.kind() == Operation.Kind.STOP;
     }
 
-    private boolean hasLeadershipMoved(Trace soFar) {
-        return !soFar.state().leader().equals(run.initial().leader());
+    /** The leader at a play's start decides which host is held back, even if it later hands back to the planned one. */
+    private boolean hasLeadershipMoved(Trace playSoFar) {
+        String planned = run.initial().leader();
+        return !playSoFar.initial().leader().equals(planned)
+                || !playSoFar.state().leader().equals(planned);
     }
 }
