@@ -309,7 +309,8 @@ final class SimulatedCluster implements Hosts {
                 case WRITE ->
                     change(Operation.Kind.WRITE, taskFails() ? before : before.withFile(subject(), arguments.get(1)));
                 case COMMAND -> command();
-                case START -> change(Operation.Kind.START, taskFails() ? before : start());
+                // As in systemd, starting a unit that a boot has just started does nothing.
+                case START -> change(Operation.Kind.START, taskFails() || before.isRunning() ? before : start());
                 case RESTART -> change(Operation.Kind.RESTART, taskFails() ? before.crashed() : start());
                 case STOP -> change(Operation.Kind.STOP, taskFails() ? before : before.stopped());
                 case INSPECT_FILE -> output(finding(inspectFile()));

@@ -85,11 +85,11 @@ final class SimulationTest {
         simulate(Simulation.Search.WINDOWS, new long[] {1_000_074}, 8);
     }
 
-    /** A host boots after a failed start, and a peer while the edits are checked after the guard's verdict. */
+    /** A host boots before its start, or after a failed one, or while a peer's edits are checked after the guard's verdict. */
     @Test
     @Tag("full")
     void a_boot_that_no_run_can_foresee_violates_no_invariant() throws Exception {
-        simulate(Simulation.Search.CRASHES, new long[] {1_638_053, 1_638_060}, 4);
+        simulate(Simulation.Search.CRASHES, new long[] {441_750, 1_638_053, 1_638_060}, 6);
     }
 
     private void simulateSample(Simulation.Search search, String sampleSeeds, int sampleTrials) throws Exception {
