@@ -41,7 +41,7 @@ final class UnfinishedRunWarning {
                     printUnfinished(entry.get().run(), History.ofThisUser().next(entry.get()), output);
                 }
             } else if (!plan.isReadOnly() && !plan.blocked()) {
-                runs.withFollowUpsMissedBy(plan).ifPresent(run -> printMissedFollowUps(run, output));
+                runs.followUpsMissedBy(plan).ifPresent(owed -> printMissedFollowUps(owed, output));
             }
         } catch (Failure unreadable) {
             // A plan needs no history.
@@ -70,11 +70,11 @@ final class UnfinishedRunWarning {
         output.warnings(List.of(String.join("\n", lines)));
     }
 
-    private static void printMissedFollowUps(RecordedRun run, CommandOutput output) {
-        List<String> lines = new ArrayList<>(List.of("run " + run.name() + " stopped after a change, before the tasks"
+    private static void printMissedFollowUps(RunHistory.Owed owed, CommandOutput output) {
+        List<String> lines = new ArrayList<>(List.of("run " + owed.run() + " stopped after a change, before the tasks"
                 + " that follow it. A new run skips them unless it changes the host again:"));
-        run.missedFollowUps().tasks().forEach(task -> lines.add("  " + task));
-        lines.addAll(NextCommandText.lines(run.next().stream().limit(1).toList()));
+        owed.followUps().tasks().forEach(task -> lines.add("  " + task));
+        lines.addAll(NextCommandText.lines(List.of(owed.next())));
         output.warnings(List.of(String.join("\n", lines)));
     }
 }

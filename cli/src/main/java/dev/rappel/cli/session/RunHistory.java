@@ -2,6 +2,8 @@ package dev.rappel.cli.session;
 
 import dev.rappel.engine.event.NextCommand;
 import dev.rappel.engine.journal.JournalReader;
+import dev.rappel.engine.journal.MissedFollowUps;
+import dev.rappel.engine.journal.NextCommands;
 import dev.rappel.engine.journal.RecordedRun;
 import dev.rappel.engine.ledger.OpenHooks;
 import dev.rappel.engine.plan.Plan;
@@ -85,6 +87,9 @@ public record RunHistory(Path directory, Optional<Path> former) {
             }
         }
     }
+
+    /** The tasks that a stopped run has left, and the command that runs them. */
+    public record Owed(String run, MissedFollowUps followUps, NextCommand next) {}
 
     public static RunHistory ofThisUser() {
         return of(StateDirectory.ofThisUser());
@@ -213,17 +218,47 @@ public record RunHistory(Path directory, Optional<Path> former) {
         return Optional.empty();
     }
 
-    /** Returns the latest {@link #unfinished} run of the same playbooks, if a new run would skip tasks that it has left. */
-    public Optional<RecordedRun> withFollowUpsMissedBy(Plan plan) throws Failure {
-        if (unsuccessful().isEmpty()) {
+    /** Returns what a new run would skip of the latest unfinished run of the same playbooks. */
+    public Optional<Owed> followUpsMissedBy(Plan plan) throws Failure {
+        List<Path> unsuccessful = unsuccessful();
+        if (unsuccessful.isEmpty()) {
             return Optional.empty();
         }
-        return unfinished().stream()
-                .map(Entry::run)
-                .filter(run -> !(run.state() instanceof RecordedRun.State.Running)
-                        && inputs(run.plan()).equals(inputs(plan))
-                        && !run.missedFollowUps().tasks().isEmpty())
-                .findFirst();
+        for (Entry entry : unfinished()) {
+            RecordedRun run = entry.run();
+            if (!(run.state() instanceof RecordedRun.State.Running)
+                    && inputs(run.plan()).equals(inputs(plan))
+                    && !run.missedFollowUps().tasks().isEmpty()) {
+                return Optional.of(
+                        new Owed(run.name(), run.missedFollowUps(), run.next().getFirst()));
+            }
+        }
+        for (Entry entry : recent(unsuccessful, MAX_SEARCHED)) {
+            Optional<Owed> owed =
+                    inputs(entry.run().plan()).equals(inputs(plan)) ? owedToLeftOutHosts(entry) : Optional.empty();
+            if (owed.isPresent()) {
+                return owed;
+            }
+        }
+        return Optional.empty();
+    }
+
+    /** A run that was resumed without a host still owes that host its follow-ups, even if the others are done. */
+    private Optional<Owed> owedToLeftOutHosts(Entry stopped) throws Failure {
+        RecordedRun run = stopped.run();
+        List<RecordedRun> resumes =
+                withSuccessors(stopped).stream().skip(1).map(Entry::run).toList();
+        if (resumes.isEmpty() || resumes.getLast().isUndo()) {
+            return Optional.empty();
+        }
+        MissedFollowUps missed = run.missedFollowUps(host -> resumes.stream()
+                .allMatch(resume -> resume.plan().resumed().leftOut().contains(host)));
+        RecordedRun latest = resumes.getLast();
+        if (missed.tasks().isEmpty() || since(latest.began()).stream().anyMatch(later -> supersedes(later, run))) {
+            return Optional.empty();
+        }
+        return Optional.of(new Owed(
+                run.name(), missed, new NextCommands(latest.plan(), new KnownSecrets()).resumeAll(latest.name())));
     }
 
     /** Returns the latest {@link #unfinished} run of the same inventory whose changes are still on a host of the plan. */

@@ -24,7 +24,7 @@ public record MissedFollowUps(List<String> tasks) {
     public String help(UnaryOperator<String> mask) {
         return tasks.isEmpty()
                 ? ""
-                : "continue with `rappel resume`: a new run would find nothing changed and skip\n  "
+                : "continue with `rappel resume`: unless it changes the host again, a new run would skip\n  "
                         + String.join("\n  ", tasks.stream().map(mask).toList());
     }
 }

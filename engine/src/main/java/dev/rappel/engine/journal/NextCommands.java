@@ -86,6 +86,14 @@ public final class NextCommands {
         return ofRun(NextCommand.Purpose.RESUME, "resume", run);
     }
 
+    /** Returns the command that also resumes the hosts which earlier attempts have left out. */
+    public NextCommand resumeAll(String run) {
+        NextCommand resume = resume(run);
+        List<String> arguments = new ArrayList<>(resume.arguments());
+        arguments.addAll(List.of("-l", "all"));
+        return new NextCommand(resume.purpose(), arguments, resume.inputs(), List.of());
+    }
+
     public NextCommand undo(String run) {
         return ofRun(NextCommand.Purpose.UNDO, "undo", run);
     }

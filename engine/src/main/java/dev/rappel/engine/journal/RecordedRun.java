@@ -142,6 +142,11 @@ public final class RecordedRun {
         return folded().missedFollowUps();
     }
 
+    /** Like {@link #missedFollowUps()}, for some of the hosts. */
+    public MissedFollowUps missedFollowUps(Predicate<String> hosts) {
+        return folded().missedFollowUps(hosts);
+    }
+
     /** Returns the run's final event, synthesizing one if the journal has none. */
     public Event.RunEnded summary(ZoneId zone) {
         return summary(zone, next());
@@ -281,7 +286,7 @@ public final class RecordedRun {
         return plan().request().task().isPresent();
     }
 
-    /** Whether an {@code undo} would do anything: revert a change that is still in place, or finish a block. */
+    /** Whether an {@code undo} would do anything: revert a change that is still in place, or finish a block or a hook. */
     public boolean isUndoable() {
         return folded().ledger().isUndoable(_ -> true);
     }

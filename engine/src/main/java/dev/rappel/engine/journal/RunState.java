@@ -25,6 +25,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
@@ -354,12 +355,17 @@ public final class RunState {
     }
 
     /** Returns the tasks that a new run would skip if this one ended now. */
-    public synchronized MissedFollowUps missedFollowUps() {
+    public MissedFollowUps missedFollowUps() {
+        return missedFollowUps(_ -> true);
+    }
+
+    synchronized MissedFollowUps missedFollowUps(Predicate<String> selected) {
         List<String> lines = new ArrayList<>();
         for (PlayPlan play : plays) {
             for (TaskPlan task : play.tasks()) {
                 TaskIndex index = new TaskIndex(play.number(), task.number());
                 String missed = task.hostPlans().stream()
+                        .filter(host -> selected.test(host.host()))
                         .filter(host -> !task.follows().isEmpty() && isTriggered(task, host.host()))
                         .filter(host -> !host.iterations().stream()
                                 .allMatch(outcome -> outcome instanceof PlannedOutcome.Same

@@ -326,7 +326,7 @@ final class PlanRunnerTest {
                   when: conf.text == 'one'
             """);
         assertThat(end.failure().orElseThrow().help())
-                .endsWith("continue with `rappel resume`: a new run would find nothing changed and skip\n"
+                .endsWith("continue with `rappel resume`: unless it changes the host again, a new run would skip\n"
                         + "  h1  \"reload\"");
         assertThat(end.next())
                 .extracting(NextCommand::purpose)
@@ -349,7 +349,7 @@ final class PlanRunnerTest {
                 - keep: {key: c, value: one, mode: fails}
                   when: inventory_hostname == 'h2'
             """;
-        assertThat(trial.run(playbook).failure().orElseThrow().help()).endsWith("and skip\n  h2, h3  \"Restart\"");
+        assertThat(trial.run(playbook).failure().orElseThrow().help()).endsWith("would skip\n  h2, h3  \"Restart\"");
 
         // Resumed twice, as the first time it fails in the same way.
         for (String mode : List.of("fails", "plain")) {
