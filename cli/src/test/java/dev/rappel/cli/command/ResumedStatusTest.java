@@ -6,6 +6,9 @@ import dev.rappel.cli.ansible.LocalRuns;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -103,12 +106,62 @@ final class ResumedStatusTest {
         assertThat(rappel("status")).contains("two only hooks ran", "zed untouched");
     }
 
+    @Test
+    void an_undo_is_not_done_until_the_due_hook_has_passed() throws Exception {
+        write("site.yml", """
+            - hosts: all
+              strategy:
+                serial: 1
+                before: [{name: Drain, shell: {cmd: 'touch @/{{inventory_hostname}}.drained'}}]
+                after: [{name: Enable, shell: {cmd: 'test ! -e @/enable && rm @/{{inventory_hostname}}.drained'}}]
+              tasks:
+                - command: {cmd: 'true', disrupts: app}
+            """);
+        write("enable", "");
+        assertThat(run()).contains("undo: rappel undo");
+
+        assertThat(rappel("undo", "-y")).contains("one: its `after` hook has failed", "Failed.");
+        assertThat(rappel("resume", "-y"))
+                .contains("one: its `after` hook has failed", "Failed.")
+                .doesNotContain("untouched");
+        Files.delete(directory.resolve("enable"));
+
+        assertThat(rappel("resume", "-y")).contains("Enable", "Done").doesNotContain("Drain");
+        assertThat(directory).isDirectoryNotContaining("glob:**.drained");
+    }
+
+    @Test
+    void a_new_run_warns_of_the_handler_that_a_left_out_host_has_missed() throws Exception {
+        write("site.yml", """
+            - hosts: all
+              tasks:
+                - {copy: {dest: '@/{{inventory_hostname}}.conf', content: new}, notify: Reload}
+                - shell: {cmd: 'test ! -e @/broken'}
+              handlers:
+                - {name: Reload, shell: {cmd: 'touch @/{{inventory_hostname}}.loaded'}}
+            """);
+        write("broken", "");
+        assertThat(run("--no-rollback")).contains("a new run would skip");
+        Files.delete(directory.resolve("broken"));
+        assertThat(rappel("resume", "-y", "-l", "!zed")).contains("Left out: zed");
+
+        String plan = run("--check");
+        assertThat(plan).contains("A new run skips them unless it changes the host again: zed \"Reload\"");
+        Matcher offer = Pattern.compile("rappel (resume \\S+ -l all)").matcher(plan);
+        assertThat(offer.find()).as(plan).isTrue();
+        assertThat(rappel((offer.group(1) + " -y").split(" "))).contains("zed done");
+
+        assertThat(directory.resolve("zed.loaded")).exists();
+        assertThat(run("--check")).doesNotContain("A new run skips");
+    }
+
     private void write(String file, String text) throws IOException {
         Files.writeString(directory.resolve(file), text.replace("@", directory.toString()));
     }
 
-    private String run() throws InterruptedException {
-        return rappel("run", directory + "/site.yml", "-i", directory + "/hosts.ini", "-y");
+    private String run(String... options) throws InterruptedException {
+        Stream<String> command = Stream.of("run", directory + "/site.yml", "-i", directory + "/hosts.ini", "-y");
+        return rappel(Stream.concat(command, Stream.of(options)).toArray(String[]::new));
     }
 
     private String rappel(String... arguments) throws InterruptedException {

@@ -229,20 +229,31 @@ public record Ledger(
                 .toList();
     }
 
-    /** Returns the changes that {@code undo} would consider, by the host that they were made for. */
+    /**
+     * Returns the changes that {@code undo} would consider, by the host that they were made for. A host whose
+     * {@code after} hook is due has a turn even without any.
+     */
     public SequencedMap<String, List<Entry>> undoable() {
-        return entries.stream()
+        SequencedMap<String, List<Entry>> changes = entries.stream()
                 .filter(entry -> !entry.has(Entry.Mark.PERMANENT) && !entry.onlyRead())
                 .filter(entry -> !(entry.undo() instanceof Undo.Nothing))
                 .collect(Collectors.groupingBy(entry -> entry.place().host(), LinkedHashMap::new, Collectors.toList()));
+        openHooks.stream().filter(OpenHooks::canFinish).forEach(open -> changes.putIfAbsent(open.host(), List.of()));
+        return changes;
     }
 
-    /** Whether an {@code undo} of the selected hosts would revert a change that is still in place, or finish a block. */
+    /** Whether a host has an {@code after} hook that is due, and that the playbook still has. */
+    public boolean hasDueHook(String host) {
+        return openHooks.stream().anyMatch(open -> open.host().equals(host) && open.canFinish());
+    }
+
+    /** Whether an {@code undo} of the selected hosts would revert a change that is still in place, or finish a block or a hook. */
     public boolean isUndoable(Predicate<String> selected) {
         return undoable().entrySet().stream()
                 .filter(host -> selected.test(host.getKey()))
                 .anyMatch(host -> host.getValue().stream().anyMatch(entry -> !entry.isIrreversible())
-                        || due.stream().anyMatch(blocks -> blocks.host().equals(host.getKey())));
+                        || due.stream().anyMatch(blocks -> blocks.host().equals(host.getKey()))
+                        || hasDueHook(host.getKey()));
     }
 
     /** Whether a change that cannot be reverted has taken a whole service down or replaced it, as a restore does. */

@@ -25,6 +25,10 @@ public record OpenHooks(String host, int play, Stage stage, List<String> titles)
         return play == otherPlay && host.equals(otherHost);
     }
 
+    boolean canFinish() {
+        return play != Place.REMOVED && !titles.isEmpty();
+    }
+
     /** Tells the operator what has not run. */
     public String line() {
         return "%s has not %s its `after` hook: %s"

@@ -287,6 +287,7 @@ public final class PlanRunner {
         private Optional<Failure> runAndCleanUp() {
             RunFailure verdict = new RunFailure(log, events.state());
             Optional<Failure> failure;
+            List<HostFailure> failedHooks;
             List<String> reserved;
             try {
                 Preconditions.check(plan, plays, settings.prompt());
@@ -306,10 +307,13 @@ public final class PlanRunner {
                 failure = Optional.of(verdict.stopped());
             } finally {
                 try {
-                    hooks.atEnd();
+                    failedHooks = hooks.atEnd();
                 } finally {
                     reserved = reservations.close();
                 }
+            }
+            if (failure.isEmpty() && !failedHooks.isEmpty()) {
+                failure = Optional.of(verdict.of(failedHooks));
             }
             try {
                 if (log.scope() == WriteScope.HOSTS) {

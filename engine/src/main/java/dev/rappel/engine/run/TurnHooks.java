@@ -3,7 +3,9 @@ package dev.rappel.engine.run;
 import dev.rappel.engine.ledger.OpenHooks;
 import dev.rappel.engine.ledger.Place;
 import dev.rappel.engine.plan.PlayPlan;
+import dev.rappel.engine.plan.TaskPlan;
 import dev.rappel.engine.plan.Turn;
+import dev.rappel.engine.playbook.model.Hook;
 import dev.rappel.engine.run.control.RunControl;
 import dev.rappel.engine.run.rollback.HostFailure;
 import dev.rappel.engine.run.state.RunLog;
@@ -14,6 +16,7 @@ import dev.rappel.engine.run.turn.ServiceStates;
 import dev.rappel.engine.run.turn.Turns;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
@@ -58,12 +61,29 @@ final class TurnHooks implements Turns.Hooks {
     @Override
     public List<HostFailure> beforeUndo(String host) throws InterruptedException {
         for (PlayPlan play : playbook.plan().plays().reversed()) {
-            if (play.runsHooksOn(host)) {
+            if (beginsHooks(play, host)) {
                 return of(play.number(), host).before().map(failure -> new HostFailure(host, failure)).stream()
                         .toList();
             }
         }
         return List.of();
+    }
+
+    /** Distinguishes a host that an {@code undo} interrupts from one whose {@code after} hook is merely due. */
+    private boolean beginsHooks(PlayPlan play, String host) {
+        List<TaskPlan> before = play.tasks().stream()
+                .filter(task -> task.hook().equals(Optional.of(Hook.BEFORE)))
+                .toList();
+        if (!before.isEmpty()) {
+            return before.stream().anyMatch(task -> task.on(host).isPresent());
+        }
+        boolean isChanged = playbook.plan(0).tasks().stream()
+                .flatMap(task -> task.on(host).stream())
+                .flatMap(TaskPlan.HostPlan::changingActs)
+                .findAny()
+                .isPresent();
+        return play.runsHooksOn(host)
+                && (isChanged || log.ledger().openHooks(play.number(), host).isEmpty());
     }
 
     /** Finishes the hooks that an earlier run has left open, except on hosts that are yet to be interrupted. */
@@ -80,13 +100,13 @@ final class TurnHooks implements Turns.Hooks {
                 && group.hosts().contains(open.host()));
     }
 
-    /** The run ends as it would have otherwise, and its result names the hooks that are still open. */
-    void atEnd() {
+    /** Returns the hosts whose hook has failed now. The run's result names all hooks that are still open. */
+    List<HostFailure> atEnd() {
         try {
             // A run that was refused or locked out must touch nothing.
-            var _ = close(_ -> log.ledger().hasBegunPlay());
+            return close(_ -> log.ledger().hasBegunPlay());
         } catch (InterruptedException unanswered) {
-            // A hook has asked a question after a stop request.
+            return List.of(); // A hook has asked a question after a stop request.
         }
     }
 

@@ -5,6 +5,7 @@ import dev.rappel.engine.inventory.Inventory;
 import dev.rappel.engine.ledger.Entry;
 import dev.rappel.engine.ledger.HostRecord;
 import dev.rappel.engine.ledger.Interruption;
+import dev.rappel.engine.ledger.Ledger;
 import dev.rappel.engine.ledger.RollbackScope;
 import dev.rappel.engine.ledger.SharedPaths;
 import dev.rappel.engine.ledger.Subjects;
@@ -42,17 +43,32 @@ import java.util.stream.Collectors;
 /** Asks the hosts and the service guards, during planning, whether an {@code undo} can succeed, and in which order. */
 record UndoCheck(List<Play> plays, Inventory inventory, CallResolver calls, Hosts hosts, LearnedValues values) {
 
-    /** @param lines the plan of each host: first a host with a stopped member, and leaders last */
+    /** @param lines the plan of each host: in the order of {@link Rank} */
     record Result(SequencedMap<String, List<Reversal.Line>> lines, List<GuardedCluster> clusters) {}
 
     /** A member that reverting a change takes down. */
     private record Affected(Entry entry, AffectedMember member, boolean leads) {}
 
+    /** The order in which hosts are undone. */
+    private enum Rank {
+        MEMBER_DOWN,
+        /** It may be drained, and no other host must be drained beside it. */
+        BETWEEN_HOOKS,
+        FOLLOWER,
+        LEADER
+    }
+
     /** @param restarted the members that are down or that a killed run was restarting, and that this undo starts */
     private record HostFindings(
             String host, List<Reversal.Line> lines, List<Affected> affected, List<Disruption.Target> restarted) {
-        int rank() {
-            return !restarted.isEmpty() ? 0 : affected.stream().anyMatch(Affected::leads) ? 2 : 1;
+        Rank rank(Ledger ledger) {
+            if (!restarted.isEmpty()) {
+                return Rank.MEMBER_DOWN;
+            }
+            if (ledger.hasDueHook(host)) {
+                return Rank.BETWEEN_HOOKS;
+            }
+            return affected.stream().anyMatch(Affected::leads) ? Rank.LEADER : Rank.FOLLOWER;
         }
     }
 
@@ -63,7 +79,7 @@ record UndoCheck(List<Play> plays, Inventory inventory, CallResolver calls, Host
                         List.copyOf(changes.sequencedKeySet().reversed()),
                         host -> examine(host, changes.getOrDefault(host, List.of()), records))
                 .stream()
-                .sorted(Comparator.comparingInt(HostFindings::rank))
+                .sorted(Comparator.comparing(host -> host.rank(calls.ledger())))
                 .toList();
         SequencedMap<String, List<Reversal.Line>> lines = new LinkedHashMap<>();
         SequencedMap<AffectedMember.ClusterKey, List<Affected>> clusters = new LinkedHashMap<>();

@@ -1,6 +1,7 @@
 package dev.rappel.engine.simulation;
 
 import dev.rappel.engine.event.Event;
+import dev.rappel.engine.ledger.OpenHooks;
 import dev.rappel.engine.text.Failure;
 import java.util.HashSet;
 import java.util.List;
@@ -16,6 +17,8 @@ record HookChecks(ChangeWindow window, Trace trace, Invariant.Reporter reporter)
         private boolean begun;
         private boolean drained;
         private boolean failedAfter;
+        private OpenHooks.Stage stage = OpenHooks.Stage.CLOSED;
+        private int play;
 
         /** The commands whose end is in the journal, since the hooks were last complete. */
         private final Set<String> finished = new HashSet<>();
@@ -30,11 +33,27 @@ record HookChecks(ChangeWindow window, Trace trace, Invariant.Reporter reporter)
     private void check(String host) {
         Surroundings around = new Surroundings();
         boolean recovering = false;
+        boolean undoing = false;
         for (Trace.Entry entry : trace.entries()) {
             switch (entry) {
                 case Trace.Logged(Event.RunStarted started) -> {
                     recovering = !started.plan().resumed().failures().isEmpty();
                     around.failedAfter = false;
+                    undoing = started.plan().resumed().isUndo();
+                }
+                case Trace.Logged(Event.HooksProgressed hooks)
+                when hooks.host().equals(host) -> {
+                    if (undoing && around.stage != OpenHooks.Stage.CLOSED && hooks.play() != around.play) {
+                        return; // The hooks of two plays are open, and their commands have the same names.
+                    }
+                    around.play = hooks.play();
+                    // An undo that interrupts the host again starts over, however far the second hook had got.
+                    if (undoing
+                            && around.stage == OpenHooks.Stage.AFTER_BEGUN
+                            && hooks.stage() == OpenHooks.Stage.CLOSED) {
+                        around.finished.clear();
+                    }
+                    around.stage = hooks.stage();
                 }
                 case Trace.Logged(Event.BatchFailed _) -> recovering = true;
                 case Trace.Logged(Event.TaskEnded ended)

@@ -76,6 +76,10 @@ enum Invariant {
     HOOK_PRECEDES_INTERRUPTION,
     /** The second hook runs once the first has begun and the member serves, and only then. Otherwise the result names the host. */
     SECOND_HOOK_FOLLOWS,
+    /** An undo begins no host's hooks while another host that serves is between its own, unless its own member is down. */
+    UNDO_FINISHES_DUE_HOOKS_FIRST,
+    /** An undo runs no hook that its plan lacks, and does not succeed if a hook has failed. */
+    UNDO_RUNS_PLANNED_HOOKS,
     /** The second hook has the results of the first, whichever run has got them. */
     SECOND_HOOK_SEES_RESULTS,
     /** With {@code --confirm}, a question lies between the restarts of two members. */

@@ -42,8 +42,8 @@ final class WindowSimulation {
         Pace pace = refused ? Pace.NONE : window.pace();
         Trace reference = refused ? unpaced : paced;
         finish(reference, reference, unpaced, pace);
-        if (window.hasHooks() && reference.failure().isEmpty()) {
-            var _ = execute(EngineAdapter.Command.UNDO, reference, Pace.NONE, (_, _) -> {});
+        if (window.hasHooks()) {
+            undoWithKills(reference);
         }
         List<KillPoints.KillPoint> pending = new ArrayList<>(KillPoints.of(reference, random));
         // Until the pace is in the journal, the run has not begun.
@@ -63,6 +63,31 @@ final class WindowSimulation {
                 finish(resumes ? run(stopped, Pace.NONE, (_, _) -> {}) : stopped, reference, unpaced, pace);
             }
         }
+    }
+
+    /** Undoes a run as it has ended and after a kill, and each undo once more after it has failed or was killed. */
+    private void undoWithKills(Trace reference) throws InterruptedException, IOException {
+        SplittableRandom kills = new SplittableRandom(window.scenario().seed());
+        for (Trace past : List.of(reference, killed(reference, kills))) {
+            Optional<Trace> undone = undo(past);
+            if (undone.isPresent()) {
+                var _ = undo(killed(undone.get(), kills));
+                var _ = undone.get().failure().isPresent() ? undo(undone.get()) : undone;
+            }
+        }
+    }
+
+    private static Trace killed(Trace trace, SplittableRandom kills) {
+        List<KillPoints.KillPoint> points = KillPoints.of(trace, kills);
+        return points.isEmpty()
+                ? trace
+                : points.get(kills.nextInt(points.size())).trace();
+    }
+
+    private Optional<Trace> undo(Trace past) throws InterruptedException, IOException {
+        Optional<Trace> undone = execute(EngineAdapter.Command.UNDO, past, Pace.NONE, (_, _) -> {});
+        undone.ifPresent(trace -> new UndoHookChecks(trace, reporterFor(trace)).check());
+        return undone;
     }
 
     private Trace stop(Pace pace, int step) throws InterruptedException, IOException {
