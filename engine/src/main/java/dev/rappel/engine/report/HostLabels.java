@@ -18,6 +18,9 @@ public final class HostLabels {
     /** The hosts that have begun to change, or have failed, in a play that they have not finished. */
     private final Set<String> changing = new HashSet<>();
 
+    /** The hosts on which this run has begun to revert a change. */
+    private final Set<String> reverting = new HashSet<>();
+
     /** The last stage of the hooks of each host that has run one. */
     private final Map<String, OpenHooks.Stage> hooks = new HashMap<>();
 
@@ -45,8 +48,11 @@ public final class HostLabels {
             case Event.HostDone done -> changing.remove(done.host());
             case Event.TaskEnded ended
             when isAdHoc -> adHocEnds.put(ended.place().host(), ended.end());
-            // A rollback that is cut short does leave the host partly changed.
-            case Event.UndoStepStarted step -> adHocEnds.remove(step.place().host());
+            case Event.UndoStepStarted step -> {
+                reverting.add(step.place().host());
+                // A rollback that is cut short does leave the host partly changed.
+                adHocEnds.remove(step.place().host());
+            }
             default -> {}
         }
     }
@@ -85,6 +91,11 @@ public final class HostLabels {
     boolean isWaiting(HostSummary host) {
         boolean isBetweenHooks = hooks.getOrDefault(host.host(), OpenHooks.Stage.CLOSED) != OpenHooks.Stage.CLOSED;
         return standing(host) == HostStatus.PARTLY && !changing.contains(host.host()) && !isBetweenHooks;
+    }
+
+    /** Whether this run has reverted anything on a host. A resumed undo also visits those that are already undone. */
+    boolean hasReverted(HostSummary host) {
+        return host.standing().isRolledBack() && reverting.contains(host.host());
     }
 
     /** Whether the task of an {@code exec} has ended with a failure, and nothing was rolled back. */

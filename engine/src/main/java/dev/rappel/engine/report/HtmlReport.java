@@ -119,7 +119,8 @@ public final class HtmlReport {
                 run.start().by(),
                 run.state() instanceof RecordedRun.State.Running
                         ? "Still running."
-                        : failure.map(f -> RunSummaryText.verdict(f.kind())).orElse("Done."),
+                        : failure.map(f -> RunSummaryText.verdict(f.kind()))
+                                .orElseGet(() -> RunSummaryText.successVerdict(run.hosts())),
                 run.isDone() ? "good" : "bad");
     }
 

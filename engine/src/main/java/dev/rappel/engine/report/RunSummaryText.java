@@ -197,9 +197,8 @@ public record RunSummaryText(
                     + OutputSanitizer.time(ended.took()) + "."
                     + (done + leftOut.size() == ended.hosts().size() ? " The later plays have not run yet." : "");
         } else if (ended.failure().isEmpty()) {
-            boolean partial = ended.hosts().stream().anyMatch(h -> h.standing() == HostStatus.PARTLY_PUT_BACK);
-            return (partial ? style.paint(TextStyle.WARNING, "Done in part.") : style.paint(TextStyle.ADDED, "Done."))
-                    + " " + numbers + ".";
+            TextStyle color = isPartial(ended.hosts()) ? TextStyle.WARNING : TextStyle.ADDED;
+            return style.paint(color, successVerdict(ended.hosts())) + " " + numbers + ".";
         }
         boolean stuck = ended.hosts().stream().anyMatch(h -> h.standing() == HostStatus.STUCK);
         String word =
@@ -213,7 +212,7 @@ public record RunSummaryText(
         List<HostSummary> changed = ended.hosts().stream()
                 .filter(h -> !localWriters.contains(h.host()) && !labels.hasFailed(h))
                 .filter(h -> ended.failure().isEmpty()
-                        ? h.changed() > 0 || h.standing().isRolledBack()
+                        ? h.changed() > 0 || labels.hasReverted(h)
                         : isLeftChanged(h, withRemains))
                 .toList();
         // A run that has begun a change is not refused, so what remains is from the attempts that it resumes.
@@ -239,6 +238,14 @@ public record RunSummaryText(
             case PUT_BACK, LEFT_OUT -> false;
             case UNTOUCHED, UNREACHABLE -> host.changed() > 0;
         };
+    }
+
+    private static boolean isPartial(List<HostSummary> hosts) {
+        return hosts.stream().anyMatch(host -> host.standing() == HostStatus.PARTLY_PUT_BACK);
+    }
+
+    static String successVerdict(List<HostSummary> hosts) {
+        return isPartial(hosts) ? "Done in part." : "Done.";
     }
 
     static String verdict(Failure.Kind kind) {
