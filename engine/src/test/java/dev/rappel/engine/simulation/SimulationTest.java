@@ -36,7 +36,7 @@ final class SimulationTest {
     private static final int SAMPLE_TRIALS = 6;
 
     private static final int SAMPLE_STOPS = 2;
-    private static final String WINDOW_SEEDS = "1-16,50,179";
+    private static final String WINDOW_SEEDS = "1-16,35,50,179";
 
     private static final String CRASH_SEEDS = "10-22,27,126,669";
 
