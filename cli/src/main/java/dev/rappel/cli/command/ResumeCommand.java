@@ -139,7 +139,7 @@ public final class ResumeCommand implements Callable<Integer> {
         if (previous.run().isUndo() && !previous.run().isDone()) {
             paceOptions.requireAbsent("an undo", "undo one host at a time with -l");
             if (!done.isEmpty()) {
-                throw Failure.of(Failure.Kind.USAGE, "--done does not apply to an undo, which repeats no command");
+                throw Failure.of(Failure.Kind.USAGE, "--done does not apply to an undo");
             }
             return new RunReversal(run, history, previous).resume(extraOptions, remaining, conflicts.choices());
         }

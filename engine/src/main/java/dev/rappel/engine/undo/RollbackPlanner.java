@@ -6,6 +6,7 @@ import dev.rappel.engine.ledger.BatchFailure;
 import dev.rappel.engine.ledger.Entry;
 import dev.rappel.engine.ledger.HostRecord;
 import dev.rappel.engine.ledger.Ledger;
+import dev.rappel.engine.ledger.OpenHooks;
 import dev.rappel.engine.ledger.Place;
 import dev.rappel.engine.ledger.RollbackScope;
 import dev.rappel.engine.ledger.TaskIndex;
@@ -96,7 +97,7 @@ public final class RollbackPlanner {
                         .filter(play -> plays.get(play).body().size()
                                 < plays.get(play).tasks().size())
                         .findFirst()
-                        .ifPresent(play -> Stream.of(Hook.values()).forEach(hook -> addHook(play, host, hook))));
+                        .ifPresent(play -> addBothHooks(play, host)));
         for (Ledger.DueBlocks open : ledger.due()) {
             List<Reversal.Line> lines = result.lines().get(open.host());
             if (lines != null
@@ -166,6 +167,21 @@ public final class RollbackPlanner {
         return !ledger.isUndo() || ledger.undoOptions().runsAlways();
     }
 
+    /** Adds the hooks around an interruption, as {@code HookRun} will continue them. */
+    private void addBothHooks(int play, String host) {
+        OpenHooks.Stage stage =
+                ledger.openHooks(play, host).map(OpenHooks::stage).orElse(OpenHooks.Stage.CLOSED);
+        switch (stage) {
+            case BEFORE_FINISHED -> addHook(play, host, Hook.AFTER);
+            case BEFORE_BEGUN -> Stream.of(Hook.values()).forEach(hook -> addHook(play, host, hook));
+            // Both start over, whatever has run before.
+            case AFTER_BEGUN, CLOSED ->
+                Stream.of(Hook.values())
+                        .flatMap(hook -> plays.get(play).indexesOf(hook).stream())
+                        .forEach(number -> addTask(play, host, number, knownLater(play, number)));
+        }
+    }
+
     private void addHook(int play, String host, Hook hook) {
         addTasks(play, host, plays.get(play).indexesOf(hook).stream().mapToInt(Integer::intValue));
     }
@@ -174,17 +190,22 @@ public final class RollbackPlanner {
         addTasks(play, host, blocks.stream().flatMapToInt(block -> IntStream.range(block.always(), block.end())));
     }
 
-    /** These tasks are known later, so they may do anything. */
     private void addTasks(int play, String host, IntStream numbers) {
         numbers.forEach(number -> {
-            PlannedOutcome later = RepeatWarning.addTo(
-                    new PlannedOutcome.Later("the rollback"),
-                    calls,
-                    plays.get(play).tasks().get(number),
-                    host);
-            due.computeIfAbsent(new TaskIndex(play, number), _ -> new LinkedHashMap<>())
-                    .put(host, new TaskPlan.HostPlan(host, List.of(later), ANYTHING));
+            Task task = plays.get(play).tasks().get(number);
+            addTask(play, host, number, RepeatWarning.addTo(knownLater(play, number), calls, task, host));
         });
+    }
+
+    private PlannedOutcome.Later knownLater(int play, int number) {
+        boolean isFirst = plays.get(play).indexesOf(Hook.BEFORE).contains(number);
+        return new PlannedOutcome.Later(isFirst ? "the host's turn has begun" : "the rollback");
+    }
+
+    /** Such a task is known later, so it may do anything. */
+    private void addTask(int play, String host, int number, PlannedOutcome.Later later) {
+        due.computeIfAbsent(new TaskIndex(play, number), _ -> new LinkedHashMap<>())
+                .put(host, new TaskPlan.HostPlan(host, List.of(later), ANYTHING));
     }
 
     private static String title(Task task) {

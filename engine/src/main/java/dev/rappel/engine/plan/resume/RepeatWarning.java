@@ -20,7 +20,7 @@ public final class RepeatWarning {
                                         + (calls.isTriggered(task)
                                                 ? ", or if a task that triggers it changes the host"
                                                 : ""))
-                        + wayPast(last))
+                        + (calls.ledger().isUndo() ? "" : wayPast(last)))
                 .map(note -> new PlannedOutcome.Later(outcome.because() + "; " + note))
                 .orElse(outcome);
     }
