@@ -5,6 +5,7 @@ import dev.rappel.cli.session.RunHistory;
 import dev.rappel.cli.terminal.CommandOutput;
 import dev.rappel.engine.event.NextCommand;
 import dev.rappel.engine.journal.RecordedRun;
+import dev.rappel.engine.ledger.Ledger;
 import dev.rappel.engine.ledger.OpenHooks;
 import dev.rappel.engine.plan.Plan;
 import dev.rappel.engine.report.NextCommandText;
@@ -24,16 +25,14 @@ final class UnfinishedRunWarning {
 
     static void print(Plan plan, CommandOutput output) {
         if (plan.resumed().isResumed()) {
+            printLeftOutBetweenHooks(plan.resumed(), output);
             return;
         }
         try {
             RunHistory runs = RunHistory.ofThisUser();
             for (var due : runs.dueHooksBefore(plan).entrySet()) {
-                printDueHooks(
-                        due.getKey(),
-                        due.getValue(),
-                        runs.rolledBackBy(runs.named(due.getKey()).run()),
-                        output);
+                RecordedRun run = runs.named(due.getKey()).run();
+                printDueHooks(run, due.getValue(), runs.rolledBackBy(run), output);
             }
             if (plan.isReadOnly() && plan.blocked()) {
                 Optional<RunHistory.Entry> entry = runs.unfinishedOnHostsOf(plan);
@@ -48,14 +47,27 @@ final class UnfinishedRunWarning {
         }
     }
 
+    private static void printLeftOutBetweenHooks(Ledger resumed, CommandOutput output) {
+        output.warnings(resumed.openHooks().stream()
+                .filter(open -> resumed.leftOut().contains(open.host()) && resumed.hasDueHook(open.host()))
+                .map(open -> open.line() + "; it is left out, and so may stay drained while other hosts are")
+                .toList());
+    }
+
     private static void printDueHooks(
-            String run, List<OpenHooks> hooks, Optional<RecordedRun> rollback, CommandOutput output) {
-        List<String> lines = new ArrayList<>(List.of("what the `before` hook of run " + run
-                + " has done, such as draining a host, may still be in effect:"));
+            RecordedRun run, List<OpenHooks> hooks, Optional<RecordedRun> rollback, CommandOutput output) {
+        List<String> lines = new ArrayList<>(
+                List.of("run " + run.name() + " has left a host between its hooks, where it may still be drained:"));
         hooks.forEach(open -> lines.add("  " + open.line()));
-        lines.add(rollback.map(
-                        later -> "run " + later.name() + " has rolled that run back, so do the hook's work by hand")
-                .orElse("finish it first: rappel resume " + run));
+        Optional<NextCommand> finish =
+                run.next().stream().filter(NextCommand::needsJournal).findFirst();
+        if (rollback.isPresent()) {
+            lines.add("run " + rollback.get().name() + " has rolled that run back, so do the hook's work by hand");
+        } else if (finish.isPresent()) {
+            lines.add("finish it first: " + finish.get().line());
+        } else {
+            lines.add("that run did not have the hook's playbook, so do the hook's work by hand");
+        }
         output.warnings(List.of(String.join("\n", lines)));
     }
 

@@ -182,10 +182,11 @@ public record RunHistory(Path directory, Optional<Path> former) {
     /** Returns the {@code after} hooks that ended runs on the plan's inventory have left undone, by the name of the run. */
     public Map<String, List<OpenHooks>> dueHooksBefore(Plan plan) throws Failure {
         Map<String, List<OpenHooks>> due = new TreeMap<>();
-        for (Entry entry : recent(unsuccessful(), MAX_SEARCHED)) {
+        for (Entry entry : recent(withWorkLeft(), MAX_SEARCHED)) {
             RecordedRun run = entry.run();
             if (!(run.state() instanceof RecordedRun.State.Running)
                     && !run.dueHooks().isEmpty()
+                    && (run.isUndo() || !run.next().isEmpty())
                     && shareInventory(run.plan(), plan)
                     && withSuccessors(entry).size() == 1) {
                 due.put(run.name(), dueHooks(run, since(run.began())));
@@ -196,10 +197,10 @@ public record RunHistory(Path directory, Optional<Path> former) {
     }
 
     /** Reads only the end of each journal, because every plan asks. */
-    private List<Path> unsuccessful() throws Failure {
+    private List<Path> withWorkLeft() throws Failure {
         return onHosts().stream()
                 .limit(MAX_SEARCHED)
-                .filter(run -> !JournalReader.endsInSuccess(journalOf(run)))
+                .filter(run -> !JournalReader.endsWithNothingLeft(journalOf(run)))
                 .toList();
     }
 
@@ -220,8 +221,8 @@ public record RunHistory(Path directory, Optional<Path> former) {
 
     /** Returns what a new run would skip of the latest unfinished run of the same playbooks. */
     public Optional<Owed> followUpsMissedBy(Plan plan) throws Failure {
-        List<Path> unsuccessful = unsuccessful();
-        if (unsuccessful.isEmpty()) {
+        List<Path> withWorkLeft = withWorkLeft();
+        if (withWorkLeft.isEmpty()) {
             return Optional.empty();
         }
         for (Entry entry : unfinished()) {
@@ -233,7 +234,7 @@ public record RunHistory(Path directory, Optional<Path> former) {
                         new Owed(run.name(), run.missedFollowUps(), run.next().getFirst()));
             }
         }
-        for (Entry entry : recent(unsuccessful, MAX_SEARCHED)) {
+        for (Entry entry : recent(withWorkLeft, MAX_SEARCHED)) {
             Optional<Owed> owed =
                     inputs(entry.run().plan()).equals(inputs(plan)) ? owedToLeftOutHosts(entry) : Optional.empty();
             if (owed.isPresent()) {
@@ -257,8 +258,8 @@ public record RunHistory(Path directory, Optional<Path> former) {
         if (missed.tasks().isEmpty() || since(latest.began()).stream().anyMatch(later -> supersedes(later, run))) {
             return Optional.empty();
         }
-        return Optional.of(new Owed(
-                run.name(), missed, new NextCommands(latest.plan(), new KnownSecrets()).resumeAll(latest.name())));
+        NextCommand resume = new NextCommands(latest.plan(), new KnownSecrets()).resume(latest.name());
+        return Optional.of(new Owed(run.name(), missed, NextCommands.onAllHosts(resume)));
     }
 
     /** Returns the latest {@link #unfinished} run of the same inventory whose changes are still on a host of the plan. */

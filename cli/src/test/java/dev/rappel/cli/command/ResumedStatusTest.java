@@ -13,6 +13,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The summary of a resumed run covers the earlier attempts, on three names of this machine. */
 @Tag("full")
@@ -128,6 +130,37 @@ final class ResumedStatusTest {
 
         assertThat(rappel("resume", "-y")).contains("Enable", "Done").doesNotContain("Drain");
         assertThat(directory).isDirectoryNotContaining("glob:**.drained");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"resume", "undo"})
+    void a_host_that_is_left_out_between_its_hooks_is_not_forgotten(String command) throws Exception {
+        write("enable.two", "");
+        assertThat(run()).contains("two started, not finished");
+        Files.delete(directory.resolve("enable.two"));
+
+        assertThat(rappel(command, "-y", "-l", "!two")).contains("it is left out, and so may stay drained", "Done");
+
+        String plan = run("--check");
+        Matcher offer = Pattern.compile("finish it first: rappel (" + command + " \\S+ -l all)")
+                .matcher(plan);
+        assertThat(offer.find()).as(plan).isTrue();
+        assertThat(rappel("status")).contains(offer.group(1));
+        assertThat(rappel((offer.group(1) + " -y").split(" "))).contains("✓ two Enable", "Done");
+        assertThat(run("--check")).doesNotContain("between its hooks");
+    }
+
+    @Test
+    void plans_warn_of_a_hook_that_an_undo_without_its_playbook_could_not_finish() throws Exception {
+        write("enable.two", "");
+        assertThat(run()).contains("two started, not finished");
+        Files.delete(directory.resolve("enable.two"));
+        Path moved = Files.move(directory.resolve("site.yml"), directory.resolve("moved"));
+
+        assertThat(rappel("undo", "-y")).contains("two undone in part, between its hooks");
+        Files.move(moved, directory.resolve("site.yml"));
+
+        assertThat(run("--check")).contains("two has not finished its `after` hook", "do the hook's work by hand");
     }
 
     @Test

@@ -39,11 +39,13 @@ public final class JournalReader {
         return new JournalReader(file).events();
     }
 
-    /** Whether a journal ends with the success of its run. Parses only the last line, and is false if in doubt. */
-    public static boolean endsInSuccess(Path file) {
+    /** Whether a run has succeeded, and lists neither a next command nor work that stays. Parses only the last line, and is false if in doubt. */
+    public static boolean endsWithNothingLeft(Path file) {
         try {
             return EventJson.read(JSON.readTree(lastLine(file))) instanceof Event.RunEnded ended
-                    && ended.failure().isEmpty();
+                    && ended.failure().isEmpty()
+                    && ended.next().isEmpty()
+                    && ended.state().remaining().isEmpty();
         } catch (IOException | IllegalArgumentException | DateTimeException e) {
             return false;
         }

@@ -86,12 +86,11 @@ public final class NextCommands {
         return ofRun(NextCommand.Purpose.RESUME, "resume", run);
     }
 
-    /** Returns the command that also resumes the hosts which earlier attempts have left out. */
-    public NextCommand resumeAll(String run) {
-        NextCommand resume = resume(run);
-        List<String> arguments = new ArrayList<>(resume.arguments());
+    /** Returns a {@code resume} or {@code undo} that includes the hosts which earlier attempts have left out. */
+    public static NextCommand onAllHosts(NextCommand command) {
+        List<String> arguments = new ArrayList<>(command.arguments());
         arguments.addAll(List.of("-l", "all"));
-        return new NextCommand(resume.purpose(), arguments, resume.inputs(), List.of());
+        return new NextCommand(command.purpose(), arguments, command.inputs());
     }
 
     public NextCommand undo(String run) {

@@ -180,12 +180,14 @@ public final class RecordedRun {
         return WaysOn.ofRemainingActs(folded().ledger(), new NextCommands(plan(), new KnownSecrets()));
     }
 
-    /** Returns the commands that the operator can run next; empty if the run is in progress or complete. */
+    /** Returns the commands that the operator can run next; empty if the run is in progress or has left nothing to do. */
     public List<NextCommand> next() {
         // The journal's secrets are masked already.
         return failure(ZoneOffset.UTC)
                 .map(failure -> new WaysOn(plan(), folded(), failure.kind(), new KnownSecrets()).of(name()))
-                .orElseGet(() -> isUndo() && isDone() ? reversalsOfRemainingActs() : List.of());
+                .orElseGet(() -> isDone()
+                        ? WaysOn.afterSuccess(name(), folded().ledger(), new NextCommands(plan(), new KnownSecrets()))
+                        : List.of());
     }
 
     /** Returns the hosts that were unreachable when the run last tried them. */

@@ -4,6 +4,7 @@ import dev.rappel.engine.event.NextCommand;
 import dev.rappel.engine.ledger.BatchFailure;
 import dev.rappel.engine.ledger.HostRecord;
 import dev.rappel.engine.ledger.Ledger;
+import dev.rappel.engine.ledger.OpenHooks;
 import dev.rappel.engine.module.Act;
 import dev.rappel.engine.module.RevertedByPlaybook;
 import dev.rappel.engine.module.RollbackRecipe;
@@ -77,8 +78,30 @@ public final class WaysOn {
         return Collections.unmodifiableList(ways);
     }
 
+    /**
+     * Returns the commands after a run that has succeeded. An {@code after} hook is still due if its host was left out,
+     * its member was down, or an {@code undo} had no playbook. A playbook may itself leave a member down, and then
+     * nothing is left to do.
+     */
+    public static List<NextCommand> afterSuccess(String run, Ledger ledger, NextCommands commands) {
+        List<String> due = ledger.openHooks().stream()
+                .map(OpenHooks::host)
+                .filter(ledger::hasDueHook)
+                .toList();
+        boolean isLeftOut = due.stream().anyMatch(ledger.leftOut()::contains);
+        if (!ledger.isUndo()) {
+            return isLeftOut ? List.of(NextCommands.onAllHosts(commands.resume(run))) : List.of();
+        }
+        List<NextCommand> ways = new ArrayList<>();
+        if (!due.isEmpty()) {
+            ways.add(isLeftOut ? NextCommands.onAllHosts(commands.undo(run)) : commands.undo(run));
+        }
+        ways.addAll(ofRemainingActs(ledger, commands));
+        return Collections.unmodifiableList(ways);
+    }
+
     /** Returns the playbooks that take back what neither a rollback nor an undo does, unless the run has a rollback playbook. */
-    public static List<NextCommand> ofRemainingActs(Ledger ledger, NextCommands commands) {
+    static List<NextCommand> ofRemainingActs(Ledger ledger, NextCommands commands) {
         Map<String, Act> latest = new LinkedHashMap<>();
         ledger.entries().forEach(entry -> entry.acts().forEach(act -> latest.put(act.subject(), act)));
         return latest.values().stream()

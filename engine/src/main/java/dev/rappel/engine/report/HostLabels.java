@@ -21,8 +21,10 @@ public final class HostLabels {
     /** The hosts on which this run has begun to revert a change. */
     private final Set<String> reverting = new HashSet<>();
 
-    /** The last stage of the hooks of each host that has run one. */
-    private final Map<String, OpenHooks.Stage> hooks = new HashMap<>();
+    /** The hosts for which this run has begun a hook. */
+    private final Set<String> ranHooks = new HashSet<>();
+
+    private final Set<String> betweenHooks = new HashSet<>();
 
     /** How the only task of an {@code exec} has ended on each host. */
     private final Map<String, TaskEnd> adHocEnds = new HashMap<>();
@@ -41,7 +43,12 @@ public final class HostLabels {
                 isAdHoc = started.plan().request().task().isPresent();
                 carryOver(started.plan().resumed());
             }
-            case Event.HooksProgressed progressed -> hooks.put(progressed.host(), progressed.stage());
+            case Event.HooksProgressed hooks
+            when hooks.stage() == OpenHooks.Stage.CLOSED -> betweenHooks.remove(hooks.host());
+            case Event.HooksProgressed hooks -> {
+                ranHooks.add(hooks.host());
+                betweenHooks.add(hooks.host());
+            }
             case Event.ChangeStarted started -> changing.add(started.place().host());
             case Event.UndoStarted started -> changing.add(started.host());
             case Event.TaskFailed failed -> changing.add(failed.place().host());
@@ -58,7 +65,7 @@ public final class HostLabels {
     }
 
     private void carryOver(Ledger resumed) {
-        resumed.openHooks().forEach(open -> hooks.put(open.host(), open.stage()));
+        resumed.openHooks().forEach(open -> betweenHooks.add(open.host()));
         for (Entry entry : resumed.entries()) {
             if (entry.isOpen() || resumed.isUndo()) {
                 changing.add(entry.place().host());
@@ -71,12 +78,13 @@ public final class HostLabels {
         if (isWaiting(host)) {
             return "waiting";
         }
+        String dueHook = betweenHooks.contains(host.host()) ? ", between its hooks" : "";
         return switch (standing(host)) {
             case DONE -> "done";
-            case UNTOUCHED -> !isUndo && hooks.containsKey(host.host()) ? "only hooks ran" : "untouched";
+            case UNTOUCHED -> ranHooks.contains(host.host()) ? "only hooks ran" : "untouched";
             case PARTLY -> hasFailed(host) ? "failed" : "started, not finished";
-            case PUT_BACK -> reverted(isUndo);
-            case PARTLY_PUT_BACK -> reverted(isUndo) + " in part";
+            case PUT_BACK -> reverted(isUndo) + dueHook;
+            case PARTLY_PUT_BACK -> reverted(isUndo) + " in part" + dueHook;
             case STUCK -> "NEEDS ATTENTION";
             case UNREACHABLE -> "unreachable";
             case LEFT_OUT -> "left out";
@@ -89,8 +97,9 @@ public final class HostLabels {
 
     /** Whether a host waits for its turn: it has finished earlier plays, and is unchanged in this one. */
     boolean isWaiting(HostSummary host) {
-        boolean isBetweenHooks = hooks.getOrDefault(host.host(), OpenHooks.Stage.CLOSED) != OpenHooks.Stage.CLOSED;
-        return standing(host) == HostStatus.PARTLY && !changing.contains(host.host()) && !isBetweenHooks;
+        return standing(host) == HostStatus.PARTLY
+                && !changing.contains(host.host())
+                && !betweenHooks.contains(host.host());
     }
 
     /** Whether this run has reverted anything on a host. A resumed undo also visits those that are already undone. */

@@ -267,11 +267,7 @@ public final class PlanRunner {
             } finally {
                 background.end();
             }
-            List<NextCommand> next = failure.filter(_ -> !resolver.isConfined())
-                    .map(this::nextCommands)
-                    .orElseGet(() -> log.ledger().isUndo()
-                            ? WaysOn.ofRemainingActs(log.ledger().ledger(), new NextCommands(plan, log.secrets()))
-                            : List.of());
+            List<NextCommand> next = resolver.isConfined() ? List.of() : nextCommands(failure);
             boolean leavesWork = (failure.isPresent() || log.ledger().isUndo())
                     && log.ledger().hasBegunPlay()
                     && !log.ledger().all().isEmpty();
@@ -408,11 +404,13 @@ public final class PlanRunner {
             }
         }
 
-        private List<NextCommand> nextCommands(Failure failure) {
-            return new WaysOn(plan, events.state(), failure.kind(), log.secrets())
-                    .of(settings.run()).stream()
-                            .filter(command -> events.journal().file().isPresent() || !command.needsJournal())
-                            .toList();
+        private List<NextCommand> nextCommands(Optional<Failure> failure) {
+            List<NextCommand> ways = failure.isPresent()
+                    ? new WaysOn(plan, events.state(), failure.get().kind(), log.secrets()).of(settings.run())
+                    : WaysOn.afterSuccess(settings.run(), log.ledger().ledger(), new NextCommands(plan, log.secrets()));
+            return ways.stream()
+                    .filter(command -> events.journal().file().isPresent() || !command.needsJournal())
+                    .toList();
         }
     }
 }
