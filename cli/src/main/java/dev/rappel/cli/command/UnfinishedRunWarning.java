@@ -1,6 +1,7 @@
 package dev.rappel.cli.command;
 
 import dev.rappel.cli.session.History;
+import dev.rappel.cli.session.OwedFollowUps;
 import dev.rappel.cli.session.RunHistory;
 import dev.rappel.cli.terminal.CommandOutput;
 import dev.rappel.engine.event.NextCommand;
@@ -40,7 +41,7 @@ final class UnfinishedRunWarning {
                     printUnfinished(entry.get().run(), History.ofThisUser().next(entry.get()), output);
                 }
             } else if (!plan.isReadOnly() && !plan.blocked()) {
-                runs.followUpsMissedBy(plan).ifPresent(owed -> printMissedFollowUps(owed, output));
+                OwedFollowUps.before(plan, runs).ifPresent(owed -> printMissedFollowUps(owed, output));
             }
         } catch (Failure unreadable) {
             // A plan needs no history.
@@ -50,7 +51,7 @@ final class UnfinishedRunWarning {
     private static void printLeftOutBetweenHooks(Ledger resumed, CommandOutput output) {
         output.warnings(resumed.openHooks().stream()
                 .filter(open -> resumed.leftOut().contains(open.host()) && resumed.hasDueHook(open.host()))
-                .map(open -> open.line() + "; it is left out, and so may stay drained while other hosts are")
+                .map(open -> open.line() + "; it is left out, and so may stay drained")
                 .toList());
     }
 
@@ -82,10 +83,10 @@ final class UnfinishedRunWarning {
         output.warnings(List.of(String.join("\n", lines)));
     }
 
-    private static void printMissedFollowUps(RunHistory.Owed owed, CommandOutput output) {
+    private static void printMissedFollowUps(OwedFollowUps owed, CommandOutput output) {
         List<String> lines = new ArrayList<>(List.of("run " + owed.run() + " stopped after a change, before the tasks"
                 + " that follow it. A new run skips them unless it changes the host again:"));
-        owed.followUps().tasks().forEach(task -> lines.add("  " + task));
+        owed.missed().tasks().forEach(task -> lines.add("  " + task));
         lines.addAll(NextCommandText.lines(List.of(owed.next())));
         output.warnings(List.of(String.join("\n", lines)));
     }

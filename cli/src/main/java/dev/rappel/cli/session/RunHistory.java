@@ -2,8 +2,6 @@ package dev.rappel.cli.session;
 
 import dev.rappel.engine.event.NextCommand;
 import dev.rappel.engine.journal.JournalReader;
-import dev.rappel.engine.journal.MissedFollowUps;
-import dev.rappel.engine.journal.NextCommands;
 import dev.rappel.engine.journal.RecordedRun;
 import dev.rappel.engine.ledger.OpenHooks;
 import dev.rappel.engine.plan.Plan;
@@ -87,9 +85,6 @@ public record RunHistory(Path directory, Optional<Path> former) {
             }
         }
     }
-
-    /** The tasks that a stopped run has left, and the command that runs them. */
-    public record Owed(String run, MissedFollowUps followUps, NextCommand next) {}
 
     public static RunHistory ofThisUser() {
         return of(StateDirectory.ofThisUser());
@@ -182,7 +177,7 @@ public record RunHistory(Path directory, Optional<Path> former) {
     /** Returns the {@code after} hooks that ended runs on the plan's inventory have left undone, by the name of the run. */
     public Map<String, List<OpenHooks>> dueHooksBefore(Plan plan) throws Failure {
         Map<String, List<OpenHooks>> due = new TreeMap<>();
-        for (Entry entry : recent(withWorkLeft(), MAX_SEARCHED)) {
+        for (Entry entry : withWorkLeft()) {
             RecordedRun run = entry.run();
             if (!(run.state() instanceof RecordedRun.State.Running)
                     && !run.dueHooks().isEmpty()
@@ -196,12 +191,13 @@ public record RunHistory(Path directory, Optional<Path> former) {
         return due;
     }
 
-    /** Reads only the end of each journal, because every plan asks. */
-    private List<Path> withWorkLeft() throws Failure {
-        return onHosts().stream()
+    /** Returns the recent runs that may have left work. Reads only the end of the others, because every plan asks. */
+    List<Entry> withWorkLeft() throws Failure {
+        List<Path> runs = onHosts().stream()
                 .limit(MAX_SEARCHED)
                 .filter(run -> !JournalReader.endsWithNothingLeft(journalOf(run)))
                 .toList();
+        return recent(runs, MAX_SEARCHED);
     }
 
     /** Returns the latest of the recent runs whose changes are still in place and can be reverted. */
@@ -217,49 +213,6 @@ public record RunHistory(Path directory, Optional<Path> former) {
             }
         }
         return Optional.empty();
-    }
-
-    /** Returns what a new run would skip of the latest unfinished run of the same playbooks. */
-    public Optional<Owed> followUpsMissedBy(Plan plan) throws Failure {
-        List<Path> withWorkLeft = withWorkLeft();
-        if (withWorkLeft.isEmpty()) {
-            return Optional.empty();
-        }
-        for (Entry entry : unfinished()) {
-            RecordedRun run = entry.run();
-            if (!(run.state() instanceof RecordedRun.State.Running)
-                    && inputs(run.plan()).equals(inputs(plan))
-                    && !run.missedFollowUps().tasks().isEmpty()) {
-                return Optional.of(
-                        new Owed(run.name(), run.missedFollowUps(), run.next().getFirst()));
-            }
-        }
-        for (Entry entry : recent(withWorkLeft, MAX_SEARCHED)) {
-            Optional<Owed> owed =
-                    inputs(entry.run().plan()).equals(inputs(plan)) ? owedToLeftOutHosts(entry) : Optional.empty();
-            if (owed.isPresent()) {
-                return owed;
-            }
-        }
-        return Optional.empty();
-    }
-
-    /** A run that was resumed without a host still owes that host its follow-ups, even if the others are done. */
-    private Optional<Owed> owedToLeftOutHosts(Entry stopped) throws Failure {
-        RecordedRun run = stopped.run();
-        List<RecordedRun> resumes =
-                withSuccessors(stopped).stream().skip(1).map(Entry::run).toList();
-        if (resumes.isEmpty() || resumes.getLast().isUndo()) {
-            return Optional.empty();
-        }
-        MissedFollowUps missed = run.missedFollowUps(host -> resumes.stream()
-                .allMatch(resume -> resume.plan().resumed().leftOut().contains(host)));
-        RecordedRun latest = resumes.getLast();
-        if (missed.tasks().isEmpty() || since(latest.began()).stream().anyMatch(later -> supersedes(later, run))) {
-            return Optional.empty();
-        }
-        NextCommand resume = new NextCommands(latest.plan(), new KnownSecrets()).resume(latest.name());
-        return Optional.of(new Owed(run.name(), missed, NextCommands.onAllHosts(resume)));
     }
 
     /** Returns the latest {@link #unfinished} run of the same inventory whose changes are still on a host of the plan. */
@@ -457,13 +410,8 @@ public record RunHistory(Path directory, Optional<Path> former) {
                 request.skipTags());
     }
 
-    /** Identifies the playbooks and the inventory of a plan, whatever the working directory. */
-    private static List<Object> inputs(Plan plan) {
-        return List.of(Set.copyOf(plan.directFiles()), plan.request().cluster());
-    }
-
     /** Whether a later run has repeated a stopped one, or is the rollback that it has offered. */
-    private static boolean supersedes(RecordedRun later, RecordedRun stopped) {
+    static boolean supersedes(RecordedRun later, RecordedRun stopped) {
         return later.isDone()
                 && !later.isUndo()
                 && (work(later).equals(work(stopped)) || isRollback(later.plan(), stopped));
