@@ -17,11 +17,13 @@ import java.util.TreeSet;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
 
 /** Names and messages in the manual, compared with what the product has and prints. */
+@Tag("full")
 final class ManualFactsTest {
     private static final List<String> SOURCES = List.of(
             "engine",

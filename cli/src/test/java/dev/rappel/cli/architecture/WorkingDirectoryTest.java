@@ -9,9 +9,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A resumed run works in the directory that the first has recorded, which only {@code LocalPaths} knows. */
+@Tag("full")
 final class WorkingDirectoryTest {
     private static final Pattern OF_PROCESS = Pattern.compile(
             "(Path\\.of|Paths\\.get|new File)\\(\"\\.?\"\\)|\"user\\.dir\"|getenv\\(\"PWD\"\\)|LocalPaths\\.ofProcess");

@@ -29,6 +29,8 @@ import org.junit.jupiter.api.io.TempDirFactory;
  * resumed runs for each seed.
  */
 final class SimulationTest {
+    private static final String QUICK_SEEDS = "1-10,1000001,1000002";
+
     /** In the last seed, a handover reverts the edit of an earlier play, which few seeds bring about. */
     private static final String SAMPLE_SEEDS = "1-60,214,313,366,1000001-1000006,1000554,1819330,1005931";
 
@@ -57,7 +59,13 @@ final class SimulationTest {
 
     @Test
     void no_invariant_is_violated() throws Exception {
-        simulateSample(Simulation.Search.KILLS, SAMPLE_SEEDS, SAMPLE_TRIALS);
+        simulateSample(Simulation.Search.KILLS, QUICK_SEEDS, SAMPLE_TRIALS);
+    }
+
+    @Test
+    @Tag("full")
+    void no_kill_in_a_larger_sample_violates_an_invariant() throws Exception {
+        simulate(Simulation.Search.KILLS, seedsIn(SAMPLE_SEEDS), SAMPLE_TRIALS);
     }
 
     @Test
