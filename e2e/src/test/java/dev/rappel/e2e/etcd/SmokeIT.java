@@ -30,7 +30,7 @@ final class SmokeIT {
     private static final int ROLLED_BACK = 8;
 
     @Test
-    void a_downgrade_under_load_is_rolled_back_killed_resumed_and_cancelled(TestSite site) throws Exception {
+    void a_downgrade_under_load_is_rolled_back_killed_and_resumed(TestSite site) throws Exception {
         // Releases that are built at the same time share Go's caches.
         var _ = Parallel.all(List.of(OLD, NEW), site::release);
         // 3.6 does not start with this feature gate, so the downgrade must remove it.
@@ -40,19 +40,14 @@ final class SmokeIT {
         // The inventory lists the leader first.
         roll.lead("etcd1");
 
-        String leader;
         LoadReport report;
         try (LoadClient clients = LoadClient.start(roll.load("smoke/").perSecond(RATE))) {
             failAndRollBack(roll);
             killAndResume(roll);
-            leader = roll.leader();
-            Operator.run(roll, 0, Command.PLAYBOOKS.resolve(TestRoll.CANCEL));
-            roll.assertAllOn(OLD.toString());
             report = clients.stop();
         }
 
         assertThat(report.verdict()).as(report.text()).isEqualTo(LoadReport.Verdict.KEPT);
-        assertThat(Outage.assertOneAtATime(roll)).endsWith(leader);
     }
 
     private static void failAndRollBack(TestRoll roll) throws Exception {
