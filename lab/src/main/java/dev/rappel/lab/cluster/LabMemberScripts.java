@@ -62,9 +62,6 @@ final class LabMemberScripts {
         systemctl daemon-reload
         """;
 
-    /** Extracts binaries from standard input into the directory {@code $1}. */
-    static final String UNPACK = "mkdir -p \"$1\" && exec tar -x -f - --no-same-owner -C \"$1\"";
-
     /**
      * Extracts a member's files from standard input, which keeps private keys off the command line,
      * then enables and starts the unit. Does not wait, because a member only becomes ready once its

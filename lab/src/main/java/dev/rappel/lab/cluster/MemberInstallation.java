@@ -53,32 +53,17 @@ record MemberInstallation(
      * itself.
      */
     private void copyBinaries(LabHost host) throws Failure, InterruptedException {
-        List<String> args = new ArrayList<>();
-        args.addAll(List.of("sh", "-c", PACK_INTO, "sh", host.container()));
-        args.addAll(List.of(
-                LabMemberScripts.UNPACK, MemberFileLayout.of(spec.style()).binDir()));
-        args.addAll(List.of(release.directory().toString(), "etcdctl"));
+        List<String> binaries = new ArrayList<>(List.of("etcdctl"));
         if (spec.style().engine().isEmpty()) {
-            args.add("etcd");
+            binaries.add("etcd");
         }
-        release.etcdutl().ifPresent(_ -> args.add("etcdutl"));
-        LocalCommand.Result result =
-                LocalCommand.of(args).within(Duration.ofMinutes(2)).run();
-        if (!result.ok()) {
-            throw Failure.of(Failure.Kind.FAILED, "cannot copy etcd to host " + host.name())
-                    .why(result.lastLine());
-        }
+        release.etcdutl().ifPresent(_ -> binaries.add("etcdutl"));
+        host.putAll(
+                release.directory(), binaries, MemberFileLayout.of(spec.style()).binDir());
     }
 
     /** The directory where kubeadm looks for an existing CA before generating one. */
     private static final String KUBEADM_PKI = "/etc/kubernetes/pki/etcd/";
-
-    private static final String PACK_INTO = """
-        container=$1 unpack=$2 programs=$3 folder=$4
-        shift 4
-        tar -c -f - --mode=0755 -C "$folder" "$@" |
-          docker exec -i "$container" sh -c "$unpack" sh "$programs"
-        """;
 
     /**
      * Writes the member's files and starts its unit without waiting.

@@ -83,6 +83,15 @@ public record LabHost(
         mv -f "$part" "$1"
         """;
 
+    /** Without {@code pipefail}, a file that is missing locally would go unnoticed: the rest is a valid archive. */
+    private static final String PUT_ALL = """
+        set -o pipefail
+        container=$1 from=$2 to=$3
+        shift 3
+        tar -c -f - --mode=0755 -C "$from" "$@" |
+          docker exec -i "$container" sh -c 'mkdir -p "$1" && exec tar -x -f - --no-same-owner -C "$1"' sh "$to"
+        """;
+
     /**
      * Copies a local file to the host atomically, creating missing directories.
      *
@@ -98,6 +107,17 @@ public record LabHost(
     public void putText(String text, String remote, String mode, String owner) throws Failure, InterruptedException {
         byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
         check(remote, script(PUT, remote, mode, owner).input(bytes).run());
+    }
+
+    /** Copies files or directories from a local directory into one on the host, owned by root and executable by all. */
+    public void putAll(Path from, List<String> names, String to) throws Failure, InterruptedException {
+        List<String> command =
+                new ArrayList<>(List.of("bash", "-c", PUT_ALL, "bash", container(), from.toString(), to));
+        command.addAll(names);
+        LocalCommand.of(command)
+                .within(Duration.ofMinutes(5))
+                .run()
+                .orFail("cannot copy " + String.join(", ", names) + " from " + from + " to host " + name, 20);
     }
 
     private void check(String remote, LocalCommand.Result result) throws Failure {

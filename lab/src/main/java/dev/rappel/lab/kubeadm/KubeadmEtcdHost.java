@@ -20,13 +20,6 @@ public record KubeadmEtcdHost(LabHost host) {
     /** The staging directory on the host for installation files. */
     private static final String STAGING_DIR = "/root/kubernetes";
 
-    private static final String COPY = """
-        set -o pipefail
-        container=$1 folder=$2 to=$3
-        shift 3
-        tar -c -C "$folder" "$@" | docker exec -i "$container" sh -c 'mkdir -p "$1" && tar -x -C "$1"' sh "$to"
-        """;
-
     /** Returns the release's image under the name that kubeadm gives it. */
     public static ReleaseImage image(Release release) {
         return new ReleaseImage(release, "registry.k8s.io/etcd:" + tag(release));
@@ -39,7 +32,7 @@ public record KubeadmEtcdHost(LabHost host) {
     /** Installs kubelet, kubeadm, containerd and the release's etcd image. */
     public void install(Release release, ProgressListener.Step step) throws Failure, InterruptedException {
         NodePackageCache packages = NodePackageCache.get(host, step);
-        stage(packages.directory(), "bin", "debs", "pause.tar");
+        host.putAll(packages.directory(), List.of("bin", "debs", "pause.tar"), STAGING_DIR);
         host.put(image(release).archive(), STAGING_DIR + "/etcd.tar", "0644", "root:root");
         runChecked("installing a kubelet", host.script(NodePackageCache.text("node.sh"), STAGING_DIR));
         runChecked("installing a kubelet", host.script("rm -rf \"$1\"", STAGING_DIR));
@@ -69,7 +62,7 @@ public record KubeadmEtcdHost(LabHost host) {
 
     /** Starts the API server, controller manager and scheduler, and waits until the node is registered. */
     void startControlPlane(Path images, byte[] keys) throws Failure, InterruptedException {
-        stage(images, ".");
+        host.putAll(images, List.of("."), STAGING_DIR);
         runChecked(
                 "starting the control plane",
                 host.script(NodePackageCache.text("control-plane.sh"), STAGING_DIR)
@@ -79,13 +72,6 @@ public record KubeadmEtcdHost(LabHost host) {
     /** Returns an administrator's kubeconfig for this host's API server. */
     String kubeconfig() throws Failure, InterruptedException {
         return runChecked("reading the kubeconfig", host.script("cat /etc/kubernetes/super-admin.conf"));
-    }
-
-    private void stage(Path directory, String... files) throws Failure, InterruptedException {
-        List<String> command = new ArrayList<>(
-                List.of("bash", "-c", COPY, "bash", host.container(), directory.toString(), STAGING_DIR));
-        command.addAll(List.of(files));
-        runChecked("copying the Kubernetes packages", LocalCommand.of(command));
     }
 
     private String runChecked(String what, LocalCommand command) throws Failure, InterruptedException {

@@ -97,6 +97,12 @@ final class LabHostsIT {
         assertThatThrownBy(() -> host.putText("x", "/tmp/y", "0600", "nobody-there"))
                 .hasMessageContaining("cannot write /tmp/y on host n1");
         assertThat(host.exec("ls /tmp/y*").ok()).isFalse();
+
+        host.putAll(directory, List.of("big file"), "/opt/new directory");
+        assertThat(host.exec("cd '/opt/new directory'; stat -c '%a %U %s %n' *").out())
+                .isEqualTo("755 root 30000000 big file\n");
+        assertThatThrownBy(() -> host.putAll(directory, List.of("big file", "missing"), "/opt/partial"))
+                .hasMessageContaining("cannot copy big file, missing");
     }
 
     @Test
