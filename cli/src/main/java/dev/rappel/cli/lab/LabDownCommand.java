@@ -3,6 +3,7 @@ package dev.rappel.cli.lab;
 import dev.rappel.cli.help.Examples;
 import dev.rappel.cli.progress.CommandProgress;
 import dev.rappel.engine.text.Failure;
+import dev.rappel.engine.text.QuantityText;
 import dev.rappel.lab.LabLifecycle;
 import dev.rappel.lab.host.LabClientProcess;
 import java.io.PrintWriter;
@@ -46,7 +47,7 @@ final class LabDownCommand implements Callable<Integer> {
             out.println(
                     removed.hosts() == 0
                             ? "no lab named " + name
-                            : "lab " + name + " removed (" + removed.hosts() + " hosts)");
+                            : "lab " + name + " removed (" + QuantityText.count(removed.hosts(), "host") + ")");
             removed.clients().forEach(client -> out.println(leftoverClientWarning(client)));
         }
         if (names.isEmpty()) {

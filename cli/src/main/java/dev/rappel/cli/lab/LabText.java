@@ -3,6 +3,7 @@ package dev.rappel.cli.lab;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.rappel.engine.text.Failure;
+import dev.rappel.engine.text.QuantityText;
 import dev.rappel.engine.text.TextColumns;
 import dev.rappel.lab.LabSpec;
 import dev.rappel.lab.RunningLab;
@@ -74,7 +75,7 @@ final class LabText {
     private static String describe(ClusterSpec spec) {
         List<String> parts = new ArrayList<>();
         parts.add("etcd " + spec.version());
-        parts.add(spec.members() == 1 ? "1 member" : spec.members() + " members");
+        parts.add(QuantityText.count(spec.members(), "member"));
         if (spec.learner()) {
             parts.add("1 learner");
         }

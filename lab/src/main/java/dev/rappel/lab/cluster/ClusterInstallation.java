@@ -4,6 +4,7 @@ import dev.rappel.engine.module.Parallel;
 import dev.rappel.engine.platform.LocalCommand;
 import dev.rappel.engine.platform.RandomHex;
 import dev.rappel.engine.text.Failure;
+import dev.rappel.engine.text.QuantityText;
 import dev.rappel.lab.host.LabHost;
 import dev.rappel.lab.process.ProgressListener;
 import dev.rappel.lab.release.Release;
@@ -38,7 +39,7 @@ final class ClusterInstallation {
                     "etcd " + release.version() + " does not match the requested cluster version " + spec.version());
         }
         try (ProgressListener.Step step =
-                progress.start("etcd " + spec.version() + ": " + spec.members() + " members")) {
+                progress.start("etcd " + spec.version() + ": " + QuantityText.count(spec.members(), "member"))) {
             boolean succeeded = false;
             try {
                 LabCluster cluster = install(spec, hosts, release, directory, step, timeout);

@@ -3,6 +3,7 @@ package dev.rappel.lab.cluster;
 import dev.rappel.engine.module.Parallel;
 import dev.rappel.engine.platform.LocalCommand;
 import dev.rappel.engine.text.Failure;
+import dev.rappel.engine.text.QuantityText;
 import dev.rappel.lab.host.LabHost;
 import dev.rappel.lab.process.ProgressListener;
 import dev.rappel.lab.release.Release;
@@ -156,7 +157,8 @@ public record LabCluster(
                 placedMembers,
                 placed ->
                         placed.expect("starting etcd", "systemctl reset-failed etcd; systemctl start --no-block etcd"));
-        try (ProgressListener.Step step = progress.start("etcd: " + placedMembers.size() + " members starting")) {
+        try (ProgressListener.Step step =
+                progress.start("etcd: " + QuantityText.count(placedMembers.size(), "member") + " starting")) {
             new ReadinessCheck(Optional.empty(), spec.tls(), STARTUP_TIMEOUT).await(placedMembers, step);
             step.done();
         }

@@ -2,6 +2,7 @@ package dev.rappel.lab.host;
 
 import dev.rappel.engine.module.Parallel;
 import dev.rappel.engine.text.Failure;
+import dev.rappel.engine.text.QuantityText;
 import dev.rappel.lab.process.CacheDirectory;
 import dev.rappel.lab.process.Cleanup;
 import dev.rappel.lab.process.ProgressListener;
@@ -66,7 +67,7 @@ final class HostStartup {
             // Creating the network claims the lab name, because Docker rejects duplicate network
             // names.
             LabNetwork network = LabNetwork.make(docker, lab, attempt, isolation);
-            try (var step = progress.start("booting " + specs.size() + " hosts")) {
+            try (var step = progress.start("booting " + QuantityText.count(specs.size(), "host"))) {
                 LabHosts hosts = boot(image, network);
                 succeeded = true;
                 step.done();

@@ -1,6 +1,7 @@
 package dev.rappel.lab.host;
 
 import dev.rappel.engine.text.Failure;
+import dev.rappel.engine.text.QuantityText;
 import dev.rappel.lab.process.CacheDirectory;
 import dev.rappel.lab.process.ProgressListener;
 import java.util.ArrayList;
@@ -133,7 +134,7 @@ public record LabHosts(DockerCli docker, LabDirectory directory, List<LabHost> a
             docker.removeContainers(containers);
             docker.removeNetworks(docker.lines("network", "ls", "-q", "--filter", filter));
             LabDirectory.of(cache, lab).delete();
-            step.done(containers.size() + " hosts");
+            step.done(QuantityText.count(containers.size(), "host"));
             return containers.size();
         }
     }

@@ -64,7 +64,7 @@ final class TwinStartup {
         }
         restore(installer);
         ClusterStarter starter = new ClusterStarter(members, login, timeout);
-        try (var step = progress.start("starting " + members.size() + " members")) {
+        try (var step = progress.start("starting " + QuantityText.count(members.size(), "member"))) {
             // Again, now that the hosts have production's files.
             isolation.verify(hosts, members);
             starter.start(EtcdTools.lowestVersion(manifest), step)
