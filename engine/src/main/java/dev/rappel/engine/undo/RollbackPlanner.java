@@ -87,17 +87,12 @@ public final class RollbackPlanner {
 
     private List<PlayPlan> undo(Map<String, List<HostRecord>> records) throws Failure, InterruptedException {
         UndoCheck.Result result = check.of(ledger.toUndo(), records, parallel);
-        ledger.toUndo()
-                .forEach((host, entries) -> entries.reversed().stream()
-                        .filter(entry -> hasTasks()
-                                && entry.isInEffect()
-                                && (!entry.undoTargets().isEmpty()
-                                        || interrupts(result.lines().getOrDefault(host, List.of()), entry)))
-                        .map(entry -> entry.place().play())
-                        .filter(play -> plays.get(play).body().size()
-                                < plays.get(play).tasks().size())
-                        .findFirst()
-                        .ifPresent(play -> addBothHooks(play, host)));
+        if (hasTasks()) {
+            for (String host : result.lines().keySet()) {
+                lastPlayWithHooks(result.interrupting().getOrDefault(host, List.of()))
+                        .ifPresent(play -> addBothHooks(play, host));
+            }
+        }
         for (Ledger.DueBlocks open : ledger.due()) {
             List<Reversal.Line> lines = result.lines().get(open.host());
             if (lines != null
@@ -118,12 +113,13 @@ public final class RollbackPlanner {
         return plays(result.lines(), "Undo " + ledger.origin(), "one host at a time", result.clusters());
     }
 
-    /** Whether the undo of an edit restarts a service that has loaded it. */
-    private static boolean interrupts(List<Reversal.Line> lines, Entry edit) {
-        return lines.stream()
-                .filter(line -> line.place().equals(edit.place()))
-                .flatMap(line -> line.outcome().changingActs().stream())
-                .anyMatch(UnitVerb.RESTART::isIn);
+    /** A host is undone in one turn, so only one play's hooks can surround it. */
+    private Optional<Integer> lastPlayWithHooks(List<Entry> changes) {
+        return changes.stream()
+                .map(entry -> entry.place().play())
+                .filter(play ->
+                        plays.get(play).body().size() < plays.get(play).tasks().size())
+                .max(Comparator.naturalOrder());
     }
 
     private List<PlayPlan> rollback(Map<String, List<HostRecord>> records) throws InterruptedException {

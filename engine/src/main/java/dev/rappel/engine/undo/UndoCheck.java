@@ -43,8 +43,14 @@ import java.util.stream.Collectors;
 /** Asks the hosts and the service guards, during planning, whether an {@code undo} can succeed, and in which order. */
 record UndoCheck(List<Play> plays, Inventory inventory, CallResolver calls, Hosts hosts, LearnedValues values) {
 
-    /** @param lines the plan of each host: in the order of {@link Rank} */
-    record Result(SequencedMap<String, List<Reversal.Line>> lines, List<GuardedCluster> clusters) {}
+    /**
+     * @param lines the plan of each host: in the order of {@link Rank}
+     * @param interrupting the changes of each host whose reversal stops, starts, restarts or reloads a service
+     */
+    record Result(
+            SequencedMap<String, List<Reversal.Line>> lines,
+            Map<String, List<Entry>> interrupting,
+            List<GuardedCluster> clusters) {}
 
     /** A member that reverting a change takes down. */
     private record Affected(Entry entry, AffectedMember member, boolean leads) {}
@@ -60,7 +66,11 @@ record UndoCheck(List<Play> plays, Inventory inventory, CallResolver calls, Host
 
     /** @param restarted the members that are down or that a killed run was restarting, and that this undo starts */
     private record HostFindings(
-            String host, List<Reversal.Line> lines, List<Affected> affected, List<Disruption.Target> restarted) {
+            String host,
+            List<Reversal.Line> lines,
+            List<Entry> interrupting,
+            List<Affected> affected,
+            List<Disruption.Target> restarted) {
         Rank rank(Ledger ledger) {
             if (!restarted.isEmpty()) {
                 return Rank.MEMBER_DOWN;
@@ -114,6 +124,7 @@ record UndoCheck(List<Play> plays, Inventory inventory, CallResolver calls, Host
         }
         return new Result(
                 lines,
+                findings.stream().collect(Collectors.toMap(HostFindings::host, HostFindings::interrupting)),
                 clusters.entrySet().stream()
                         .map(cluster -> describe(
                                 cluster.getKey(),
@@ -189,7 +200,9 @@ record UndoCheck(List<Play> plays, Inventory inventory, CallResolver calls, Host
                 .<Disruption.Target>map(member -> new Disruption.Unit(member.unit()))
                 .distinct()
                 .toList();
-        return new HostFindings(host, lines, affected, restarted);
+        List<Entry> interrupting =
+                pending.stream().filter(entry -> !entry.undoTargets().isEmpty()).toList();
+        return new HostFindings(host, lines, interrupting, affected, restarted);
     }
 
     private <A extends Record, S> Optional<GuardVerdict.Denied> refusal(
