@@ -7,6 +7,7 @@ import dev.rappel.engine.event.Event.TaskEnd;
 import dev.rappel.engine.ledger.Entry;
 import dev.rappel.engine.ledger.Ledger;
 import dev.rappel.engine.ledger.OpenHooks;
+import dev.rappel.engine.ledger.Place;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -25,6 +26,9 @@ public final class HostLabels {
     private final Set<String> ranHooks = new HashSet<>();
 
     private final Set<String> betweenHooks = new HashSet<>();
+
+    /** The hosts that have been changed on behalf of another. */
+    private final Set<String> delegates = new HashSet<>();
 
     /** How the only task of an {@code exec} has ended on each host. */
     private final Map<String, TaskEnd> adHocEnds = new HashMap<>();
@@ -49,7 +53,10 @@ public final class HostLabels {
                 ranHooks.add(hooks.host());
                 betweenHooks.add(hooks.host());
             }
-            case Event.ChangeStarted started -> changing.add(started.place().host());
+            case Event.ChangeStarted started -> {
+                changing.add(started.place().host());
+                addDelegate(started.place(), started.on());
+            }
             case Event.UndoStarted started -> changing.add(started.host());
             case Event.TaskFailed failed -> changing.add(failed.place().host());
             case Event.HostDone done -> changing.remove(done.host());
@@ -70,7 +77,19 @@ public final class HostLabels {
             if (entry.isOpen() || resumed.isUndo()) {
                 changing.add(entry.place().host());
             }
+            addDelegate(entry.place(), entry.on());
         }
+    }
+
+    private void addDelegate(Place place, String on) {
+        if (!on.equals(place.host())) {
+            delegates.add(on);
+        }
+    }
+
+    /** Names a host that has no status, but whose service was observed, such as one that an earlier attempt has undone. */
+    String labelOfOther(String host) {
+        return delegates.contains(host) ? "delegate" : "not in this run";
     }
 
     /** @param isUndo whether the run is an {@code undo} */

@@ -91,8 +91,8 @@ public record RunSummaryText(
                         Collectors.mapping(EndState.Service::describe, Collectors.joining("; "))));
         List<Line> shown = inLines(hosts, host -> result(host, counted, observed.getOrDefault(host.host(), "")));
         hosts.forEach(host -> observed.remove(host.host()));
-        observed.forEach(
-                (delegate, seen) -> shown.add(new Line(new HostResult(" ", "delegate", "", seen), List.of(delegate))));
+        observed.forEach((other, seen) ->
+                shown.add(new Line(new HostResult(" ", labels.labelOfOther(other), "", seen), List.of(other))));
         int width = Math.min(
                 MAX_HOSTS_WIDTH,
                 shown.stream()

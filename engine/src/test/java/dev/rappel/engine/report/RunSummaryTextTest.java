@@ -19,10 +19,14 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 final class RunSummaryTextTest {
     private static Event change(String host, Act act) {
+        return change(host, host, act);
+    }
+
+    private static Event change(String host, String on, Act act) {
         return new Event.ChangeStarted(
                 Instant.EPOCH,
                 new Place(0, 0, 0, host, "task"),
-                host,
+                on,
                 "module",
                 Optional.empty(),
                 List.of(act),
@@ -48,6 +52,27 @@ final class RunSummaryTextTest {
                         "\n",
                         new RunSummaryText(Samples.plain(), false, writers, new HostLabels(), false).lines(ended)))
                 .contains("h1  done   1 saved locally", "h2  done   2 changed", "2 hosts, 1 changed");
+    }
+
+    @Test
+    void only_a_host_that_was_changed_for_another_is_called_a_delegate() {
+        List<Event> events = List.of(change("h1", "lb", Act.quiet(Act.Kind.CHANGE, "file", "")));
+        List<EndState.Service> services = List.of(
+                new EndState.Service("h2", "app", EndState.Condition.UNKNOWN),
+                new EndState.Service("lb", "app", EndState.Condition.UNKNOWN));
+        Event.RunEnded ended = new Event.RunEnded(
+                Instant.EPOCH,
+                "run",
+                List.of(new Event.HostSummary("h1", Event.HostStatus.DONE, 1, 0, 0)),
+                Optional.empty(),
+                List.of(),
+                Duration.ZERO,
+                new EndState(services, List.of(), List.of()));
+
+        assertThat(String.join(
+                        "\n",
+                        RunSummaryText.of(Samples.plain(), false, events, false).lines(ended)))
+                .contains("h2  not in this run", "lb  delegate");
     }
 
     @ParameterizedTest
