@@ -14,6 +14,7 @@ import dev.rappel.engine.run.task.StartedServicesCheck;
 import dev.rappel.engine.run.turn.Group;
 import dev.rappel.engine.run.turn.ServiceStates;
 import dev.rappel.engine.run.turn.Turns;
+import dev.rappel.engine.text.Failure;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -57,13 +58,14 @@ final class TurnHooks implements Turns.Hooks {
         this.members = members;
     }
 
-    /** Runs the first hook of the play whose interruption an {@code undo} is about to repeat on a host. */
+    /** Runs the first hook of each play whose interruption an {@code undo} is about to repeat on a host. */
     @Override
     public List<HostFailure> beforeUndo(String host) throws InterruptedException {
-        for (PlayPlan play : playbook.plan().plays().reversed()) {
-            if (beginsHooks(play, host)) {
-                return of(play.number(), host).before().map(failure -> new HostFailure(host, failure)).stream()
-                        .toList();
+        for (PlayPlan play : playbook.plan().plays()) {
+            Optional<Failure> failure =
+                    beginsHooks(play, host) ? of(play.number(), host).before() : Optional.empty();
+            if (failure.isPresent()) {
+                return List.of(new HostFailure(host, failure.get()));
             }
         }
         return List.of();

@@ -29,6 +29,7 @@ import java.util.stream.Stream;
  * @param scope has the changes as they are to be reverted: with only the steps that the states call for, and with
  *     further changes that stand for the units to stop first or to restart last
  * @param unrecorded those of them whose progress must not be journalled, because their entries stay in effect
+ * @param interrupting those of them that stop, start, restart or reload a service
  * @param lines the plan, in the order of execution
  * @param kept why each subject stays as it is, by subject
  * @param expected what must hold afterwards, for each machine
@@ -36,6 +37,7 @@ import java.util.stream.Stream;
 public record Reversal(
         RollbackScope scope,
         Set<Entry> unrecorded,
+        List<Entry> interrupting,
         List<Line> lines,
         SequencedMap<String, String> kept,
         List<Expected> expected) {
@@ -121,6 +123,7 @@ public record Reversal(
         return new Reversal(
                 new RollbackScope(changes, scope.kept(), scope.irreversible(), scope.pointOfNoReturn()),
                 open,
+                interrupting,
                 lines,
                 kept,
                 expected);

@@ -38,6 +38,9 @@ final class ReversalBuilder {
     private final Map<Long, List<Act>> restoreActs = new HashMap<>();
     private final Map<Long, List<Act>> restartActs = new HashMap<>();
 
+    /** The IDs of the changes whose restart is replaced, because their only unit is to stay stopped. */
+    private final Set<Long> keptStopped = new HashSet<>();
+
     /** The machines and names of the units whose members need not serve afterwards. */
     private final Set<List<String>> exempt = new HashSet<>();
 
@@ -141,7 +144,12 @@ final class ReversalBuilder {
     /** Stops the unit in the last phase too, because a package's script may have started it meanwhile. */
     private void keepStopped(UnitDecision unit, Entry source, List<Entry> recorded) {
         Step stop = UnitVerb.STOP.step(unit.name());
-        recorded.forEach(change -> replaceRestart(change, List.of(stop), List.of()));
+        for (Entry change : recorded) {
+            replaceRestart(change, List.of(stop), List.of());
+            if (Subjects.units(change).size() == 1) {
+                keptStopped.add(change.id());
+            }
+        }
         if (recorded.isEmpty() && reinstallsPackage(unit) && unit.mayBeStartedByPackage()) {
             Act act = UnitVerb.STOP.act(unit.name(), " if its package starts it");
             restarts.add(StandIns.of(source, act, List.of(), List.of(stop)));
@@ -267,10 +275,12 @@ final class ReversalBuilder {
                 changes.values().stream().map(this::withoutExempt).toList();
         Set<Entry> unrecorded = new HashSet<>(restarts);
         unrecorded.addAll(stops);
-        // A later undo of what was skipped must restart the services again.
+        // A later undo of a skipped edit must restart the services again, because any of them may read it.
+        boolean skipsEdit =
+                skipped.stream().anyMatch(change -> !change.undoSteps().isEmpty());
         reverted.stream()
                 .filter(change -> mode.isUndo()
-                        && !skipped.isEmpty()
+                        && skipsEdit
                         && change.controlsService()
                         && change.steps().findAny().isEmpty())
                 .forEach(unrecorded::add);
@@ -303,9 +313,19 @@ final class ReversalBuilder {
                         scope.irreversible().stream().map(this::withoutExempt).toList(),
                         scope.pointOfNoReturn()),
                 unrecorded,
+                interrupting(reverted),
                 lines,
                 notes.kept(),
                 expected);
+    }
+
+    /** A unit that is to stay stopped is interrupted only if it runs now, and then it is among the {@link #stops}. */
+    private List<Entry> interrupting(List<Entry> reverted) {
+        Stream<Entry> recorded =
+                reverted.stream().filter(change -> change.isInEffect() && !keptStopped.contains(change.id()));
+        return Stream.concat(recorded, Stream.concat(restarts.stream(), stops.stream()))
+                .filter(change -> !change.undoTargets().isEmpty())
+                .toList();
     }
 
     private static boolean createsAccount(Entry change) {

@@ -10,6 +10,7 @@ import dev.rappel.engine.ledger.OpenHooks;
 import dev.rappel.engine.ledger.Place;
 import dev.rappel.engine.ledger.RollbackScope;
 import dev.rappel.engine.ledger.TaskIndex;
+import dev.rappel.engine.module.Disruption;
 import dev.rappel.engine.module.Parallel;
 import dev.rappel.engine.plan.GuardedCluster;
 import dev.rappel.engine.plan.PlannedOutcome;
@@ -36,7 +37,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedMap;
+import java.util.SortedSet;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -86,11 +89,12 @@ public final class RollbackPlanner {
     }
 
     private List<PlayPlan> undo(Map<String, List<HostRecord>> records) throws Failure, InterruptedException {
-        UndoCheck.Result result = check.of(ledger.toUndo(), records, parallel);
+        SequencedMap<String, List<Entry>> changes = ledger.toUndo();
+        UndoCheck.Result result = check.of(changes, records, parallel);
         if (hasTasks()) {
             for (String host : result.lines().keySet()) {
-                lastPlayWithHooks(result.interrupting().getOrDefault(host, List.of()))
-                        .ifPresent(play -> addBothHooks(play, host));
+                playsAround(result.interrupting().getOrDefault(host, List.of()), changes.getOrDefault(host, List.of()))
+                        .forEach(play -> addBothHooks(play, host));
             }
         }
         for (Ledger.DueBlocks open : ledger.due()) {
@@ -113,13 +117,30 @@ public final class RollbackPlanner {
         return plays(result.lines(), "Undo " + ledger.origin(), "one host at a time", result.clusters());
     }
 
-    /** A host is undone in one turn, so only one play's hooks can surround it. */
-    private Optional<Integer> lastPlayWithHooks(List<Entry> changes) {
-        return changes.stream()
-                .map(entry -> entry.place().play())
-                .filter(play ->
-                        plays.get(play).body().size() < plays.get(play).tasks().size())
-                .max(Comparator.naturalOrder());
+    /**
+     * Returns the plays whose hooks surround a host's undo: for each service that it interrupts, the last play with hooks
+     * that has changed that service. The undo restarts a service once, however many plays have done so.
+     */
+    private SortedSet<Integer> playsAround(List<Entry> interrupting, List<Entry> recorded) {
+        // The recorded changes count too, because the reversal keeps only the oldest of several restarts.
+        List<Entry> candidates = Stream.concat(interrupting.stream(), recorded.stream())
+                .filter(change -> hasHooks(plays.get(change.place().play())))
+                .toList();
+        SortedSet<Integer> around = new TreeSet<>();
+        for (Entry interruption : interrupting) {
+            for (Disruption.Target target : interruption.undoTargets()) {
+                candidates.stream()
+                        .filter(change -> change.undoTargets().contains(target))
+                        .mapToInt(change -> change.place().play())
+                        .max()
+                        .ifPresent(around::add);
+            }
+        }
+        return around;
+    }
+
+    private static boolean hasHooks(Play play) {
+        return play.body().size() < play.tasks().size();
     }
 
     private List<PlayPlan> rollback(Map<String, List<HostRecord>> records) throws InterruptedException {

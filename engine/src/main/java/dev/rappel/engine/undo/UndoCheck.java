@@ -45,7 +45,7 @@ record UndoCheck(List<Play> plays, Inventory inventory, CallResolver calls, Host
 
     /**
      * @param lines the plan of each host: in the order of {@link Rank}
-     * @param interrupting the changes of each host whose reversal stops, starts, restarts or reloads a service
+     * @param interrupting the {@link Reversal#interrupting} changes of each host
      */
     record Result(
             SequencedMap<String, List<Reversal.Line>> lines,
@@ -200,9 +200,7 @@ record UndoCheck(List<Play> plays, Inventory inventory, CallResolver calls, Host
                 .<Disruption.Target>map(member -> new Disruption.Unit(member.unit()))
                 .distinct()
                 .toList();
-        List<Entry> interrupting =
-                pending.stream().filter(entry -> !entry.undoTargets().isEmpty()).toList();
-        return new HostFindings(host, lines, interrupting, affected, restarted);
+        return new HostFindings(host, lines, reversal.interrupting(), affected, restarted);
     }
 
     private <A extends Record, S> Optional<GuardVerdict.Denied> refusal(

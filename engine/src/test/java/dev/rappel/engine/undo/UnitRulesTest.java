@@ -66,7 +66,12 @@ final class UnitRulesTest {
                 new Place(0, 0, 0, "h1", "Restart"),
                 new PlannedOutcome.Acts(List.of(needed.act("app.service", "")), Optional.empty(), new TreeSet<>()));
         Reversal reversal = new Reversal(
-                RollbackScope.everything(List.of()), Set.of(), List.of(line), new LinkedHashMap<>(), List.of());
+                RollbackScope.everything(List.of()),
+                Set.of(),
+                List.of(),
+                List.of(line),
+                new LinkedHashMap<>(),
+                List.of());
         assertThat(reversal.findUnapproved(List.of(planned.shown("app.service", "")))
                         .isEmpty())
                 .isEqualTo(approved);
