@@ -8,7 +8,6 @@ import dev.rappel.engine.event.Event;
 import dev.rappel.engine.inventory.Inventory;
 import dev.rappel.engine.journal.RecordedRun;
 import dev.rappel.engine.ledger.Ledger;
-import dev.rappel.engine.ledger.UndoOptions;
 import dev.rappel.engine.module.InferredVariables;
 import dev.rappel.engine.module.ReportsUnreachableHosts;
 import dev.rappel.engine.module.Silences;
@@ -129,7 +128,7 @@ public final class PlanCreation implements AutoCloseable {
                                             .orElse("name a task that the plan marks with `runs again`"));
                         }
                     }
-                    return (run.isUndo() ? ledger.undoing(List.of(), UndoOptions.NONE) : ledger).declaringDone(done);
+                    return (run.isUndo() ? ledger.applyingAgain() : ledger).declaringDone(done);
                 }
             };
         }

@@ -34,6 +34,10 @@ final class HookTable {
         return Optional.ofNullable(open.get(new Turn(play, host)));
     }
 
+    boolean isDueOn(String host) {
+        return open.values().stream().anyMatch(hooks -> hooks.host().equals(host) && hooks.canFinish());
+    }
+
     List<OpenHooks> all() {
         return List.copyOf(open.values());
     }

@@ -529,12 +529,22 @@ public final class LedgerFold {
     private void settle(boolean failed) {
         Settlement settlement = new Settlement(entries.all(), failures, failed);
         for (Entry entry : entries.all()) {
-            settlement.settle(entry).ifPresentOrElse(entries::replace, () -> entries.remove(entry.id()));
+            Optional<Entry> settled = settlement.settle(entry);
+            if (settled.isPresent()) {
+                entries.replace(settled.get());
+            } else if (!isAwaitedByHook(entry)) {
+                entries.remove(entry.id());
+            }
         }
         outcomes.values().removeIf(outcome -> !settlement.stillHolds(outcome) && !isPinned(outcome));
         lookups.removeIf(lookup -> !settlement.stillHolds(lookup, outcomes.values()));
         batches.replaceAll(batch -> new Ledger.Batch(batch.play(), batch.hosts(), false, batch.ended()));
         failures.clear();
+    }
+
+    /** A host's undone changes name the services that must serve before a later {@code undo} runs its due hook. */
+    private boolean isAwaitedByHook(Entry reverted) {
+        return isUndo() && hooks.isDueOn(reverted.place().host());
     }
 
     private boolean isPinned(TaskOutcome outcome) {

@@ -197,6 +197,11 @@ public record Entry(long id, Place place, Invocation invocation, int batch, Inte
         return state() != State.VERIFIED;
     }
 
+    /** Whether its undo steps have run, and their result was verified. */
+    boolean isUndone() {
+        return !isInEffect() && undo() instanceof Undo.Steps;
+    }
+
     /** Whether it is a command whose task declared that it changed nothing. */
     public boolean onlyRead() {
         return has(Mark.REPORTED_UNCHANGED)

@@ -287,10 +287,22 @@ public record Ledger(
 
     /** Returns the ledger of an {@code undo} of these hosts, which supersedes an unfinished rollback. */
     public Ledger undoing(List<String> hosts, UndoOptions options) {
+        return undoing(hosts, options, isUndo() ? entries : withRestartsDueAgain(Set.copyOf(hosts)));
+    }
+
+    /** Returns the ledger of a run that applies the playbook again after this {@code undo}. */
+    public Ledger applyingAgain() {
+        return undoing(
+                List.of(),
+                UndoOptions.NONE,
+                entries.stream().filter(entry -> !entry.isUndone()).toList());
+    }
+
+    private Ledger undoing(List<String> hosts, UndoOptions options, List<Entry> changes) {
         return new Ledger(
                 origin,
                 outline,
-                isUndo() ? entries : withRestartsDueAgain(Set.copyOf(hosts)),
+                changes,
                 outcomes,
                 phases,
                 batches,

@@ -25,7 +25,8 @@ public record OpenHooks(String host, int play, Stage stage, List<String> titles)
         return play == otherPlay && host.equals(otherHost);
     }
 
-    boolean canFinish() {
+    /** Whether the play has an {@code after} hook, and the playbook still has the play. */
+    public boolean canFinish() {
         return play != Place.REMOVED && !titles.isEmpty();
     }
 

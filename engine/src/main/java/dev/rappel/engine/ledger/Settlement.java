@@ -61,7 +61,7 @@ public final class Settlement {
     public Optional<Entry> settle(Entry entry) {
         if (entry.isInHook()) {
             return Optional.of(entry.state() == State.FAILED ? entry.with(Mark.OUTDATED) : entry);
-        } else if (!entry.isInEffect() && entry.undo() instanceof Undo.Steps) {
+        } else if (entry.isUndone()) {
             return Optional.empty();
         }
         Entry settled = entry;
