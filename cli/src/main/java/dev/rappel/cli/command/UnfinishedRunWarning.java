@@ -33,7 +33,7 @@ final class UnfinishedRunWarning {
             RunHistory runs = RunHistory.ofThisUser();
             for (var due : runs.dueHooksBefore(plan).entrySet()) {
                 RecordedRun run = runs.named(due.getKey()).run();
-                printDueHooks(run, due.getValue(), runs.rolledBackBy(run), output);
+                printDueHooks(run, due.getValue(), dueHookRemedy(run, plan, runs), output);
             }
             if (plan.isReadOnly() && plan.blocked()) {
                 Optional<RunHistory.Entry> entry = runs.unfinishedOnHostsOf(plan);
@@ -55,21 +55,28 @@ final class UnfinishedRunWarning {
                 .toList());
     }
 
-    private static void printDueHooks(
-            RecordedRun run, List<OpenHooks> hooks, Optional<RecordedRun> rollback, CommandOutput output) {
+    private static void printDueHooks(RecordedRun run, List<OpenHooks> hooks, String remedy, CommandOutput output) {
         List<String> lines = new ArrayList<>(
                 List.of("run " + run.name() + " has left a host between its hooks, where it may still be drained:"));
         hooks.forEach(open -> lines.add("  " + open.line()));
-        Optional<NextCommand> finish =
-                run.next().stream().filter(NextCommand::needsJournal).findFirst();
-        if (rollback.isPresent()) {
-            lines.add("run " + rollback.get().name() + " has rolled that run back, so do the hook's work by hand");
-        } else if (finish.isPresent()) {
-            lines.add("finish it first: " + finish.get().line());
-        } else {
-            lines.add("that run did not have the hook's playbook, so do the hook's work by hand");
-        }
+        lines.add(remedy);
         output.warnings(List.of(String.join("\n", lines)));
+    }
+
+    /** Does not offer to resume a run that is being rolled back, because that would apply its change to the other hosts. */
+    private static String dueHookRemedy(RecordedRun run, Plan plan, RunHistory runs) throws Failure {
+        Optional<RecordedRun> rollback = runs.rolledBackBy(run);
+        if (rollback.isPresent()) {
+            return "run " + rollback.get().name() + " has rolled that run back, so do the hook's work by hand";
+        }
+        if (RunHistory.isRollback(plan, run)) {
+            return "this plan rolls that run back; unless it shows the hook on that host, do the hook's work by hand";
+        }
+        return run.next().stream()
+                .filter(NextCommand::needsJournal)
+                .findFirst()
+                .map(finish -> "finish it first: " + finish.line())
+                .orElse("that run did not have the hook's playbook, so do the hook's work by hand");
     }
 
     private static void printUnfinished(RecordedRun run, List<NextCommand> next, CommandOutput output) {

@@ -246,18 +246,20 @@ public record RunHistory(Path directory, Optional<Path> former) {
         return begun;
     }
 
-    /** Returns the later run that has repeated a stopped one or rolled it back, unless hooks are still due. */
+    /** Returns the later run that has repeated a stopped one or rolled it back. */
     public Optional<RecordedRun> supersededBy(RecordedRun stopped) throws Failure {
         List<RecordedRun> later = stopped.isDone() ? List.of() : since(stopped.began());
+        // A repetition skips the tasks that react to the earlier changes, and the hooks of hosts that it does not
+        // change.
+        boolean needsResume = !stopped.missedFollowUps().tasks().isEmpty()
+                || !dueHooks(stopped, later).isEmpty();
         return later.reversed().stream()
                 .filter(other -> supersedes(other, stopped))
-                // A repetition skips the tasks that react to the earlier changes.
-                .filter(other -> stopped.missedFollowUps().tasks().isEmpty() || isRollback(other.plan(), stopped))
-                .findFirst()
-                .filter(_ -> dueHooks(stopped, later).isEmpty());
+                .filter(other -> !needsResume || isRollback(other.plan(), stopped))
+                .findFirst();
     }
 
-    /** Returns the later run that has rolled a stopped one back, even if hooks are still due. */
+    /** Returns the later run that has rolled a stopped one back. */
     public Optional<RecordedRun> rolledBackBy(RecordedRun stopped) throws Failure {
         return since(stopped.began()).stream()
                 .filter(other -> supersedes(other, stopped) && isRollback(other.plan(), stopped))
@@ -417,8 +419,11 @@ public record RunHistory(Path directory, Optional<Path> former) {
                 && (work(later).equals(work(stopped)) || isRollback(later.plan(), stopped));
     }
 
-    /** The variables may differ from the offer, which masks secrets. So may the name, if it imports the offered playbook. */
-    private static boolean isRollback(Plan later, RecordedRun stopped) {
+    /**
+     * Whether a plan is that of the rollback playbook which a run offers. The variables may differ from the offer, which
+     * masks secrets. So may the name, if it imports the offered playbook.
+     */
+    public static boolean isRollback(Plan later, RecordedRun stopped) {
         return shareInventory(later, stopped.plan())
                 && later.request().limit().equals(stopped.plan().request().limit())
                 && stopped.next().stream()
