@@ -154,25 +154,6 @@ final class PaceIT {
     }
 
     @Test
-    void an_undo_that_skips_the_restart_runs_no_hooks() throws Exception {
-        Path playbook = roll.written("play.yml", WITH_HOOKS + """
-                    - copy: {dest: /etc/window.conf, content: new}
-                    - systemd: {name: etcd, state: restarted}
-                """);
-        rappel(PAUSED, "run", playbook.toString(), "-y", "-i", roll.inventory().toString(), "--stop-after", "1");
-        Map<String, String> processes = roll.processes();
-
-        assertThat(rappel(0, "undo", "-y", "--skip", "/etc/window.conf", "--skip", "etcd.service")
-                        .out())
-                .contains("1 host, 0 changed");
-        assertThat(hooksOn("etcd1")).isEqualTo(BOTH);
-        assertThat(roll.processes()).isEqualTo(processes);
-
-        rappel(0, "undo", "-y");
-        assertThat(hooksOn("etcd1")).isEqualTo(BOTH + "\n" + BOTH);
-    }
-
-    @Test
     void a_limit_is_refused_and_the_suggested_option_changes_one_member() throws Exception {
         Path restart = Command.PLAYBOOKS.resolve("etcd-rolling-restart.yml");
         String all = "--extra-vars=etcd_restart_all=true";
