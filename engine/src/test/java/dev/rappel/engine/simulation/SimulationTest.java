@@ -100,6 +100,12 @@ final class SimulationTest {
         simulate(Simulation.Search.CRASHES, new long[] {441_750, 1_638_053, 1_638_060}, 6);
     }
 
+    @Test
+    @Tag("full")
+    void a_backup_that_a_killed_run_never_made_is_not_lost() throws Exception {
+        simulate(Simulation.Search.KILLS, new long[] {1_460_002}, 24);
+    }
+
     private void simulateSample(Simulation.Search search, String sampleSeeds, int sampleTrials) throws Exception {
         Optional<String> seeds = Optional.ofNullable(System.getProperty("simulation.seeds"));
 

@@ -140,8 +140,11 @@ final class StepChecks {
     private void checkUndo(Operation operation, ClusterState state) {
         boolean losesEdit =
                 operation.before().holdsManualEdit() && !operation.after().holdsManualEdit();
-        if ((operation.kind().isUndo() && losesEdit)
-                || (operation.kind() == Operation.Kind.MISSING_BACKUP && !trace.isUndo() && !wasRestored(operation))) {
+        boolean lostBackup = operation.kind() == Operation.Kind.MISSING_BACKUP
+                && !trace.isUndo()
+                && !wasRestored(operation)
+                && !wasNeverBackedUp(operation);
+        if ((operation.kind().isUndo() && losesEdit) || lostBackup) {
             reporter.report(Invariant.NOTHING_IS_DESTROYED, operation.toString());
         }
         if (operation.kind().isUndo()
@@ -173,6 +176,19 @@ final class StepChecks {
                 && trace.operations(missing.host())
                         .anyMatch(operation -> operation.kind() == Operation.Kind.RESTORE_FILE
                                 && operation.task().equals(missing.task()));
+    }
+
+    /** A run that is killed before its backup leaves none, and an edit by hand then looks like that run's write. */
+    private boolean wasNeverBackedUp(Operation missing) {
+        long attempts = trace.events(Event.ChangeStarted.class)
+                .filter(started -> started.on().equals(missing.host())
+                        && started.place().title().equals(missing.task()))
+                .count();
+        long backups = trace.operations(missing.host())
+                .filter(operation -> operation.kind() == Operation.Kind.BACK_UP
+                        && operation.task().equals(missing.task()))
+                .count();
+        return missing.before().file(missing.subject()).equals(HostState.EDITED) && backups < attempts;
     }
 
     private void checkChange(Operation operation, Event.ActStarted started, Plan plan, Trace before) {
