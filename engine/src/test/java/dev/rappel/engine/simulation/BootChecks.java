@@ -108,6 +108,10 @@ record BootChecks(Scenario scenario, Trace trace, Invariant.Reporter reporter) {
                 || !boot.after().isServing()) {
             return;
         }
+        // A resumed run cannot tell whether a command or a change of leader has overwritten an earlier run's edit.
+        if (trace.lastRun().events(Event.ChangeOverwritten.class).anyMatch(Event.ChangeOverwritten::suspected)) {
+            return;
+        }
         HostState expected = reference.state().host(boot.host());
         HostState now = trace.state().host(boot.host());
         if (trace.failure().isPresent()) {
