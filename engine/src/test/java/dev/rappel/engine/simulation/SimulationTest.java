@@ -97,7 +97,13 @@ final class SimulationTest {
     @Test
     @Tag("full")
     void a_boot_that_no_run_can_foresee_violates_no_invariant() throws Exception {
-        simulate(Simulation.Search.CRASHES, new long[] {441_750, 1_638_053, 1_638_060}, 6);
+        simulate(Simulation.Search.CRASHES, new long[] {441_750, 1_459_997, 1_638_053, 1_638_060}, 6);
+    }
+
+    @Test
+    @Tag("full")
+    void a_boot_just_before_a_rollback_step_outdates_the_verdict_on_the_data() throws Exception {
+        simulate(Simulation.Search.CRASHES, new long[] {1_459_953}, 6);
     }
 
     @Test

@@ -256,20 +256,26 @@ final class Rollback {
     /** Refuses to separate a member from its data. */
     private void requireDataUsable() throws Failure, InterruptedException {
         for (Entry change : scope.checkpointsFor(pending)) {
-            Optional<GuardVerdict.Denied> denied = guards.refusalToRevert(change);
+            // Counted first, so that a boot during the query outdates its answer.
             judgedAt.put(change.on(), hosts.lostConnections(change.on()));
+            Optional<GuardVerdict.Denied> denied = guards.refusalToRevert(change);
             if (denied.isPresent()) {
                 throw new Request.ForRollback(change, false).refusal(denied.get());
             }
         }
     }
 
-    /** A host that was lost may have booted a member with the files that are about to be reverted. */
-    private void requireDataStillUsable(Entry change) throws Failure, InterruptedException {
-        HostAccess _ = hosts.open(change);
-        if (judgedAt.getOrDefault(change.on(), Integer.MAX_VALUE) < hosts.lostConnections(change.on())) {
+    /**
+     * Returns a connection that is no newer than the verdict on the host's data. A host that was lost may have booted a
+     * member with the files that are about to be reverted.
+     */
+    private TaskHostAccess openWithUsableData(Entry change) throws Failure, InterruptedException {
+        TaskHostAccess host = hosts.open(change);
+        while (judgedAt.getOrDefault(change.on(), Integer.MAX_VALUE) < hosts.lostConnections(change.on())) {
             requireDataUsable();
+            host = hosts.open(change);
         }
+        return host;
     }
 
     private StartReview review(Entry change, Optional<UpcomingStart> start) throws Failure, InterruptedException {
@@ -419,10 +425,10 @@ final class Rollback {
             // Connecting has its own retries, which must not be doubled.
             HostAccess _ = hosts.open(change);
             try (HostAliases.Hold _ = hosts.hold(change.on())) {
-                verification.note(change, RunHosts.retryOnce(() -> {
-                    requireDataStillUsable(change);
-                    return verification.run(change, step, check);
-                }));
+                verification.note(
+                        change,
+                        RunHosts.retryOnce(() -> verification.run(
+                                change, step, openWithUsableData(change).checkedBy(check))));
             }
         }
     }

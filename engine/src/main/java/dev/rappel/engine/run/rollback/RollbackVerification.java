@@ -62,8 +62,8 @@ final class RollbackVerification {
     }
 
     /** Runs a step of a change's undo, and returns what it has found. */
-    List<Finding> run(Entry change, Step step, TaskHostAccess.Check check) throws Failure, InterruptedException {
-        ScriptResult reply = StepRunner.run(hosts.open(change).checkedBy(check), step);
+    List<Finding> run(Entry change, Step step, TaskHostAccess host) throws Failure, InterruptedException {
+        ScriptResult reply = StepRunner.run(host, step);
         if (!reply.ok()) {
             throw Failure.of(
                             Failure.Kind.STUCK,
@@ -137,7 +137,7 @@ final class RollbackVerification {
         Set<String> subjects = new LinkedHashSet<>();
         Set<String> accepted = new HashSet<>(kept.getOrDefault(change, Set.of()));
         for (Step inspection : change.inspections()) {
-            for (Finding finding : run(change, inspection, TaskHostAccess.Check.NONE)) {
+            for (Finding finding : run(change, inspection, hosts.open(change))) {
                 (finding.status() == Status.REVERTED ? accepted : subjects).add(finding.subject());
             }
         }
