@@ -35,9 +35,9 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.SequencedMap;
-import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
@@ -121,12 +121,12 @@ public final class RollbackPlanner {
      * Returns the plays whose hooks surround a host's undo: for each service that it interrupts, the last play with hooks
      * that has changed that service. The undo restarts a service once, however many plays have done so.
      */
-    private SortedSet<Integer> playsAround(List<Entry> interrupting, List<Entry> recorded) {
+    private NavigableSet<Integer> playsAround(List<Entry> interrupting, List<Entry> recorded) {
         // The recorded changes count too, because the reversal keeps only the oldest of several restarts.
         List<Entry> candidates = Stream.concat(interrupting.stream(), recorded.stream())
                 .filter(change -> hasHooks(plays.get(change.place().play())))
                 .toList();
-        SortedSet<Integer> around = new TreeSet<>();
+        NavigableSet<Integer> around = new TreeSet<>();
         for (Entry interruption : interrupting) {
             for (Disruption.Target target : interruption.undoTargets()) {
                 candidates.stream()
