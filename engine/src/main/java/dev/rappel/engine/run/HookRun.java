@@ -39,6 +39,8 @@ record HookRun(RunLog log, RunControl control, RunPlaybook playbook, BatchTaskRu
             return failure.map(why -> wrap("not interrupted, because its `before` hook has failed", why));
         } catch (Failure unwritten) {
             return Optional.of(unwritten);
+        } finally {
+            playbook.saveHookValues(play(), host);
         }
     }
 

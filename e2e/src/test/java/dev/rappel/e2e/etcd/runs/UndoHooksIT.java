@@ -157,14 +157,15 @@ final class UndoHooksIT {
                 .doesNotContain("rappel resume " + name);
     }
 
+    /** The hooks of all plays register the same name, and each {@code after} logs what it finds there. */
     private static String play(String service, String name) {
         return """
             - hosts: etcd1
               become: true
               strategy:
                 serial: 1
-                before: [{shell: "echo before NAME >> /run/hooks"}]
-                after: [{shell: "test ! -e /run/refuse && echo after NAME >> /run/hooks"}]
+                before: [{shell: "echo before NAME >> /run/hooks; echo NAME", register: ticket}]
+                after: [{shell: "test ! -e /run/refuse && echo after {{ticket.stdout}} >> /run/hooks"}]
               tasks:
                 - copy: {dest: /etc/SERVICE.conf, content: NAME}
                 - systemd: {name: SERVICE, state: restarted}

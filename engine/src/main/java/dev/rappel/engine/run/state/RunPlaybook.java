@@ -30,6 +30,7 @@ import dev.rappel.engine.playbook.model.Task;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.value.NameBindings;
 import dev.rappel.engine.value.Value;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -52,8 +53,8 @@ public final class RunPlaybook {
     private final LearnedValues values = new LearnedValues();
     private final Map<Integer, Entered> plays = new ConcurrentHashMap<>();
 
-    /** The turns whose {@code before} hook this run has begun. */
-    private final Set<Turn> begunHooks = ConcurrentHashMap.newKeySet();
+    /** What each {@code before} hook that this run has begun has registered. */
+    private final Map<Turn, Map<String, Value>> hookResults = new ConcurrentHashMap<>();
 
     /** The tasks whose history belongs to hooks that this run has closed. */
     private final Set<HookTask> closedHooks = ConcurrentHashMap.newKeySet();
@@ -154,14 +155,31 @@ public final class RunPlaybook {
     /** Forgets the results of an earlier {@code before} hook on a host, which its next one may not reach. */
     public void resetHookValues(int number, String host) {
         ReplayedValues.skip(play(number), play(number).indexesOf(Hook.BEFORE), host(host), values);
-        begunHooks.add(new Turn(number, host));
+        saveHookValues(number, host);
+    }
+
+    /** Saves the results of a {@code before} hook, because an {@code undo} may run another play's, with the same names. */
+    public void saveHookValues(int number, String host) {
+        Play play = play(number);
+        Map<String, Value> results = new HashMap<>();
+        for (int task : play.indexesOf(Hook.BEFORE)) {
+            Optional<String> name = play.tasks().get(task).register();
+            if (name.isPresent()
+                    && values.bindings(host).find(name.get()) instanceof NameBindings.Known(Value result)) {
+                results.put(name.get(), result);
+            }
+        }
+        hookResults.put(new Turn(number, host), results);
     }
 
     /** Gives the {@code after} hook a result for each task that precedes it, even if this run has not reached the task. */
     public void completeHookValues(int number, String host) {
         Play play = play(number);
-        if (!begunHooks.contains(new Turn(number, host))) {
+        Map<String, Value> saved = hookResults.get(new Turn(number, host));
+        if (saved == null) {
             ReplayedValues.restoreHooks(play, number, plan.resumed(), List.of(host(host)), values);
+        } else {
+            saved.forEach((name, result) -> values.put(host, name, result));
         }
         List<Integer> unreached = IntStream.range(0, play.body().size())
                 .filter(task -> play.tasks()
