@@ -35,7 +35,7 @@ final class HookTable {
     }
 
     boolean isDueOn(String host) {
-        return open.values().stream().anyMatch(hooks -> hooks.host().equals(host) && hooks.canFinish());
+        return open.values().stream().anyMatch(hooks -> hooks.isDueOn(host));
     }
 
     List<OpenHooks> all() {

@@ -244,7 +244,7 @@ public record Ledger(
 
     /** Whether a host has an {@code after} hook that is due, and that the playbook still has. */
     public boolean hasDueHook(String host) {
-        return openHooks.stream().anyMatch(open -> open.host().equals(host) && open.canFinish());
+        return openHooks.stream().anyMatch(open -> open.isDueOn(host));
     }
 
     /** Whether an {@code undo} of the selected hosts would revert a change that is still in place, or finish a block or a hook. */

@@ -26,8 +26,12 @@ public record OpenHooks(String host, int play, Stage stage, List<String> titles)
     }
 
     /** Whether the play has an {@code after} hook, and the playbook still has the play. */
-    public boolean canFinish() {
+    boolean canFinish() {
         return play != Place.REMOVED && !titles.isEmpty();
+    }
+
+    public boolean isDueOn(String otherHost) {
+        return host.equals(otherHost) && canFinish();
     }
 
     /** Tells the operator what has not run. */

@@ -124,7 +124,7 @@ public final class RollbackPlanner {
     private NavigableSet<Integer> playsAround(List<Entry> interrupting, List<Entry> recorded) {
         // The recorded changes count too, because the reversal keeps only the oldest of several restarts.
         List<Entry> candidates = Stream.concat(interrupting.stream(), recorded.stream())
-                .filter(change -> hasHooks(plays.get(change.place().play())))
+                .filter(change -> plays.get(change.place().play()).hasHooks())
                 .toList();
         NavigableSet<Integer> around = new TreeSet<>();
         for (Entry interruption : interrupting) {
@@ -137,10 +137,6 @@ public final class RollbackPlanner {
             }
         }
         return around;
-    }
-
-    private static boolean hasHooks(Play play) {
-        return play.body().size() < play.tasks().size();
     }
 
     private List<PlayPlan> rollback(Map<String, List<HostRecord>> records) throws InterruptedException {

@@ -42,7 +42,7 @@ final class StrategySummary {
         if (!strategy.guard().isEmpty()) {
             parts.add(QuantityText.count(strategy.guard().size(), "check") + " right before each interruption");
         }
-        if (play.body().size() < play.tasks().size()) {
+        if (play.hasHooks()) {
             parts.add("hooks around each interruption");
         }
         if (strategy.confirm()) {

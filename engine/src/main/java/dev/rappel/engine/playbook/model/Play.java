@@ -149,6 +149,10 @@ public record Play(
                         && tasks.stream().anyMatch(task::followsFailureOf));
     }
 
+    public boolean hasHooks() {
+        return body().size() < tasks.size();
+    }
+
     /** Returns the indexes of a hook's tasks. */
     public List<Integer> indexesOf(Hook hook) {
         return IntStream.range(body().size(), tasks.size())

@@ -155,7 +155,6 @@ public final class RunPlaybook {
     /** Forgets the results of an earlier {@code before} hook on a host, which its next one may not reach. */
     public void resetHookValues(int number, String host) {
         ReplayedValues.skip(play(number), play(number).indexesOf(Hook.BEFORE), host(host), values);
-        saveHookValues(number, host);
     }
 
     /** Saves the results of a {@code before} hook, because an {@code undo} may run another play's, with the same names. */
