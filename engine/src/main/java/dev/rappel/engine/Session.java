@@ -7,6 +7,7 @@ import dev.rappel.engine.journal.Journal;
 import dev.rappel.engine.ledger.Place;
 import dev.rappel.engine.module.ClientForecast;
 import dev.rappel.engine.module.Parallel;
+import dev.rappel.engine.plan.PlayHazards;
 import dev.rappel.engine.plan.PlayPlan;
 import dev.rappel.engine.plan.observe.AbandonedReservations;
 import dev.rappel.engine.plan.observe.RestartingMembers;
@@ -119,6 +120,7 @@ public record Session(Inventory inventory, CallResolver calls, Hosts hosts, int 
                         "left out, with any changes that earlier runs have made there: " + String.join(", ", leftOut));
         return new AbandonedReservations(calls, hosts, new Parallel(forks))
                 .addWarnings(written, plays).stream()
+                        .map(PlayHazards::addTo)
                         .map(play -> play.number() == 0 ? play.withAddedWarnings(warning) : play)
                         .toList();
     }

@@ -2,6 +2,7 @@ package dev.rappel.cli.command;
 
 import dev.rappel.cli.help.OptionGroup;
 import dev.rappel.cli.help.OptionGroup.Heading;
+import dev.rappel.cli.session.AcceptOption;
 import dev.rappel.cli.session.AccessOptions;
 import dev.rappel.cli.session.DirectoryOption;
 import dev.rappel.cli.session.History;
@@ -15,6 +16,7 @@ import dev.rappel.engine.text.LocalPaths;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** The options with which {@code resume} and {@code undo} depart from the inputs of the original run. */
@@ -40,6 +42,9 @@ final class ContinuationOptions {
             description = "Use this inventory instead of the run's. Repeatable.")
     private List<String> inventories = List.of();
 
+    @Mixin
+    private AcceptOption accept = new AcceptOption();
+
     /** Goes to the directory of a run. The files on this command line remain those of the directory in which it was typed. */
     void enterDirectoryOf(History.Run run, History history, DirectoryOption directory, AccessOptions access)
             throws Failure {
@@ -57,7 +62,8 @@ final class ContinuationOptions {
 
     /** Returns the options to add to those of the original run. */
     PlaybookOptions added(AccessOptions access) {
-        return PlaybookOptions.of(new InventoryOptions(List.of(), extra, Optional.empty(), access));
+        return PlaybookOptions.of(new InventoryOptions(List.of(), extra, Optional.empty(), access))
+                .accepting(accept.acceptances());
     }
 
     RemainingHosts remainingHosts() {

@@ -1,6 +1,7 @@
 package dev.rappel.cli.command;
 
 import dev.rappel.cli.help.Examples;
+import dev.rappel.cli.session.AcceptOption;
 import dev.rappel.cli.session.AnsibleOptions;
 import dev.rappel.cli.session.ConnectingCommandOptions;
 import dev.rappel.cli.session.InventoryOptions;
@@ -61,9 +62,13 @@ public final class ExecCommand implements Callable<Integer> {
     @Mixin
     private PlaybookRunOptions runOptions = new PlaybookRunOptions();
 
+    @Mixin
+    private AcceptOption accept = new AcceptOption();
+
     @Override
     public Integer call() throws Failure, InterruptedException {
-        PlaybookOptions options = PlaybookOptions.of(new AdHocTask(pattern, module, arguments), hosts, ansible);
+        PlaybookOptions options = PlaybookOptions.of(new AdHocTask(pattern, module, arguments), hosts, ansible)
+                .accepting(accept.acceptances());
         return new PlanAndRun(spec, connectionOptions, runOptions)
                 .reportingFailures(run -> run.execute(List.of(), options, false, _ -> {}));
     }

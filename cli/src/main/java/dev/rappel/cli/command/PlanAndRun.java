@@ -286,7 +286,7 @@ final class PlanAndRun {
             output.text(text.lines(plan, made.took()));
             output.text(UnknownHostsText.lines(style, made.warnings()));
             output.text(List.of(text.end(plan, Optional.empty())));
-        } else if (plan.isReadOnly() || brief) {
+        } else if (plan.isReadOnly() || brief || resultsOnly) {
             if (!output.json()) {
                 PlanText.inferred(plan)
                         .forEach(line -> output.err()

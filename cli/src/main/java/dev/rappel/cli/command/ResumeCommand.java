@@ -18,6 +18,7 @@ import dev.rappel.engine.fleet.RecordedFleet;
 import dev.rappel.engine.inventory.pattern.HostLimit;
 import dev.rappel.engine.journal.NextCommands;
 import dev.rappel.engine.journal.RecordedRun;
+import dev.rappel.engine.plan.Acceptances;
 import dev.rappel.engine.plan.Plan;
 import dev.rappel.engine.text.Failure;
 import java.util.List;
@@ -131,8 +132,9 @@ public final class ResumeCommand implements Callable<Integer> {
         RunHistory.Entry previous = chain.getLast();
         RemainingHosts remaining = inputs.remainingHosts();
         previous.requireEnded();
+        Plan recorded = remaining.withInputs(previous.run().plan());
         SavedPlan plan = new SavedPlan(
-                previous.journal(), remaining.withInputs(previous.run().plan()));
+                previous.journal(), recorded.with(recorded.request().accepting(acceptedIn(chain))));
         // Checked first, because the suggestion to run the playbook again would bypass a missing guard.
         plan.requireGuards();
         run.suggest(history.next(previous));
@@ -205,6 +207,16 @@ public final class ResumeCommand implements Callable<Integer> {
             }
             throw failure;
         }
+    }
+
+    /** What an undo in between has accepted does not count, because that was another job. */
+    private static Acceptances acceptedIn(List<RunHistory.Entry> chain) {
+        return chain.reversed().stream()
+                .map(RunHistory.Entry::run)
+                .filter(run -> !run.isUndo())
+                .findFirst()
+                .map(RecordedRun::acceptances)
+                .orElse(Acceptances.NONE);
     }
 
     private static void requireSameServices(RecordedRun previous, Plan now, PlanAndRun run) throws Failure {

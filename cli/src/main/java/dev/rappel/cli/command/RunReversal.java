@@ -16,6 +16,7 @@ import dev.rappel.engine.ledger.Ledger;
 import dev.rappel.engine.ledger.Subjects;
 import dev.rappel.engine.ledger.UndoOptions;
 import dev.rappel.engine.module.Undo;
+import dev.rappel.engine.plan.Acceptances;
 import dev.rappel.engine.plan.PlanRequest;
 import dev.rappel.engine.report.NextCommandText;
 import dev.rappel.engine.report.OutputSanitizer;
@@ -182,7 +183,9 @@ final class RunReversal {
                 resumes ? begun.leftOut() : remaining.replacesLimit() ? List.of() : RemainingHosts.of(chain);
         List<String> leftOut = new ArrayList<>(
                 Stream.concat(changed.stream(), others.stream()).distinct().toList());
-        PlanCreation.Continuation undo = PlanCreation.Continuation.of(recorded.plan(), (secrets, hosts) -> {
+        // An undo is a job of its own.
+        Acceptances accepted = resumes ? recorded.acceptances() : Acceptances.NONE;
+        PlanCreation.Continuation undo = PlanCreation.Continuation.of(recorded.plan(), accepted, (secrets, hosts) -> {
             List<String> selected =
                     changed.stream().filter(Set.copyOf(hosts)::contains).toList();
             if (selected.isEmpty()) {

@@ -66,7 +66,8 @@ public record FleetInput(List<Path> playbooks, PlaybookOptions options, String e
                 given.ansible(),
                 given.config(),
                 given.task(),
-                Optional.empty());
+                Optional.empty(),
+                given.accepted());
         return new FleetRequest(
                 new Plan(
                         PlanCreation.newId(),

@@ -11,6 +11,7 @@ import dev.rappel.engine.ledger.Ledger;
 import dev.rappel.engine.module.InferredVariables;
 import dev.rappel.engine.module.ReportsUnreachableHosts;
 import dev.rappel.engine.module.Silences;
+import dev.rappel.engine.plan.Acceptances;
 import dev.rappel.engine.plan.Plan;
 import dev.rappel.engine.plan.PlanRequest;
 import dev.rappel.engine.plan.check.MissingLocalFileCheck;
@@ -74,9 +75,19 @@ public final class PlanCreation implements AutoCloseable {
             return Map.of();
         }
 
+        /** Returns what the job's earlier runs have accepted. */
+        default Acceptances accepted() {
+            return Acceptances.NONE;
+        }
+
         /** Returns a continuation with the {@link #inferred} variables of a plan. */
-        static Continuation of(Plan plan, Continuation ledger) {
+        static Continuation of(Plan plan, Acceptances accepted, Continuation ledger) {
             return new Continuation() {
+                @Override
+                public Acceptances accepted() {
+                    return accepted;
+                }
+
                 @Override
                 public Ledger ledger(KnownSecrets secrets, List<String> hosts) throws Failure {
                     return ledger.ledger(secrets, hosts);
@@ -104,6 +115,11 @@ public final class PlanCreation implements AutoCloseable {
                 @Override
                 public RunMachines machines() {
                     return RunMachines.of(run);
+                }
+
+                @Override
+                public Acceptances accepted() {
+                    return run.isUndo() ? Acceptances.NONE : run.acceptances();
                 }
 
                 @Override
@@ -349,7 +365,8 @@ public final class PlanCreation implements AutoCloseable {
 
     private Result plan(LoadedPlaybooks loaded, PlanRequest given, boolean allowPartial)
             throws Failure, InterruptedException {
-        PlanRequest request = connectionOptions.withPrompts(given);
+        Acceptances earlier = continuation.map(Continuation::accepted).orElse(Acceptances.NONE);
+        PlanRequest request = connectionOptions.withPrompts(given).accepting(earlier.and(given.accepted()));
         Map<String, Map<String, String>> inferred =
                 continuation.map(Continuation::inferred).orElse(Map.of());
 

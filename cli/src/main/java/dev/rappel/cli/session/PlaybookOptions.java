@@ -5,6 +5,7 @@ import dev.rappel.cli.help.OptionGroup.Heading;
 import dev.rappel.engine.inventory.Inventory;
 import dev.rappel.engine.inventory.InventoryVariable;
 import dev.rappel.engine.inventory.config.AnsibleSetting;
+import dev.rappel.engine.plan.Acceptances;
 import dev.rappel.engine.plan.AdHocTask;
 import dev.rappel.engine.plan.ClusterSelection;
 import dev.rappel.engine.plan.PlanRequest;
@@ -48,6 +49,12 @@ public final class PlaybookOptions {
     @Mixin
     private AnsibleOptions ansible = new AnsibleOptions();
 
+    @Mixin
+    private AcceptOption accept = new AcceptOption();
+
+    /** The acceptances that do not come from this command line. */
+    private Acceptances inherited = Acceptances.NONE;
+
     @Spec(Spec.Target.MIXEE)
     private CommandSpec command = CommandSpec.create();
 
@@ -80,12 +87,23 @@ public final class PlaybookOptions {
         options.ansible = AnsibleOptions.of(request);
         options.task = request.task();
         options.cluster = request.cluster();
+        options.inherited = request.accepted();
         return options;
     }
 
     /** Keeps the playbooks that are read with these options, or with copies of them, from starting ansible-core. */
     public void markRehearsal() {
         hosts.access().inputs().markRehearsal();
+    }
+
+    /** Adds acceptances, and returns this object. */
+    public PlaybookOptions accepting(Acceptances more) {
+        inherited = inherited.and(more);
+        return this;
+    }
+
+    Acceptances accepted() {
+        return inherited.and(accept.acceptances());
     }
 
     /** Whether {@code -e} was given. */
@@ -131,6 +149,7 @@ public final class PlaybookOptions {
         options.skipTags = skipTags;
         options.ansible = ansible;
         options.command = command;
+        options.inherited = accepted();
         return options;
     }
 
@@ -237,7 +256,8 @@ public final class PlaybookOptions {
                 ansible.isEnabled(),
                 ansible.config(),
                 task,
-                cluster);
+                cluster,
+                accepted());
     }
 
     /**

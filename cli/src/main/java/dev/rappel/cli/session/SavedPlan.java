@@ -5,6 +5,7 @@ import dev.rappel.engine.fleet.ClusterPlans;
 import dev.rappel.engine.inventory.InventoryVariable;
 import dev.rappel.engine.journal.RecordedRun;
 import dev.rappel.engine.module.ServiceGuard;
+import dev.rappel.engine.plan.Acceptances;
 import dev.rappel.engine.plan.AdHocTask;
 import dev.rappel.engine.plan.Plan;
 import dev.rappel.engine.plan.PlanDirectory;
@@ -126,7 +127,10 @@ public record SavedPlan(Path file, Plan plan) {
         return options(given, extra, task);
     }
 
-    /** Returns the plan without the {@code -e} arguments that can no longer be read, and with other inventories, if any. */
+    /**
+     * Returns the plan without its acceptances and the {@code -e} arguments that can no longer be read, and with other
+     * inventories, if any.
+     */
     public SavedPlan forUndo(List<String> inventories, KnownSecrets secrets) throws Failure {
         new SecretsFile(file, secrets).load();
         PlanRequest old = plan.request();
@@ -151,7 +155,8 @@ public record SavedPlan(Path file, Plan plan) {
                         old.ansible(),
                         old.config(),
                         old.task(),
-                        old.cluster())));
+                        old.cluster(),
+                        Acceptances.NONE)));
     }
 
     /** Refuses to continue without a guard that a plug-in provided when the plan was created. */
@@ -220,7 +225,8 @@ public record SavedPlan(Path file, Plan plan) {
                         request.ansible(),
                         request.config(),
                         task,
-                        request.cluster()),
+                        request.cluster(),
+                        plan.acceptances().and(given.accepted())),
                 given.hosts().access());
     }
 

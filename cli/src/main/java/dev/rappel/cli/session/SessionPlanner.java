@@ -13,6 +13,7 @@ import dev.rappel.engine.plan.observe.IdentityProbe;
 import dev.rappel.engine.plan.order.StrategyHostSorter;
 import dev.rappel.engine.plan.planner.ObservedResult;
 import dev.rappel.engine.plan.resolve.LearnedValues;
+import dev.rappel.engine.plan.resolve.WriteScope;
 import dev.rappel.engine.text.Failure;
 import java.time.Instant;
 import java.util.List;
@@ -45,29 +46,29 @@ record SessionPlanner(PlaybookSession session, RunMachines ofEarlierRuns, Map<St
                 .flatMap(TaskPlan::outcomes)
                 .noneMatch(PlannedOutcome::mayChange);
         RunMachines machines = onlyReads ? ofEarlierRuns : ofEarlierRuns.updatedBy(RunMachines.observe(session));
+        Plan plan = new Plan(
+                id,
+                createdAt,
+                request,
+                files,
+                plays,
+                new IdentityProbe(session.inventory(), session.calls(), session.connections())
+                        .of(plays, session.forks()),
+                session.calls().ledger(),
+                false,
+                session.calls().modules().pluginGuards(),
+                session.loaded().request().ansible().core().version(),
+                true,
+                PlanBinding.here(machines.ids())
+                        .withInferred(inferred)
+                        .withExtraNames(session.loaded().request().extra().stream()
+                                .map(InventoryVariable::name)
+                                .distinct()
+                                .toList()),
+                new ClientImpact(true, planned.forecasts()));
+        boolean changesHosts =
+                WriteScope.of(plan, session.plays(), session.calls().modules()) == WriteScope.HOSTS;
         return new Planned(
-                new Plan(
-                        id,
-                        createdAt,
-                        request,
-                        files,
-                        plays,
-                        new IdentityProbe(session.inventory(), session.calls(), session.connections())
-                                .of(plays, session.forks()),
-                        session.calls().ledger(),
-                        false,
-                        session.calls().modules().pluginGuards(),
-                        session.loaded().request().ansible().core().version(),
-                        true,
-                        PlanBinding.here(machines.ids())
-                                .withInferred(inferred)
-                                .withExtraNames(session.loaded().request().extra().stream()
-                                        .map(InventoryVariable::name)
-                                        .distinct()
-                                        .toList()),
-                        new ClientImpact(true, planned.forecasts())),
-                planned.values(),
-                planned.speaks(),
-                planned.observedResults());
+                changesHosts ? plan : plan.forReading(), planned.values(), planned.speaks(), planned.observedResults());
     }
 }

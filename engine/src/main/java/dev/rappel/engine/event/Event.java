@@ -10,6 +10,7 @@ import dev.rappel.engine.ledger.Place;
 import dev.rappel.engine.module.Act;
 import dev.rappel.engine.module.BackgroundTask;
 import dev.rappel.engine.module.GuardVerdict;
+import dev.rappel.engine.module.Hazard;
 import dev.rappel.engine.module.RollbackRecipe;
 import dev.rappel.engine.module.ServiceInstance;
 import dev.rappel.engine.module.Step;
@@ -145,6 +146,9 @@ public sealed interface Event {
     }
 
     record GuardAsked(Instant at, Place place, Act act, GuardVerdict verdict) implements Event {}
+
+    /** The run goes on despite a hazard that its plan does not show, because the operator has accepted its kind. */
+    record HazardAccepted(Instant at, Place place, Hazard hazard) implements Event {}
 
     /**
      * @param number the zero-based index of the act in its change

@@ -1,5 +1,6 @@
 package dev.rappel.engine.fleet;
 
+import dev.rappel.engine.module.Hazard;
 import dev.rappel.engine.module.Sha256;
 import dev.rappel.engine.plan.ClusterSelection;
 import dev.rappel.engine.plan.Plan;
@@ -25,6 +26,12 @@ public final class ChangeShape {
         List<Object> shape = new ArrayList<>();
         for (PlayPlan play : plan.plays()) {
             shape.add(play.allowsOutage());
+            // A cluster with a hazard must not hide behind the plan of one without.
+            play.notices().hazards().stream()
+                    .map(Hazard::name)
+                    .distinct()
+                    .sorted()
+                    .forEach(shape::add);
             play.clusters().forEach(cluster -> shape.add(cluster.warnings().size()));
             for (TaskPlan task : play.tasks()) {
                 shape.add(task.hostPlans().stream()

@@ -17,8 +17,10 @@ import dev.rappel.engine.json.Encoding;
 import dev.rappel.engine.json.Schema;
 import dev.rappel.engine.json.StoredField;
 import dev.rappel.engine.module.GuardVerdict;
+import dev.rappel.engine.module.Notices;
 import dev.rappel.engine.module.SummaryTable;
 import dev.rappel.engine.plan.saved.ActJson;
+import dev.rappel.engine.plan.saved.NoticesJson;
 import dev.rappel.engine.secret.KnownSecrets;
 import dev.rappel.engine.text.Failure;
 import java.util.List;
@@ -142,7 +144,7 @@ public final class EventJson {
                 derived("allowed", Codec.BOOLEAN, _ -> true),
                 "seen",
                 unstored("exclusive", _ -> true),
-                unstored("warnings", _ -> List.of()));
+                unstored("notices", _ -> Notices.NONE));
         SCHEMA.record(
                 GuardVerdict.Denied.class,
                 derived("allowed", Codec.BOOLEAN, _ -> false),
@@ -155,6 +157,8 @@ public final class EventJson {
                 GuardVerdict.class,
                 node -> node.path("allowed").booleanValue() ? GuardVerdict.Allowed.class : GuardVerdict.Denied.class);
         event("guarded", Event.GuardAsked.class, PLACE, ACT, inline("verdict"));
+        NoticesJson.declareIn(SCHEMA);
+        event("hazard_accepted", Event.HazardAccepted.class, PLACE, "hazard");
         event("member_returned", Event.MemberReturned.class, PLACE, "member");
 
         StoredField exclusive = omitEmpty("exclusive").journalOnly();

@@ -2,6 +2,7 @@ package dev.rappel.engine.journal;
 
 import dev.rappel.engine.event.NextCommand;
 import dev.rappel.engine.module.RollbackRecipe;
+import dev.rappel.engine.plan.Acceptances;
 import dev.rappel.engine.plan.Plan;
 import dev.rappel.engine.plan.PlanDirectory;
 import dev.rappel.engine.plan.PlanRequest;
@@ -152,7 +153,8 @@ public final class NextCommands {
                 .toList();
         List<String> playbooks =
                 rollback.playbook().map(name -> List.of(siblingPlaybook(name))).orElseGet(this::playbooks);
-        return request(playbooks, extra, rollback.playbook().isEmpty());
+        // A rollback or a repair is another job, for which the operator has accepted nothing.
+        return request(playbooks, extra, rollback.playbook().isEmpty()).accepting(Acceptances.NONE);
     }
 
     private PlanRequest request(List<String> playbooks, List<String> extra, boolean samePlaybooks) {
@@ -169,7 +171,8 @@ public final class NextCommands {
                 samePlaybooks && request.ansible(),
                 request.config(),
                 request.task().filter(_ -> samePlaybooks),
-                request.cluster());
+                request.cluster(),
+                request.accepted());
     }
 
     /** Names the directory, because variables and inventories can hold relative paths too. */

@@ -13,8 +13,10 @@ import dev.rappel.engine.ledger.Outline;
 import dev.rappel.engine.ledger.Subject;
 import dev.rappel.engine.ledger.Subjects;
 import dev.rappel.engine.module.Act;
+import dev.rappel.engine.module.Hazard;
 import dev.rappel.engine.module.Undo;
 import dev.rappel.engine.module.UndoInspection;
+import dev.rappel.engine.plan.Acceptances;
 import dev.rappel.engine.plan.HostIdentity;
 import dev.rappel.engine.plan.Plan;
 import dev.rappel.engine.plan.PlayPlan;
@@ -112,6 +114,22 @@ public final class RecordedRun {
 
     public Plan plan() {
         return start.plan();
+    }
+
+    /** Returns the hazards despite which it ran: those of its plan, and those that it has met. */
+    public List<Hazard> acceptedHazards() {
+        List<Hazard> hazards = new ArrayList<>(plan().hazards());
+        for (Event event : events) {
+            if (event instanceof Event.HazardAccepted accepted) {
+                hazards.add(accepted.hazard());
+            }
+        }
+        return hazards.stream().filter(Hazard::isAccepted).toList();
+    }
+
+    /** Returns what a run that resumes this one has accepted. */
+    public Acceptances acceptances() {
+        return plan().request().accepted().after(acceptedHazards());
     }
 
     /** Returns the time at which the run's plan was approved. */

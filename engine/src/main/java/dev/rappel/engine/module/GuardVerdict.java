@@ -7,7 +7,7 @@ import java.util.Optional;
 /** A guard's decision about a disruption, with the values that it observed. */
 public sealed interface GuardVerdict {
     /** Allows a disruption whatever happens on other hosts. */
-    Allowed UNCONDITIONAL = new Allowed(ModuleCall.nothing(), false, List.of());
+    Allowed UNCONDITIONAL = new Allowed(ModuleCall.nothing(), false, Notices.NONE);
 
     /** Returns the observed values by name. They are recorded in the journal for diagnosis only. */
     Value.MapValue seen();
@@ -17,16 +17,22 @@ public sealed interface GuardVerdict {
      * again.
      *
      * @param exclusive whether the verdict holds only while no peer is interrupted
-     * @param warnings what the operator should know about the disruption
+     * @param notices what the operator should know about the disruption, or must accept. A rollback ignores them
      */
-    record Allowed(Value.MapValue seen, boolean exclusive, List<String> warnings) implements GuardVerdict {
-        public Allowed {
-            warnings = List.copyOf(warnings);
+    record Allowed(Value.MapValue seen, boolean exclusive, Notices notices) implements GuardVerdict {
+        /** Creates a verdict with notes that have no declared kind. */
+        public Allowed(Value.MapValue seen, boolean exclusive, List<String> warnings) {
+            this(seen, exclusive, Notices.ofPlugIn(warnings));
         }
 
         /** Creates a verdict that is valid only while the host's peers stay up. */
         public Allowed(Value.MapValue seen) {
-            this(seen, true, List.of());
+            this(seen, true, Notices.NONE);
+        }
+
+        /** Returns the text of each notice. */
+        public List<String> warnings() {
+            return notices.all().stream().map(Notice::line).toList();
         }
     }
 

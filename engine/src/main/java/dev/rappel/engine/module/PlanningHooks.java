@@ -52,6 +52,14 @@ public interface PlanningHooks<A extends Record, S> {
         return List.of();
     }
 
+    /**
+     * Returns what the operator should know about a call in this state, or must accept before it acts. A plan shows them,
+     * and a run asks again before the call's first act and after its last. Has no side effects.
+     */
+    default Notices notices(S state, ModuleCall<A> call) {
+        return Notices.NONE;
+    }
+
     /** Whether no call of this module modifies a host. */
     default boolean isReadOnly() {
         return false;

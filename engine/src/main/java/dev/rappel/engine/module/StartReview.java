@@ -8,22 +8,31 @@ import java.util.stream.Stream;
  * A guard's answer about an {@link UpcomingStart}.
  *
  * @param denials why the members must not be started
- * @param warnings advice, faults that an earlier task may still fix, and the checks that could not be made
+ * @param notices hazards, and notes: faults that an earlier task may still fix, and the checks that could not be made
  * @param notes lines for the start's act in the plan, such as the versions before and after
  */
-public record StartReview(List<GuardVerdict.Denied> denials, List<String> warnings, List<String> notes) {
-    public static final StartReview NONE = new StartReview(List.of(), List.of(), List.of());
+public record StartReview(List<GuardVerdict.Denied> denials, Notices notices, List<String> notes) {
+    public static final StartReview NONE = new StartReview(List.of(), Notices.NONE, List.of());
 
     public StartReview {
         denials = List.copyOf(denials);
-        warnings = List.copyOf(warnings);
         notes = List.copyOf(notes);
+    }
+
+    /** Creates an answer with notes that have no declared kind. */
+    public StartReview(List<GuardVerdict.Denied> denials, List<String> warnings, List<String> notes) {
+        this(denials, Notices.ofPlugIn(warnings), notes);
+    }
+
+    /** Returns the text of each notice. */
+    public List<String> warnings() {
+        return notices.all().stream().map(Notice::line).toList();
     }
 
     public StartReview and(StartReview other) {
         return new StartReview(
                 Stream.concat(denials.stream(), other.denials.stream()).toList(),
-                Stream.concat(warnings.stream(), other.warnings.stream()).toList(),
+                notices.and(other.notices),
                 Stream.concat(notes.stream(), other.notes.stream()).toList());
     }
 

@@ -12,7 +12,7 @@ import java.util.Optional;
  * @param hosts the hosts whose members are interrupted, in the expected order
  * @param leader the host among them that leads the cluster
  * @param handover how the leader passes on its role first; empty if it keeps the role
- * @param warnings what the operator must know before approving
+ * @param warnings the text of the guard's notes; its hazards are among the play's notices
  */
 public record GuardedCluster(
         String service,

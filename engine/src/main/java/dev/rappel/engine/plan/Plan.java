@@ -1,6 +1,8 @@
 package dev.rappel.engine.plan;
 
 import dev.rappel.engine.ledger.Ledger;
+import dev.rappel.engine.module.Hazard;
+import dev.rappel.engine.module.Notices;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -38,7 +40,10 @@ public record Plan(
         ClientImpact clientImpact) {
     public Plan {
         files = List.copyOf(files);
-        plays = List.copyOf(plays);
+        // Done here, so that no way to create a plan can leave out the operator's acceptances.
+        plays = plays.stream()
+                .map(play -> play.withNotices(play.notices().mapHazards(request.accepted()::applyTo)))
+                .toList();
         identities = List.copyOf(identities);
         pluginGuards = List.copyOf(pluginGuards);
     }
@@ -235,8 +240,63 @@ public record Plan(
         return !changes() && !resumed.hasOpenTransaction() && tasks().allMatch(TaskPlan::readOnly);
     }
 
-    /** Whether any task is blocked, in which case a run is refused. */
+    /** Whether a run is refused: a task is blocked, or a hazard is not accepted. */
     public boolean blocked() {
+        return hasBlockers() || !openHazards().isEmpty();
+    }
+
+    public Notices notices() {
+        return plays.stream().map(PlayPlan::notices).reduce(Notices.NONE, Notices::and);
+    }
+
+    public List<Hazard> hazards() {
+        return notices().hazards();
+    }
+
+    /** Returns the hazards that the operator has not accepted. */
+    public List<Hazard> openHazards() {
+        return hazards().stream().filter(hazard -> !hazard.isAccepted()).toList();
+    }
+
+    /** Returns what a run of this saved plan has accepted. */
+    public Acceptances acceptances() {
+        return request.accepted().after(hazards());
+    }
+
+    /** Adds notices about the whole plan. They are shown with its first play. */
+    public Plan withAdded(Notices additional) {
+        return withPlays(plays.stream()
+                .map(play -> play.number() == 0 ? play.withAdded(additional) : play)
+                .toList());
+    }
+
+    /** Returns the plan of a run that changes no host, as a health check or a backup. Only a leak stops that. */
+    public Plan forReading() {
+        return withPlays(plays.stream()
+                .map(play -> play.withNotices(
+                        play.notices().mapHazards(hazard -> hazard.stopsReading() ? hazard : hazard.asNote())))
+                .toList());
+    }
+
+    private Plan withPlays(List<PlayPlan> others) {
+        return new Plan(
+                id,
+                made,
+                request,
+                files,
+                others,
+                identities,
+                resumed,
+                legacy,
+                pluginGuards,
+                ansibleCore,
+                hasAllFiles,
+                binding,
+                clientImpact);
+    }
+
+    /** Whether any task cannot work. */
+    public boolean hasBlockers() {
         return outcomes().anyMatch(PlannedOutcome.Blocked.class::isInstance);
     }
 

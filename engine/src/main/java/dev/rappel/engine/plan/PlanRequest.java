@@ -25,6 +25,7 @@ import java.util.stream.Collectors;
  * @param config the settings that were taken from Ansible's configuration
  * @param task the task that takes the place of the playbooks
  * @param cluster the part of the inventory that the playbooks see
+ * @param accepted {@code --accept}, also of the commands that this one continues
  */
 public record PlanRequest(
         List<String> playbooks,
@@ -38,7 +39,8 @@ public record PlanRequest(
         boolean ansible,
         AnsibleConfig config,
         Optional<AdHocTask> task,
-        Optional<ClusterSelection> cluster) {
+        Optional<ClusterSelection> cluster,
+        Acceptances accepted) {
     public PlanRequest {
         playbooks = List.copyOf(playbooks);
         inventories = List.copyOf(inventories);
@@ -68,7 +70,8 @@ public record PlanRequest(
                 false,
                 AnsibleConfig.NONE,
                 Optional.empty(),
-                Optional.empty());
+                Optional.empty(),
+                Acceptances.NONE);
     }
 
     /** Returns a copy that reads other inventories and variables. */
@@ -85,7 +88,8 @@ public record PlanRequest(
                 ansible,
                 config,
                 task,
-                cluster);
+                cluster,
+                accepted);
     }
 
     /** Returns a copy whose limit also excludes these hosts. */
@@ -106,12 +110,42 @@ public record PlanRequest(
                 ansible,
                 config,
                 task,
-                cluster);
+                cluster,
+                accepted);
     }
 
     public PlanRequest with(AccessSettings other) {
         return new PlanRequest(
-                playbooks, inventories, limit, extra, tags, skipTags, become, other, ansible, config, task, cluster);
+                playbooks,
+                inventories,
+                limit,
+                extra,
+                tags,
+                skipTags,
+                become,
+                other,
+                ansible,
+                config,
+                task,
+                cluster,
+                accepted);
+    }
+
+    public PlanRequest accepting(Acceptances others) {
+        return new PlanRequest(
+                playbooks,
+                inventories,
+                limit,
+                extra,
+                tags,
+                skipTags,
+                become,
+                access,
+                ansible,
+                config,
+                task,
+                cluster,
+                others);
     }
 
     /** Whether an {@code -i} or {@code -e} argument names a pipe, which can be read only once. */
@@ -158,6 +192,7 @@ public record PlanRequest(
             arguments.add("-b");
         }
         arguments.addAll(access.arguments());
+        arguments.addAll(accepted.arguments());
         return arguments;
     }
 }

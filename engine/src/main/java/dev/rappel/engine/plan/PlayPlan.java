@@ -3,6 +3,8 @@ package dev.rappel.engine.plan;
 import dev.rappel.engine.ledger.Interruption;
 import dev.rappel.engine.ledger.Place;
 import dev.rappel.engine.module.Act;
+import dev.rappel.engine.module.NoteKind;
+import dev.rappel.engine.module.Notices;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -11,7 +13,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
 /**
  * One play of a plan.
@@ -26,7 +27,7 @@ import java.util.stream.Stream;
  * @param clusters the clusters whose members the play interrupts
  * @param turns the clusters on whose members its commands take turns
  * @param rewritingMembers the members that hand over before their host is changed, if they lead
- * @param warnings what the operator must know before approving, apart from the warnings of the clusters
+ * @param notices its hazards, and its notes apart from those of the clusters
  * @param needed the finished calls that a resumed run cannot skip, because the work after them needs them. They are
  *     not stored: the plan of a resumed run is never saved
  * @param ordered the clusters whose leader goes last although the play is not known to interrupt it. They are not stored,
@@ -43,9 +44,11 @@ public record PlayPlan(
         List<GuardedCluster> clusters,
         List<CommandTurns> turns,
         List<RewritingMember> rewritingMembers,
-        List<String> warnings,
+        Notices notices,
         Set<Place> needed,
         List<GuardedCluster> ordered) {
+    private static final NoteKind UNCLASSIFIED = new NoteKind("unclassified");
+
     /** The default parts of a policy. */
     public static final String ALL_AT_ONCE = "all hosts at once, task by task";
 
@@ -57,12 +60,12 @@ public record PlayPlan(
         clusters = List.copyOf(clusters);
         turns = List.copyOf(turns);
         rewritingMembers = List.copyOf(rewritingMembers);
-        warnings = List.copyOf(warnings);
+
         needed = Set.copyOf(needed);
         ordered = List.copyOf(ordered);
     }
 
-    /** Creates a plan without turns or warnings of its own. */
+    /** Creates a plan without turns or notices of its own. */
     public PlayPlan(
             int number,
             String title,
@@ -83,7 +86,7 @@ public record PlayPlan(
                 clusters,
                 List.of(),
                 List.of(),
-                List.of(),
+                Notices.NONE,
                 Set.of(),
                 List.of());
     }
@@ -105,7 +108,7 @@ public record PlayPlan(
                 clusters,
                 turns,
                 rewritingMembers,
-                warnings,
+                notices,
                 needed,
                 ordered);
     }
@@ -149,7 +152,7 @@ public record PlayPlan(
                 clusters,
                 turns,
                 members,
-                warnings,
+                notices,
                 needed,
                 ordered);
     }
@@ -166,12 +169,31 @@ public record PlayPlan(
                 clusters,
                 others,
                 rewritingMembers,
-                warnings,
+                notices,
                 needed,
                 ordered);
     }
 
+    // TRANSITIONAL: to be deleted once every caller declares its NoteKind.
     public PlayPlan withAddedWarnings(List<String> additional) {
+        return withAdded(Notices.of(additional.stream().map(UNCLASSIFIED::of).toList()));
+    }
+
+    public PlayPlan withAdded(Notices additional) {
+        return withNotices(notices.and(additional));
+    }
+
+    /** Returns the text of each note. */
+    public List<String> warnings() {
+        return notices.noteLines();
+    }
+
+    /** Whether the play allows an outage and has something to do. */
+    public boolean risksOutage() {
+        return allowsOutage && tasks.stream().flatMap(TaskPlan::outcomes).anyMatch(PlannedOutcome::mayChange);
+    }
+
+    PlayPlan withNotices(Notices others) {
         return new PlayPlan(
                 number,
                 title,
@@ -183,7 +205,7 @@ public record PlayPlan(
                 clusters,
                 turns,
                 rewritingMembers,
-                Stream.concat(warnings.stream(), additional.stream()).toList(),
+                others,
                 needed,
                 ordered);
     }
@@ -202,7 +224,7 @@ public record PlayPlan(
                 clusters,
                 turns,
                 rewritingMembers,
-                warnings,
+                notices,
                 own,
                 ordered);
     }

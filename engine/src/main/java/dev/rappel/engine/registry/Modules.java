@@ -3,6 +3,8 @@ package dev.rappel.engine.registry;
 import dev.rappel.engine.module.AnsibleModule;
 import dev.rappel.engine.module.AnsibleModuleSource;
 import dev.rappel.engine.module.DeclaredOutput;
+import dev.rappel.engine.module.HazardKind;
+import dev.rappel.engine.module.HazardSource;
 import dev.rappel.engine.module.Module;
 import dev.rappel.engine.module.ModuleRegistration;
 import dev.rappel.engine.module.ModuleSource;
@@ -154,6 +156,16 @@ public final class Modules {
                         ServiceLoader.load(RollbackAdvisor.class).stream().map(ServiceLoader.Provider::get),
                         plugins.stream().flatMap(plugin -> plugin.advisors().stream()))
                 .toList();
+    }
+
+    /** Returns the kinds of hazards that Rappel and the plug-ins declare, by name. */
+    public SortedMap<String, HazardKind> hazards() {
+        SortedMap<String, HazardKind> kinds = new TreeMap<>();
+        for (HazardSource source : ServiceLoader.load(HazardSource.class)) {
+            source.hazards().forEach(kind -> kinds.put(kind.name(), kind));
+        }
+        plugins.forEach(plugin -> plugin.hazards().forEach(kind -> kinds.putIfAbsent(kind.name(), kind)));
+        return kinds;
     }
 
     /** Holds the installed service guards, which are loaded lazily because most commands do not need them. */

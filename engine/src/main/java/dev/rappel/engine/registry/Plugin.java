@@ -2,6 +2,8 @@ package dev.rappel.engine.registry;
 
 import dev.rappel.engine.module.AnsibleModule;
 import dev.rappel.engine.module.AnsibleModuleSource;
+import dev.rappel.engine.module.HazardKind;
+import dev.rappel.engine.module.HazardSource;
 import dev.rappel.engine.module.ModuleRegistration;
 import dev.rappel.engine.module.ModuleSource;
 import dev.rappel.engine.module.RollbackAdvisor;
@@ -29,7 +31,8 @@ public record Plugin(
         List<ModuleRegistration> modules,
         List<AnsibleModule> ansibleModules,
         List<ServiceGuard> guards,
-        List<RollbackAdvisor> advisors) {
+        List<RollbackAdvisor> advisors,
+        List<HazardKind> hazards) {
     private static final String LOADER_PREFIX = "plug-in ";
 
     /**
@@ -52,7 +55,10 @@ public record Plugin(
                             .flatMap(source -> source.modules().stream())
                             .toList(),
                     providers(ServiceGuard.class, loader).toList(),
-                    providers(RollbackAdvisor.class, loader).toList());
+                    providers(RollbackAdvisor.class, loader).toList(),
+                    providers(HazardSource.class, loader)
+                            .flatMap(source -> source.hazards().stream())
+                            .toList());
             plugin.verify();
             return plugin;
         } catch (IOException | RuntimeException | LinkageError | ServiceConfigurationError e) {

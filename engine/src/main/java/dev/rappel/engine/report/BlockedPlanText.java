@@ -100,7 +100,10 @@ public final class BlockedPlanText {
 
     private final List<Cause> causes = new ArrayList<>();
 
+    private final List<HazardText> hazards;
+
     public BlockedPlanText(Plan plan) {
+        hazards = HazardText.of(plan.openHazards());
         plan.plays().stream().flatMap(play -> play.tasks().stream()).forEach(this::add);
     }
 
@@ -128,7 +131,7 @@ public final class BlockedPlanText {
         causes.add(new Cause(new ArrayList<>(List.of(blocker)), new ArrayList<>()));
     }
 
-    /** Returns the causes in the order of their first task; empty if the plan is not blocked. */
+    /** Returns the causes in the order of their first task; empty if no task is blocked. */
     List<String> lines(OutputSanitizer style) {
         List<String> lines = new ArrayList<>();
         for (Cause cause : causes) {
@@ -137,21 +140,32 @@ public final class BlockedPlanText {
                     "  " + style.paint(TextStyle.ERROR, "x") + " ",
                     style.paint(TextStyle.BOLD, cause.hosts()) + "  " + style.line(cause.tasks())
                             + style.text(cause.where())));
-            lines.addAll(OutputSanitizer.withPrefix(
-                    "    why:  ",
-                    cause.why()
-                            .lines()
-                            .flatMap(line -> style.wrap(10, "", style.line(line)).stream())
-                            .toList()));
-
-            lines.addAll(OutputSanitizer.withPrefix(
-                    "    help: ",
-                    cause.help()
-                            .lines()
-                            .flatMap(line -> style.wrapIndented(10, style.line(line)).stream())
-                            .toList()));
+            lines.addAll(explanation(style, cause.why(), cause.help()));
         }
         return lines;
+    }
+
+    static List<String> explanation(OutputSanitizer style, String why, String help) {
+        List<String> lines = new ArrayList<>(OutputSanitizer.withPrefix(
+                "    why:  ",
+                why.lines()
+                        .flatMap(line -> style.wrap(10, "", style.line(line)).stream())
+                        .toList()));
+        lines.addAll(OutputSanitizer.withPrefix(
+                "    help: ",
+                help.lines()
+                        .flatMap(line -> style.wrapIndented(10, style.line(line)).stream())
+                        .toList()));
+        return lines;
+    }
+
+    private record Problem(String summary, String why, String help) {}
+
+    private List<Problem> problems() {
+        return Stream.concat(
+                        causes.stream().map(cause -> new Problem(cause.summary(), cause.why(), cause.help())),
+                        hazards.stream().map(hazard -> new Problem(hazard.summary(), hazard.why(), hazard.help())))
+                .toList();
     }
 
     /** Returns the refusal of a run whose causes have been printed with its plan. */
@@ -162,10 +176,11 @@ public final class BlockedPlanText {
     /** Returns the causes as the failure of a playbook whose plan is not shown. */
     public Failure failure() {
         Failure all = refusalWithCauses();
-        Cause first = causes.getFirst();
-        return causes.size() == 1
+        List<Problem> problems = problems();
+        Problem first = problems.getFirst();
+        return problems.size() == 1
                 ? Failure.of(all.kind(), first.summary()).why(first.why()).help(all.help())
-                : Failure.of(all.kind(), QuantityText.count(causes.size(), "problem"))
+                : Failure.of(all.kind(), QuantityText.count(problems.size(), "problem"))
                         .why(all.why())
                         .help(all.help());
     }
@@ -173,11 +188,11 @@ public final class BlockedPlanText {
     /** Returns the refusal of a run, with its causes. */
     public Failure refusalWithCauses() {
         return refusal()
-                .why(causes.stream()
-                        .map(cause -> cause.summary() + ": " + cause.why())
+                .why(problems().stream()
+                        .map(problem -> problem.summary() + ": " + problem.why())
                         .collect(Collectors.joining("\n")))
-                .help(causes.stream()
-                        .map(Cause::help)
+                .help(problems().stream()
+                        .map(Problem::help)
                         .filter(help -> !help.isEmpty())
                         .distinct()
                         .collect(Collectors.joining("\n")));

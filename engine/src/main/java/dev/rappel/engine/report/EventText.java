@@ -138,6 +138,8 @@ public final class EventText implements RunText {
                         0,
                         "note: ",
                         plain("another run is in progress on " + HostNameRanges.brief(hosts) + ": " + holder));
+            case Event.HazardAccepted accepted ->
+                HazardText.of(List.of(accepted.hazard())).getFirst().lines(style);
             case Event.StopRequested _ ->
                 List.of(mark(TextStyle.WARNING, "▸")
                         + "stopping: finishing the current step (Ctrl-C again stops at once)");

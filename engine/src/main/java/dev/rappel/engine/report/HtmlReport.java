@@ -5,6 +5,7 @@ import dev.rappel.engine.event.Event.HostStatus;
 import dev.rappel.engine.event.Event.HostSummary;
 import dev.rappel.engine.journal.RecordedRun;
 import dev.rappel.engine.module.GuardVerdict;
+import dev.rappel.engine.module.Hazard;
 import dev.rappel.engine.plan.PlanDirectory;
 import dev.rappel.engine.report.HtmlTemplate.FailurePanel;
 import dev.rappel.engine.secret.KnownSecrets;
@@ -77,6 +78,8 @@ public final class HtmlReport {
      */
     private record HostRow(String name, String status, String tone, String tasks, List<TimeAxis.Row> timeline) {}
 
+    private record HazardRow(String name, String hosts, String acceptance, String why) {}
+
     private record Decisions(List<Decision> decisions) {}
 
     private record Decision(String at, String host, String act, String decision, String tone, String seen) {}
@@ -97,6 +100,8 @@ public final class HtmlReport {
                                 .toList(),
                         "endState",
                         EndStateText.sections(run.endState()),
+                        "hazards",
+                        hazards(),
                         "undoes",
                         run.isUndo()),
                 header(failure),
@@ -122,6 +127,16 @@ public final class HtmlReport {
                         : failure.map(f -> RunSummaryText.verdict(f.kind()))
                                 .orElseGet(() -> RunSummaryText.successVerdict(run.hosts())),
                 run.isDone() ? "good" : "bad");
+    }
+
+    private List<HazardRow> hazards() {
+        List<Hazard> accepted = Stream.concat(earlier.stream(), Stream.of(run))
+                .flatMap(part -> part.acceptedHazards().stream())
+                .toList();
+        return HazardText.of(accepted).stream()
+                .map(text -> new HazardRow(
+                        text.name(), text.hosts(), text.acceptance().orElseThrow(), text.why()))
+                .toList();
     }
 
     private List<Event> allEvents() {

@@ -3,11 +3,13 @@ package dev.rappel.engine.report;
 import dev.rappel.engine.journal.RecordedRun;
 import dev.rappel.engine.module.Act;
 import dev.rappel.engine.module.ClientForecast;
+import dev.rappel.engine.module.Hazard;
 import dev.rappel.engine.plan.CommandTurns;
 import dev.rappel.engine.plan.GuardedCluster;
 import dev.rappel.engine.plan.Plan;
 import dev.rappel.engine.plan.PlanDirectory;
 import dev.rappel.engine.plan.PlannedOutcome;
+import dev.rappel.engine.plan.PlayHazards;
 import dev.rappel.engine.plan.PlayPlan;
 import dev.rappel.engine.plan.RewritingMember;
 import dev.rappel.engine.plan.TaskPlan;
@@ -80,7 +82,12 @@ public final class PlanText {
     /** Returns the plan without its first line and its summary line. */
     List<String> plays(Plan plan) {
         List<String> lines = new ArrayList<>(showsOnlyCauses(plan) ? findings(plan) : work(plan));
-        if (plan.blocked()) {
+        if (!plan.hazards().isEmpty()) {
+            lines.add("");
+            lines.add(style.paint(plan.openHazards().isEmpty() ? TextStyle.WARNING : TextStyle.ERROR, "Hazards"));
+            HazardText.of(plan.hazards()).forEach(hazard -> lines.addAll(hazard.lines(style)));
+        }
+        if (plan.hasBlockers()) {
             lines.add("");
             lines.add(style.paint(TextStyle.ERROR, "Blocked"));
             lines.addAll(new BlockedPlanText(plan).lines(style));
@@ -89,9 +96,12 @@ public final class PlanText {
         return lines;
     }
 
-    /** The work of a blocked plan will never run. That of an undo shows what can be skipped. */
+    /**
+     * The work of a plan with blockers will never run. That of an undo shows what can be skipped, and that of a plan with
+     * hazards what accepting them would do.
+     */
     private boolean showsOnlyCauses(Plan plan) {
-        return plan.blocked() && !outcomeText.verbose() && !plan.resumed().isReverting();
+        return plan.hasBlockers() && !outcomeText.verbose() && !plan.resumed().isReverting();
     }
 
     /** Returns the warnings and messages of a plan, which often explain why it is blocked. */
@@ -133,6 +143,11 @@ public final class PlanText {
             if (tasks.isEmpty() && removals.isEmpty()) {
                 if (!plan.resumed().isReverting()) {
                     idle.add(play);
+                }
+                if (!play.warnings().isEmpty()) {
+                    lines.addAll(folded(idle));
+                    idle.clear();
+                    lines.addAll(warnings(play.warnings()));
                 }
             } else {
                 lines.addAll(folded(idle));
@@ -182,7 +197,8 @@ public final class PlanText {
      */
     public String end(Plan plan, Optional<String> saved) {
         long blocked =
-                plan.outcomes().filter(PlannedOutcome.Blocked.class::isInstance).count();
+                plan.outcomes().filter(PlannedOutcome.Blocked.class::isInstance).count()
+                        + HazardText.of(plan.openHazards()).size();
         if (blocked == 0 && !plan.hasPendingWork() && plan.resumed().isUndo()) {
             return style.paint(TextStyle.BOLD, "Nothing to revert")
                     + style.text(" on " + QuantityText.count(hosts(plan), "host") + ".");
@@ -202,10 +218,10 @@ public final class PlanText {
         end.append(QuantityText.count(changing(plan), "host")).append(" to change, ");
         end.append(restarts(plan)).append(", ");
         end.append(blocked).append(" blocked.");
-        end.append(commandsOnMembers(plan)).append(uncertainties(plan));
+        end.append(acceptedHazards(plan)).append(commandsOnMembers(plan)).append(uncertainties(plan));
         StringBuilder line =
                 new StringBuilder(style.paint(TextStyle.BOLD, String.join("\n", style.wrap(0, "", end.toString()))));
-        if (plan.plays().stream().anyMatch(PlanText::risksOutage)) {
+        if (plan.plays().stream().anyMatch(PlayPlan::risksOutage)) {
             line.append("  ").append(style.paint(TextStyle.ERROR, "OUTAGE ALLOWED."));
         }
         saved.ifPresent(file -> {
@@ -218,6 +234,16 @@ public final class PlanText {
                                     : ShellWords.quote(file)));
         });
         return line.toString();
+    }
+
+    private static String acceptedHazards(Plan plan) {
+        List<String> names = plan.hazards().stream()
+                .filter(Hazard::isAccepted)
+                .map(Hazard::name)
+                .filter(name -> !name.equals(PlayHazards.OUTAGE.name())) // It has a banner of its own.
+                .distinct()
+                .toList();
+        return names.isEmpty() ? "" : " Accepted: " + String.join(", ", names) + ".";
     }
 
     /** Counts what an approval covers without showing it, and what a rollback cannot undo. */
@@ -298,7 +324,7 @@ public final class PlanText {
         if (!policy.isBlank()) {
             lines.addAll(style.wrap(0, "  ", style.line(policy)));
         }
-        if (risksOutage(play)) {
+        if (play.risksOutage()) {
             lines.addAll(style.wrap(
                     0,
                     "  ",
@@ -313,12 +339,6 @@ public final class PlanText {
         play.turns().forEach(turns -> lines.addAll(style.wrap(0, "  ", style.line(turns(play, turns)))));
         lines.addAll(warnings(play.warnings()));
         return lines;
-    }
-
-    /** Whether a play allows an outage and has something to do. */
-    private static boolean risksOutage(PlayPlan play) {
-        return play.allowsOutage()
-                && play.tasks().stream().flatMap(TaskPlan::outcomes).anyMatch(PlannedOutcome::mayChange);
     }
 
     private void cluster(GuardedCluster cluster, List<String> lines) {

@@ -4,12 +4,12 @@ import dev.rappel.engine.text.TerminalCapabilities.TextStyle;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Renders warnings. Only the first line of each is wrapped, because the others are commands to copy. */
+/** Renders notes. Only the first line of each is wrapped, because the others are commands to copy. */
 public final class WarningText {
     private WarningText() {}
 
     public static List<String> lines(OutputSanitizer style, String indent, List<String> warnings) {
-        String label = indent + style.paint(TextStyle.WARNING, "warning") + ": ";
+        String label = indent + style.paint(TextStyle.WARNING, "note") + ": ";
         return warnings.stream()
                 .flatMap(warning -> Stream.concat(
                         warning.lines().limit(1).flatMap(first -> style.wrap(0, label, style.line(first)).stream()),

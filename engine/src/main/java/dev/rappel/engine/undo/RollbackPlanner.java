@@ -11,6 +11,7 @@ import dev.rappel.engine.ledger.Place;
 import dev.rappel.engine.ledger.RollbackScope;
 import dev.rappel.engine.ledger.TaskIndex;
 import dev.rappel.engine.module.Disruption;
+import dev.rappel.engine.module.Notices;
 import dev.rappel.engine.module.Parallel;
 import dev.rappel.engine.plan.GuardedCluster;
 import dev.rappel.engine.plan.PlannedOutcome;
@@ -114,7 +115,8 @@ public final class RollbackPlanner {
                                                                 "this `always` task is due, and cannot run without its playbook and variables")))));
             }
         }
-        return plays(result.lines(), "Undo " + ledger.origin(), "one host at a time", result.clusters());
+        return plays(
+                result.lines(), "Undo " + ledger.origin(), "one host at a time", result.clusters(), result.notices());
     }
 
     /**
@@ -172,7 +174,8 @@ public final class RollbackPlanner {
                 "Rollback",
                 "finishes the rollback that followed the failure on "
                         + ledger.failures().getFirst().culprit(),
-                List.of());
+                List.of(),
+                Notices.NONE);
     }
 
     /** An {@code undo} also works without the playbook or its variables, but can then run none of its tasks. */
@@ -229,7 +232,8 @@ public final class RollbackPlanner {
             SequencedMap<String, List<Reversal.Line>> lines,
             String title,
             String policy,
-            List<GuardedCluster> clusters) {
+            List<GuardedCluster> clusters,
+            Notices notices) {
         List<PlayPlan> plans = new ArrayList<>();
         for (Play play : plays) {
             List<TaskPlan> tasks = new ArrayList<>();
@@ -250,14 +254,15 @@ public final class RollbackPlanner {
                                 tasks.add(new TaskPlan(tasks.size(), position.title(), "", "", hosts)));
             }
             plans.add(new PlayPlan(
-                    plans.size(),
-                    first ? title : play.title(),
-                    policy,
-                    true,
-                    List.copyOf(lines.keySet()),
-                    tasks,
-                    play.allowOutage(),
-                    clusters));
+                            plans.size(),
+                            first ? title : play.title(),
+                            policy,
+                            true,
+                            List.copyOf(lines.keySet()),
+                            tasks,
+                            play.allowOutage(),
+                            clusters)
+                    .withAdded(first ? notices : Notices.NONE));
         }
         return plans;
     }

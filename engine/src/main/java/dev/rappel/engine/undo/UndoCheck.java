@@ -14,6 +14,8 @@ import dev.rappel.engine.module.Disruption;
 import dev.rappel.engine.module.GuardSettings;
 import dev.rappel.engine.module.GuardVerdict;
 import dev.rappel.engine.module.HostAccess;
+import dev.rappel.engine.module.Notice;
+import dev.rappel.engine.module.Notices;
 import dev.rappel.engine.module.Parallel;
 import dev.rappel.engine.module.ServiceMember;
 import dev.rappel.engine.module.StartReview;
@@ -50,7 +52,8 @@ record UndoCheck(List<Play> plays, Inventory inventory, CallResolver calls, Host
     record Result(
             SequencedMap<String, List<Reversal.Line>> lines,
             Map<String, List<Entry>> interrupting,
-            List<GuardedCluster> clusters) {}
+            List<GuardedCluster> clusters,
+            Notices notices) {}
 
     /** A member that reverting a change takes down. */
     private record Affected(Entry entry, AffectedMember member, boolean leads) {}
@@ -70,7 +73,8 @@ record UndoCheck(List<Play> plays, Inventory inventory, CallResolver calls, Host
             List<Reversal.Line> lines,
             List<Entry> interrupting,
             List<Affected> affected,
-            List<Disruption.Target> restarted) {
+            List<Disruption.Target> restarted,
+            List<Notice> notices) {
         Rank rank(Ledger ledger) {
             if (!restarted.isEmpty()) {
                 return Rank.MEMBER_DOWN;
@@ -94,9 +98,11 @@ record UndoCheck(List<Play> plays, Inventory inventory, CallResolver calls, Host
         SequencedMap<String, List<Reversal.Line>> lines = new LinkedHashMap<>();
         SequencedMap<AffectedMember.ClusterKey, List<Affected>> clusters = new LinkedHashMap<>();
         Map<AffectedMember.ClusterKey, Set<String>> warnings = new HashMap<>();
+        List<Notice> notices = new ArrayList<>();
         ReservationOutlook reservations = new ReservationOutlook(hosts, parallel);
         for (HostFindings host : findings) {
             lines.put(host.host(), host.lines());
+            notices.addAll(host.notices());
             for (Affected affected : host.affected()) {
                 ServiceMember member = affected.member().member();
                 clusters.computeIfAbsent(affected.member().cluster(), _ -> new ArrayList<>())
@@ -118,7 +124,9 @@ record UndoCheck(List<Play> plays, Inventory inventory, CallResolver calls, Host
                     host.lines().add(Reversal.Line.blocked(affected.entry(), denied.why(), denied.help()));
                 } else if (verdict instanceof GuardVerdict.Allowed allowed) {
                     warnings.computeIfAbsent(affected.member().cluster(), _ -> new LinkedHashSet<>())
-                            .addAll(allowed.warnings());
+                            .addAll(allowed.notices().noteLines());
+                    notices.addAll(
+                            allowed.notices().on(affected.member().host()).hazards());
                 }
             }
         }
@@ -130,7 +138,8 @@ record UndoCheck(List<Play> plays, Inventory inventory, CallResolver calls, Host
                                 cluster.getKey(),
                                 cluster.getValue(),
                                 warnings.getOrDefault(cluster.getKey(), Set.of())))
-                        .toList());
+                        .toList(),
+                Notices.of(notices));
     }
 
     ReversalPlanner planner() {
@@ -161,6 +170,7 @@ record UndoCheck(List<Play> plays, Inventory inventory, CallResolver calls, Host
                     .ifPresent(denied -> lines.add(Reversal.Line.blocked(entry, denied.why(), denied.help())));
         }
         List<Affected> affected = new ArrayList<>();
+        List<Notice> notices = new ArrayList<>();
         for (Entry entry : pending) {
             HostAccess access = access(entry);
             Optional<CallResolution.Ready<?, ?>> call =
@@ -174,7 +184,7 @@ record UndoCheck(List<Play> plays, Inventory inventory, CallResolver calls, Host
                 StartReview review = finder(entry).reviewStart(start.get(), access, settings(entry));
                 review.denial()
                         .ifPresent(denied -> lines.add(Reversal.Line.blocked(entry, denied.why(), denied.help())));
-                review.warnings().forEach(warning -> lines.add(Reversal.Line.note(entry, "warning: " + warning)));
+                notices.addAll(review.notices().on(entry.on()).all());
             }
             for (AffectedMember member : finder(entry).affectedByUndo(entry, access, settings(entry))) {
                 affected.add(new Affected(entry, member, member.member().isLeader(access)));
@@ -200,7 +210,7 @@ record UndoCheck(List<Play> plays, Inventory inventory, CallResolver calls, Host
                 .<Disruption.Target>map(member -> new Disruption.Unit(member.unit()))
                 .distinct()
                 .toList();
-        return new HostFindings(host, lines, reversal.interrupting(), affected, restarted);
+        return new HostFindings(host, lines, reversal.interrupting(), affected, restarted, notices);
     }
 
     private <A extends Record, S> Optional<GuardVerdict.Denied> refusal(

@@ -121,16 +121,16 @@ final class PluginTest {
 
     private static Plugin module(String jar, String name) {
         ModuleRegistration module = new ModuleRegistration(spec(name), PluginTest::unused);
-        return new Plugin(Path.of(jar), List.of(module), List.of(), List.of(), List.of());
+        return new Plugin(Path.of(jar), List.of(module), List.of(), List.of(), List.of(), List.of());
     }
 
     private static Plugin ansible(String jar, String name) {
         AnsibleModule module = AnsibleModule.of(spec(name), PluginTest::unused);
-        return new Plugin(Path.of(jar), List.of(), List.of(module), List.of(), List.of());
+        return new Plugin(Path.of(jar), List.of(), List.of(module), List.of(), List.of(), List.of());
     }
 
     private static Plugin guard(String jar, String service) {
-        return new Plugin(Path.of(jar), List.of(), List.of(), List.of(new Guard(service)), List.of());
+        return new Plugin(Path.of(jar), List.of(), List.of(), List.of(new Guard(service)), List.of(), List.of());
     }
 
     private static ModuleSpec<?> spec(String name) {

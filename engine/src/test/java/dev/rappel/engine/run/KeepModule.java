@@ -11,6 +11,7 @@ import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.module.Module;
 import dev.rappel.engine.module.ModuleCall;
 import dev.rappel.engine.module.ModuleSpec;
+import dev.rappel.engine.module.Notices;
 import dev.rappel.engine.module.ObservationMethod;
 import dev.rappel.engine.module.OnlyModule;
 import dev.rappel.engine.module.Script;
@@ -121,6 +122,17 @@ final class KeepModule implements Module<KeepModule.Arguments, KeepModule.State>
         };
         boolean leads = state.leads() || call.args().key().equals("leader");
         return new Change.Some<>(List.of(act), new State(wanted, leads, state.pid()), Set.of());
+    }
+
+    /** Overwriting the value {@code precious} is a hazard. */
+    @Override
+    public Notices notices(State state, ModuleCall<Arguments> call) {
+        boolean loses = state.value().equals(Optional.of("precious"))
+                && !call.args().value().equals(state.value());
+        return loses
+                ? Notices.of(
+                        MemoryGuard.RISK.of("it is precious").about(call.args().key()))
+                : Notices.NONE;
     }
 
     @Override

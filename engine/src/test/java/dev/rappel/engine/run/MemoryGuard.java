@@ -5,9 +5,11 @@ import dev.rappel.engine.module.Disruption;
 import dev.rappel.engine.module.GuardSettings;
 import dev.rappel.engine.module.GuardVerdict;
 import dev.rappel.engine.module.Handover;
+import dev.rappel.engine.module.HazardKind;
 import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.module.MembersOnHost;
 import dev.rappel.engine.module.ModuleCall;
+import dev.rappel.engine.module.Notices;
 import dev.rappel.engine.module.Script;
 import dev.rappel.engine.module.ScriptResult;
 import dev.rappel.engine.module.ServiceCluster;
@@ -36,6 +38,8 @@ import org.jspecify.annotations.Nullable;
  * every other unit. The key {@code primary} marks the twin as its cluster's leader, which needs a switchover.
  */
 final class MemoryGuard implements DeclaredGuard {
+    static final HazardKind RISK = new HazardKind("risk", HazardKind.Harm.DATA_LOSS, "It would lose data", "save it");
+
     private static final Act TRANSFER = Act.quiet(Act.Kind.CHANGE, "leadership", "transfer");
 
     /** Every call but {@link #detection} and {@link #affectedMembers}, such as {@code h1 ACT}, in order. */
@@ -55,6 +59,14 @@ final class MemoryGuard implements DeclaredGuard {
 
     MemoryGuard(KeyValueHosts hosts) {
         this.hosts = hosts;
+    }
+
+    /** The key {@code risk} makes an interruption of the host's member a hazard, with the key's value as its subject. */
+    private Notices hazardOn(String host) {
+        String risk = hosts.of(host).get("risk");
+        return risk == null
+                ? Notices.NONE
+                : Notices.of(RISK.of("it would lose " + risk).about(risk));
     }
 
     ServiceMember memberOf(String cluster) {
@@ -244,7 +256,7 @@ final class MemoryGuard implements DeclaredGuard {
             return isLeader(host)
                     ? new GuardVerdict.Denied(
                             GuardVerdict.Reason.LEADER, "it leads", "", ModuleCall.nothing(), Optional.of(TRANSFER))
-                    : new GuardVerdict.Allowed(ModuleCall.nothing());
+                    : new GuardVerdict.Allowed(ModuleCall.nothing(), true, hazardOn(host.name()));
         }
 
         @Override

@@ -11,6 +11,7 @@ import dev.rappel.engine.inventory.connection.ConnectionSettings;
 import dev.rappel.engine.inventory.read.InventoryReader;
 import dev.rappel.engine.journal.Journal;
 import dev.rappel.engine.ledger.Ledger;
+import dev.rappel.engine.plan.Acceptances;
 import dev.rappel.engine.plan.Plan;
 import dev.rappel.engine.plan.PlanRequest;
 import dev.rappel.engine.plan.PlayPlan;
@@ -61,6 +62,8 @@ final class Trial {
 
     /** The ledger of the run being resumed. */
     Ledger resumed = Ledger.EMPTY;
+
+    Acceptances accepted = Acceptances.NONE;
 
     boolean rollsBack = true;
     Pace pace = Pace.NONE;
@@ -133,13 +136,14 @@ final class Trial {
                 "7K3",
                 Instant.EPOCH,
                 new PlanRequest(
-                        List.of("p.yml"),
-                        List.of("hosts.ini"),
-                        Optional.empty(),
-                        List.of(),
-                        List.of(),
-                        List.of(),
-                        false),
+                                List.of("p.yml"),
+                                List.of("hosts.ini"),
+                                Optional.empty(),
+                                List.of(),
+                                List.of(),
+                                List.of(),
+                                false)
+                        .accepting(accepted),
                 List.of(),
                 plays,
                 new IdentityProbe(inventory, calls, hosts).of(plays, 4),

@@ -138,7 +138,7 @@ public final class DisruptionPlanner {
                 simulation.clusters(),
                 plan.turns(),
                 plan.rewritingMembers(),
-                plan.warnings(),
+                plan.notices().and(simulation.hazards()),
                 plan.needed(),
                 changed.ordered());
     }

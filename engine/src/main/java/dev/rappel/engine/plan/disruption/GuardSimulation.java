@@ -4,7 +4,9 @@ import dev.rappel.engine.ledger.Interruption;
 import dev.rappel.engine.ledger.Place;
 import dev.rappel.engine.module.Disruption;
 import dev.rappel.engine.module.GuardVerdict;
+import dev.rappel.engine.module.Hazard;
 import dev.rappel.engine.module.HostAccess;
+import dev.rappel.engine.module.Notices;
 import dev.rappel.engine.module.ServiceMember;
 import dev.rappel.engine.module.ServiceStart;
 import dev.rappel.engine.plan.GuardedCluster;
@@ -34,6 +36,7 @@ final class GuardSimulation {
     private final Set<String> repairedFirst;
 
     private final Map<Place, PlannedOutcome> blocked = new HashMap<>();
+    private final List<Hazard> hazards = new ArrayList<>();
 
     /** The run waits for a member that a killed run was restarting, and rolls its host back if it stays down. */
     private final List<Interruption.Member> restarting;
@@ -60,6 +63,10 @@ final class GuardSimulation {
     /** Returns the outcomes of the steps that are not safe. */
     Map<Place, PlannedOutcome> blocked() {
         return blocked;
+    }
+
+    Notices hazards() {
+        return Notices.of(hazards);
     }
 
     List<GuardedCluster> clusters() {
@@ -112,7 +119,10 @@ final class GuardSimulation {
         List<AffectedMember> possible = stops.possiblyDown(member.cluster());
         GuardVerdict verdict = member.member().canSpare(host, situation(member, finding.members(), certain, serial));
         switch (certain.isEmpty() ? reservations.review(finder, verdict, member, host) : verdict) {
-            case GuardVerdict.Allowed allowed -> allowed.warnings().forEach(summary::warn);
+            case GuardVerdict.Allowed allowed -> {
+                allowed.notices().noteLines().forEach(summary::warn);
+                hazards.addAll(allowed.notices().on(call.on()).hazards());
+            }
             case GuardVerdict.Denied denied when denied.remedy().isEmpty() -> block(call, denied.why(), denied.help());
             case GuardVerdict.Denied _ -> summary.handsOver(member, call.number(), serial);
         }

@@ -6,6 +6,8 @@ import dev.rappel.engine.module.Disruption;
 import dev.rappel.engine.module.GuardVerdict;
 import dev.rappel.engine.module.MayStart;
 import dev.rappel.engine.module.ModuleCall;
+import dev.rappel.engine.module.Notice;
+import dev.rappel.engine.module.Notices;
 import dev.rappel.engine.module.Parallel;
 import dev.rappel.engine.module.PendingChange;
 import dev.rappel.engine.module.ServiceMember;
@@ -24,7 +26,6 @@ import dev.rappel.engine.text.Failure;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -78,22 +79,16 @@ public final class StartPlanner implements PlayReview {
             return true;
         });
         Map<Place, PlannedOutcome> outcomes = new HashMap<>();
-        Map<String, Set<String>> hostsByWarning = new LinkedHashMap<>();
+        List<Notice> notices = new ArrayList<>();
         for (Question question : questions) {
             PlannedStep step = question.step();
             StartReview review = reviews.getOrDefault(step.place(), StartReview.NONE);
             if (plan.outcomeAt(step.place()) instanceof PlannedOutcome.Acts planned) {
                 outcomes.put(step.place(), outcome(step, planned, review));
             }
-            review.warnings()
-                    .forEach(warning -> hostsByWarning
-                            .computeIfAbsent(warning, _ -> new LinkedHashSet<>())
-                            .add(step.on()));
+            notices.addAll(review.notices().on(step.on()).all());
         }
-        return plan.withOutcomes(outcomes)
-                .withAddedWarnings(hostsByWarning.entrySet().stream()
-                        .map(warning -> String.join(", ", warning.getValue()) + ": " + warning.getKey())
-                        .toList());
+        return plan.withOutcomes(outcomes).withAdded(Notices.of(notices));
     }
 
     private List<Question> questions(PlayPlan plan, HostPartitions partitions, List<PlannedStep> steps) {
@@ -176,7 +171,7 @@ public final class StartPlanner implements PlayReview {
             }
             return new StartReview(
                     List.of(new GuardVerdict.Denied(failure.getMessage(), failure.help(), ModuleCall.nothing())),
-                    List.of(),
+                    Notices.NONE,
                     List.of());
         }
     }

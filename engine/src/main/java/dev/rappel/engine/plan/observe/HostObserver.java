@@ -5,11 +5,13 @@ import dev.rappel.engine.module.Act;
 import dev.rappel.engine.module.Change;
 import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.module.ModuleCall;
+import dev.rappel.engine.module.Notices;
 import dev.rappel.engine.module.ObservationMethod;
 import dev.rappel.engine.plan.resolve.CallResolution;
 import dev.rappel.engine.plan.resume.PrecedingAct;
 import dev.rappel.engine.plan.resume.ResumeDecision;
 import dev.rappel.engine.plan.resume.ResumeRules;
+import dev.rappel.engine.playbook.model.Task;
 import dev.rappel.engine.text.Failure;
 import java.util.List;
 import java.util.Optional;
@@ -53,6 +55,12 @@ public final class HostObserver {
                 : List.of();
         return ResumeRules.decide(
                 ready, preceding, Optional.of(new ResumeRules.Observation<>(state, remaining, fromScratch)));
+    }
+
+    /** Returns the notices of a call, which are about its host unless the task runs once for all hosts. */
+    public static <A extends Record, S> Notices notices(CallResolution.Ready<A, S> ready, Task task, S state) {
+        Notices notices = ready.module().notices(state, ready.call());
+        return task.runOnce() ? notices : notices.on(ready.on());
     }
 
     /** Returns the acts of a difference that modify the host. */

@@ -8,6 +8,7 @@ import dev.rappel.engine.module.FailedResult;
 import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.module.Module;
 import dev.rappel.engine.module.ModuleCall;
+import dev.rappel.engine.module.Notices;
 import dev.rappel.engine.module.ObservationMethod;
 import dev.rappel.engine.module.ServiceGuard;
 import dev.rappel.engine.module.Undo;
@@ -163,6 +164,7 @@ record PlannedCallResult(
      * Observes the host and computes the required acts.
      *
      * @param superseded is told up to which change a resumed run skips the call
+     * @param raised receives the module's notices, unless earlier tasks may still change what they rest on
      */
     static <A extends Record, S> PlannedCallResult plan(
             CallResolution.Ready<A, S> ready,
@@ -170,7 +172,8 @@ record PlannedCallResult(
             HostObserver.Host host,
             List<ServiceGuard> guards,
             Before planned,
-            Consumer<Entry> superseded)
+            Consumer<Entry> superseded,
+            Consumer<Notices> raised)
             throws Failure, InterruptedException {
         Module<A, S> module = ready.module();
         // What an open transaction has done could not be predicted by the first plan either, so a failure must be
@@ -219,7 +222,7 @@ record PlannedCallResult(
             }
             return before.changes() ? later(EARLIER) : failed(blocked(failure), FailedResult.of(failure), judge);
         }
-        return switch (change) {
+        PlannedCallResult call = switch (change) {
             case Change.None<S>() ->
                 changed && module.seesAnything(ready.call())
                         ? afterChanges(same(module, state, ready, judge, before))
@@ -233,6 +236,10 @@ record PlannedCallResult(
                                 module.blockedResult(state, ready.call()),
                                 judge);
         };
+        if (!(call.outcome instanceof PlannedOutcome.Later)) {
+            raised.accept(HostObserver.notices(ready, judge.iteration().task(), state));
+        }
+        return call;
     }
 
     /** The result of a command that has succeeded before the planned changes is provisional. */

@@ -11,6 +11,8 @@ import dev.rappel.engine.module.Act;
 import dev.rappel.engine.module.ClientForecast;
 import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.module.ModuleCall;
+import dev.rappel.engine.module.Notice;
+import dev.rappel.engine.module.Notices;
 import dev.rappel.engine.module.ObservationMethod;
 import dev.rappel.engine.module.Parallel;
 import dev.rappel.engine.plan.AllowancePlanner;
@@ -124,6 +126,9 @@ public final class Planner {
     /** Those of the current play. */
     private final Set<String> warnings = new ConcurrentSkipListSet<>();
 
+    /** What the modules of the current play have raised. */
+    private final List<Notice> notices = new ArrayList<>();
+
     private final RepeatedItems repeated = new RepeatedItems(values);
     private final ProvisionalValues provisional = new ProvisionalValues();
     private final List<ObservedResult> observedResults = new ArrayList<>();
@@ -222,6 +227,7 @@ public final class Planner {
         plays.add(play);
         steps.clear();
         warnings.clear();
+        notices.clear();
         HostPartitions partitions = HostPartitions.of(play, inventory, values);
         List<String> order = play.hosts();
         if (play.strategy().rolls()) {
@@ -277,7 +283,8 @@ public final class Planner {
                         tasks,
                         play.allowOutage(),
                         List.of())
-                .withAddedWarnings(List.copyOf(warnings));
+                .withAddedWarnings(List.copyOf(warnings))
+                .withAdded(Notices.of(notices));
         for (PlayReview review : reviews) {
             plan = review.review(plan, reviewed);
         }
@@ -339,6 +346,7 @@ public final class Planner {
                         paths));
         // Merge only after all hosts are done, so that the plan does not depend on timing.
         recordActs(hostIterations);
+        hostIterations.forEach(host -> notices.addAll(host.notices));
         Map<String, List<String>> removals = new HashMap<>();
         hostIterations.stream()
                 .flatMap(host -> host.steps.stream())
@@ -466,6 +474,8 @@ public final class Planner {
 
         /** What the iterations would remove if they found it. */
         private final SequencedSet<String> removals = new LinkedHashSet<>();
+
+        private final List<Notice> notices = new ArrayList<>();
 
         private boolean mayChangeHost;
 
@@ -715,7 +725,8 @@ public final class Planner {
                     on,
                     calls.guards(play, ready.on()),
                     before,
-                    later -> skipped.add(new SkippedCall(step.place(), Optional.of(later))));
+                    later -> skipped.add(new SkippedCall(step.place(), Optional.of(later))),
+                    raised -> own.notices.addAll(raised.all()));
         } catch (Failure lost) {
             return PlannedCallResult.unreachable(judge, lost, changes);
         }

@@ -20,6 +20,7 @@ import dev.rappel.engine.module.ClientForecast;
 import dev.rappel.engine.module.Handover;
 import dev.rappel.engine.module.MachineIdentity;
 import dev.rappel.engine.module.ServiceIdentity;
+import dev.rappel.engine.plan.Acceptances;
 import dev.rappel.engine.plan.AccessSettings;
 import dev.rappel.engine.plan.AdHocTask;
 import dev.rappel.engine.plan.AllowancePlanner;
@@ -52,6 +53,7 @@ public final class PlanJson {
     private static final Schema SCHEMA = ActJson.SCHEMA.extendStrictly();
 
     static {
+        NoticesJson.declareIn(SCHEMA);
         declareTasks();
         declarePlays();
         declareRequest();
@@ -172,7 +174,7 @@ public final class PlanJson {
                 omitEmpty("clusters"),
                 omitEmpty("command_turns"),
                 omitEmpty("rewriting_members"),
-                omitEmpty("warnings"),
+                inline("notices"),
                 unstored("needed", _ -> Set.of()),
                 unstored("ordered", _ -> List.of()));
     }
@@ -190,6 +192,8 @@ public final class PlanJson {
         SCHEMA.record(AnsibleConfig.class, "ansible_config", omitEmpty("ansible_settings"));
         SCHEMA.record(AdHocTask.class, "pattern", "module", "arguments");
         SCHEMA.record(ClusterSelection.class, "each", "name");
+        SCHEMA.record(Acceptances.Occurrence.class, unmasked("name"), unmasked("host"), "subject");
+        SCHEMA.record(Acceptances.class, omitEmpty("accept").unmasked(), omitEmpty("accepted_earlier"));
         SCHEMA.record(
                 PlanRequest.class,
                 "playbooks",
@@ -203,7 +207,8 @@ public final class PlanJson {
                 omitEmpty("ansible"),
                 inline("config"),
                 "task",
-                "cluster");
+                "cluster",
+                inline("accepted"));
     }
 
     /** Whether the node looks like a plan, in any format version. */

@@ -4,6 +4,7 @@ import dev.rappel.engine.event.Event;
 import dev.rappel.engine.ledger.Entry;
 import dev.rappel.engine.ledger.Place;
 import dev.rappel.engine.module.Act;
+import dev.rappel.engine.module.Notices;
 import dev.rappel.engine.plan.allowance.Allowance;
 import dev.rappel.engine.plan.allowance.Evidence;
 import dev.rappel.engine.plan.resolve.CallResolution;
@@ -54,6 +55,11 @@ public final class Approvals {
             throw new ApprovalRefusal(allowance, log.secrets())
                     .of(call.title(), unapproved, log.ledger().hasChangedHosts());
         }
+    }
+
+    /** @throws Failure if a hazard among the notices stops the run */
+    public void requireAccepted(Place place, Notices notices) throws Failure {
+        log.notices().admit(place, notices);
     }
 
     private List<Act> unapproved(Allowance allowance, Place place, CallResolution.Ready<?, ?> call, List<Act> needed) {

@@ -6,6 +6,7 @@ import dev.rappel.engine.ledger.Place;
 import dev.rappel.engine.module.Act;
 import dev.rappel.engine.module.GuardVerdict;
 import dev.rappel.engine.module.Handover;
+import dev.rappel.engine.module.Notices;
 import dev.rappel.engine.module.Parallel;
 import dev.rappel.engine.module.Step;
 import dev.rappel.engine.plan.observe.AffectedMember;
@@ -323,19 +324,26 @@ public final class Gate {
 
         /** Adds the verdicts of the members' guards to that of the play and the module. */
         private GuardVerdict withMembers(Request request, GuardVerdict own) throws Failure, InterruptedException {
-            if (!(own instanceof GuardVerdict.Allowed) || request.members().isEmpty()) {
+            if (!(own instanceof GuardVerdict.Allowed allowed)
+                    || request.members().isEmpty()) {
                 return own;
             }
             lockClusters(request);
             SequencedMap<String, Value> seen = new LinkedHashMap<>(own.seen().fields());
+            Notices notices = allowed.notices();
             for (AffectedMember member : request.members()) {
                 GuardVerdict verdict = withRemedies(request, Optional.of(member));
-                if (verdict instanceof GuardVerdict.Denied denied) {
-                    return reservations.blame(member, denied);
+                switch (verdict) {
+                    case GuardVerdict.Denied denied -> {
+                        return reservations.blame(member, denied);
+                    }
+                    case GuardVerdict.Allowed spared -> {
+                        seen.put(member.service(), spared.seen());
+                        notices = notices.and(spared.notices());
+                    }
                 }
-                seen.put(member.service(), verdict.seen());
             }
-            return new GuardVerdict.Allowed(new Value.MapValue(seen));
+            return new GuardVerdict.Allowed(new Value.MapValue(seen), true, notices);
         }
 
         /** A verdict that depends on no other host and on no member cannot expire, but other runs must still see its act. */
@@ -480,6 +488,15 @@ public final class Gate {
     }
 
     private void require(Request request, GuardVerdict verdict) throws Failure {
+        boolean isRollback =
+                request instanceof Request.ForRollback && !log.ledger().isUndo();
+        if (verdict instanceof GuardVerdict.Allowed allowed && !isRollback) {
+            // The plan has shown the notes.
+            log.notices()
+                    .admit(
+                            request.place(),
+                            Notices.of(allowed.notices().on(request.on()).hazards()));
+        }
         if (request instanceof Request.ForAct act) {
             log.emit(new Event.GuardAsked(log.now(), act.place(), act.act(), verdict));
         }

@@ -47,7 +47,7 @@ record PlayGuardTasks(RunPlaybook playbook, RunHosts hosts, Place place) {
             case GuardVerdict.Denied denied -> denied;
             case GuardVerdict.Allowed own -> {
                 evidence.putAll(own.seen().fields());
-                yield new GuardVerdict.Allowed(new Value.MapValue(evidence));
+                yield new GuardVerdict.Allowed(new Value.MapValue(evidence), true, own.notices());
             }
         };
     }

@@ -8,6 +8,7 @@ import dev.rappel.engine.module.Act;
 import dev.rappel.engine.module.Disruption;
 import dev.rappel.engine.module.GuardVerdict;
 import dev.rappel.engine.module.MayStart;
+import dev.rappel.engine.module.Notices;
 import dev.rappel.engine.module.PendingChange;
 import dev.rappel.engine.module.ServiceMember;
 import dev.rappel.engine.module.StartReview;
@@ -48,7 +49,7 @@ public record StartGate(RunLog log, RunPlaybook playbook, RunHosts hosts, Guards
                 describe(request, request.place().taskIndex(), starts, changeOf(request), List.of(), List.of()),
                 hosts.open(attempt),
                 finder.settings(attempt.task(), attempt.ready()));
-        review.warnings().forEach(warning -> log.report(request.place(), "warning: " + warning));
+        admit(request, review);
         return review;
     }
 
@@ -86,10 +87,25 @@ public record StartGate(RunLog log, RunPlaybook playbook, RunHosts hosts, Guards
         Task task = next.task().play() == place.play()
                 ? playbook.writtenTask(next.task())
                 : request.attempt().task();
-        return finder.reviewStart(
+        StartReview review = finder.reviewStart(
                 describe(request, next.task(), next.starts(), next.change(), before, anywhere),
                 hosts.open(request.attempt()),
                 finder.settings(task, request.attempt().ready()));
+        // The start itself shows the notes, but a hazard must keep the member running.
+        admit(
+                request,
+                new StartReview(review.denials(), Notices.of(review.notices().hazards()), review.notes()));
+        return review;
+    }
+
+    /** A denial comes first, because accepting a hazard would not help. */
+    private void admit(Request.ForAct request, StartReview review) throws Failure {
+        Notices notices = review.notices().on(request.on());
+        if (review.denial().isPresent()) {
+            log.notices().show(request.place(), notices);
+        } else {
+            log.notices().admit(request.place(), notices);
+        }
     }
 
     private static PendingChange changeOf(Request.ForAct request) {

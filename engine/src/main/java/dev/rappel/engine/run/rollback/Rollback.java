@@ -393,7 +393,7 @@ final class Rollback {
                     .why(unfit.get().why())
                     .help(unfit.get().help());
         }
-        review.warnings().forEach(warning -> log.report(change.place(), "warning: " + warning));
+        log.notices().show(change.place(), review.notices().on(change.on()));
         return review;
     }
 

@@ -6,8 +6,10 @@ import dev.rappel.engine.ledger.Entry;
 import dev.rappel.engine.ledger.Place;
 import dev.rappel.engine.module.Module;
 import dev.rappel.engine.module.ModuleCall;
+import dev.rappel.engine.module.Notices;
 import dev.rappel.engine.module.ResumePoint;
 import dev.rappel.engine.plan.PlayPlan;
+import dev.rappel.engine.plan.observe.HostObserver;
 import dev.rappel.engine.plan.resolve.CallResolution;
 import dev.rappel.engine.plan.resolve.ResultJudge;
 import dev.rappel.engine.plan.resolve.TaskEvaluation;
@@ -71,6 +73,10 @@ public final class Attempt<A extends Record, S> {
 
     public ModuleCall<A> call() {
         return call;
+    }
+
+    public Notices notices(S state) {
+        return HostObserver.notices(ready, task(), state);
     }
 
     public void continueFrom(ResumePoint point) {

@@ -24,6 +24,7 @@ public final class RunLog {
     private final WriteScope scope;
     private final HostAliases machines;
     private final BackgroundTasks background;
+    private final RunNotices notices;
 
     /** What a module has reported as its outcome, until the event that ends the act or task. */
     private final Map<Place, String> outcomeTexts = new ConcurrentHashMap<>();
@@ -43,6 +44,7 @@ public final class RunLog {
         this.scope = scope;
         this.machines = machines;
         this.background = background;
+        this.notices = new RunNotices(this, plan);
         if (!plan.resumed().isUndo()) {
             background.resume(plan.resumed().totals());
         }
@@ -50,6 +52,10 @@ public final class RunLog {
 
     public KnownSecrets secrets() {
         return settings.secrets();
+    }
+
+    public RunNotices notices() {
+        return notices;
     }
 
     public WriteScope scope() {

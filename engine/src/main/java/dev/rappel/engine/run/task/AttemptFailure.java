@@ -1,6 +1,7 @@
 package dev.rappel.engine.run.task;
 
 import dev.rappel.engine.run.guard.Request;
+import dev.rappel.engine.run.state.RunNotices;
 import dev.rappel.engine.run.task.TaskResult.Recourse;
 import dev.rappel.engine.text.Failure;
 
@@ -20,7 +21,9 @@ final class AttemptFailure extends Exception {
     /** For a failure that a task may at most retry, because it is not the task's own or a member may be down. */
     static AttemptFailure intolerable(Failure failure) {
         boolean mayRetry = failure.kind() == Failure.Kind.FAILED
-                || (failure.kind() == Failure.Kind.REFUSED && !failure.is(Request.Reason.NOT_ALLOWED));
+                || (failure.kind() == Failure.Kind.REFUSED
+                        && !failure.is(Request.Reason.NOT_ALLOWED)
+                        && !failure.is(RunNotices.Reason.HAZARD));
         return new AttemptFailure(failure, mayRetry ? Recourse.RETRY : Recourse.NONE);
     }
 

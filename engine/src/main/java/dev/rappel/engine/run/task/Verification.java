@@ -12,6 +12,7 @@ import dev.rappel.engine.module.Disruption;
 import dev.rappel.engine.module.Emptying;
 import dev.rappel.engine.module.FailedResult;
 import dev.rappel.engine.module.Module;
+import dev.rappel.engine.module.Notices;
 import dev.rappel.engine.module.UnitController;
 import dev.rappel.engine.plan.resolve.RegisteredResultBuilder;
 import dev.rappel.engine.plan.resume.ResumeDecision;
@@ -47,6 +48,8 @@ public record Verification(
                 verifyUnits(attempt, change.get(), after);
                 services.watch(attempt, change.get(), after);
             }
+            log.notices()
+                    .show(attempt.place(), Notices.of(attempt.notices(after).notes()));
             result = succeeded(attempt, change, after, change.isPresent());
         } catch (AttemptFailure failure) {
             if (failure.result().failure().kind() == Failure.Kind.FAILED) {
@@ -78,6 +81,8 @@ public record Verification(
                             .cause(new FailedResult(attempt.module().blockedResult(state, attempt.call()))),
                     lifted == Change.Lifted.NEVER ? Recourse.TOLERATE : Recourse.RETRY_OR_TOLERATE);
         }
+        // A task that only checks may raise a hazard for the tasks after it.
+        log.notices().admit(attempt.place(), attempt.notices(state));
         return unchanged(
                 attempt,
                 attempt.ready().history().attempts().reversed().stream().findFirst(),
