@@ -148,6 +148,16 @@ public abstract class ForwardingHost implements HostAccess {
     }
 
     @Override
+    public void reportNote(Note note) {
+        delegate.reportNote(note);
+    }
+
+    @Override
+    public boolean proceedsDespite(Hazard hazard) throws Failure {
+        return delegate.proceedsDespite(hazard);
+    }
+
+    @Override
     public void checkInterruptedMembers() throws Failure, InterruptedException {
         delegate.checkInterruptedMembers();
     }

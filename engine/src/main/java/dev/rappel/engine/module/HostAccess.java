@@ -181,6 +181,19 @@ public interface HostAccess {
      */
     default void reportOutcome(String what) {}
 
+    /** Shows a note that only an act can know. Any other belongs into {@link PlanningHooks#notices}. */
+    default void reportNote(Note note) {
+        reportProgress(Note.LABEL + note.line());
+    }
+
+    /**
+     * Whether work may go on despite a hazard, for code that must refuse by itself: within an act, or in a rollback, which
+     * the engine never stops. A run journals the acceptance. A plan always goes on, as if the hazard were accepted.
+     */
+    default boolean proceedsDespite(Hazard hazard) throws Failure {
+        return hazard.isAccepted() || isPlanning();
+    }
+
     /**
      * Asks the service guards to check the members that the current act has interrupted. An act that waits for the
      * host's services calls this on each poll.

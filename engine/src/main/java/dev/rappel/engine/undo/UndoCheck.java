@@ -164,13 +164,16 @@ record UndoCheck(List<Play> plays, Inventory inventory, CallResolver calls, Host
         RollbackScope scope = reversal.scope();
         List<Entry> pending =
                 scope.reverted().stream().filter(Entry::isInEffect).toList();
+        List<Notice> notices = new ArrayList<>();
         for (Entry entry : scope.checkpointsFor(pending)) {
-            finder(entry)
-                    .refusalToRevert(entry.intent().checkpoint().orElseThrow(), access(entry), settings(entry))
-                    .ifPresent(denied -> lines.add(Reversal.Line.blocked(entry, denied.why(), denied.help())));
+            switch (finder(entry)
+                    .canRevertTo(entry.intent().checkpoint().orElseThrow(), access(entry), settings(entry))) {
+                case GuardVerdict.Denied denied -> lines.add(Reversal.Line.blocked(entry, denied.why(), denied.help()));
+                case GuardVerdict.Allowed allowed ->
+                    notices.addAll(allowed.notices().on(entry.on()).all());
+            }
         }
         List<Affected> affected = new ArrayList<>();
-        List<Notice> notices = new ArrayList<>();
         for (Entry entry : pending) {
             HostAccess access = access(entry);
             Optional<CallResolution.Ready<?, ?>> call =

@@ -11,6 +11,8 @@ import dev.rappel.engine.module.GuardSettings;
 import dev.rappel.engine.module.GuardVerdict;
 import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.module.MemberRestart;
+import dev.rappel.engine.module.ModuleCall;
+import dev.rappel.engine.module.Notices;
 import dev.rappel.engine.module.ServiceGuard;
 import dev.rappel.engine.module.ServiceMember;
 import dev.rappel.engine.module.StartReview;
@@ -250,16 +252,20 @@ public final class MemberFinder {
         return new Value.MapValue(byService);
     }
 
-    /** Returns the first guard's reason not to return to a {@link #checkpoint}. */
-    public Optional<GuardVerdict.Denied> refusalToRevert(
-            Value.MapValue checkpoint, HostAccess host, GuardSettings settings) throws Failure, InterruptedException {
+    /** Returns the first guard's denial to return to a {@link #checkpoint}, or else the notices of all. */
+    public GuardVerdict canRevertTo(Value.MapValue checkpoint, HostAccess host, GuardSettings settings)
+            throws Failure, InterruptedException {
+        Notices notices = Notices.NONE;
         for (ServiceGuard guard : guardsOn(host.name())) {
-            if (checkpoint.fields().get(guard.service()) instanceof Value.MapValue own
-                    && guard.canRevertTo(host, own, settings) instanceof GuardVerdict.Denied denied) {
-                return Optional.of(denied);
+            if (checkpoint.fields().get(guard.service()) instanceof Value.MapValue own) {
+                GuardVerdict verdict = guard.canRevertTo(host, own, settings);
+                if (!(verdict instanceof GuardVerdict.Allowed allowed)) {
+                    return verdict;
+                }
+                notices = notices.and(allowed.notices());
             }
         }
-        return Optional.empty();
+        return new GuardVerdict.Allowed(ModuleCall.nothing(), false, notices);
     }
 
     /** See {@link ServiceGuard#restartsAfterRevert}. Returns the restarts by service. */

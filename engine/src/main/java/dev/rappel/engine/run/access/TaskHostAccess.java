@@ -3,7 +3,9 @@ package dev.rappel.engine.run.access;
 import dev.rappel.engine.host.ChangeId;
 import dev.rappel.engine.ledger.Place;
 import dev.rappel.engine.module.BackgroundTask;
+import dev.rappel.engine.module.Hazard;
 import dev.rappel.engine.module.HostAccess;
+import dev.rappel.engine.module.Note;
 import dev.rappel.engine.module.Script;
 import dev.rappel.engine.module.ScriptResult;
 import dev.rappel.engine.module.Step;
@@ -144,6 +146,16 @@ public final class TaskHostAccess extends HostAccessWithPeers {
     @Override
     public void reportOutcome(String what) {
         log.setOutcomeText(place, what);
+    }
+
+    @Override
+    public void reportNote(Note note) {
+        log.notices().show(place, note);
+    }
+
+    @Override
+    public boolean proceedsDespite(Hazard hazard) throws Failure {
+        return log.notices().isAccepted(place, hazard);
     }
 
     @Override

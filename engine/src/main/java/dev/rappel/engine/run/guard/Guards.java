@@ -396,8 +396,9 @@ public final class Guards {
 
     /** Returns the first guard's reason not to return to the checkpoint of a change. */
     public Optional<GuardVerdict.Denied> refusalToRevert(Entry change) throws Failure, InterruptedException {
-        return finder(change.place().play())
-                .refusalToRevert(change.intent().checkpoint().orElseThrow(), hosts.open(change), settings(change));
+        GuardVerdict verdict = finder(change.place().play())
+                .canRevertTo(change.intent().checkpoint().orElseThrow(), hosts.open(change), settings(change));
+        return verdict instanceof GuardVerdict.Denied denied ? Optional.of(denied) : Optional.empty();
     }
 
     /** See {@link MemberFinder#restartsAfterRevert}. */

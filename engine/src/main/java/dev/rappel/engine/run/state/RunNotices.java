@@ -60,6 +60,15 @@ public final class RunNotices {
         }
     }
 
+    /** Returns whether the operator has accepted a hazard, and journals that if it is new. */
+    public boolean isAccepted(Place place, Hazard raised) throws Failure {
+        Hazard hazard = accepted.applyTo(raised);
+        if (hazard.isAccepted()) {
+            record(place, hazard);
+        }
+        return hazard.isAccepted();
+    }
+
     /** Shows hazards as notes too, for work that nothing may stop, or that is done. */
     public void show(Place place, Notices raised) {
         raised.mapHazards(Hazard::asNote).notes().forEach(note -> show(place, note));
@@ -83,8 +92,14 @@ public final class RunNotices {
     }
 
     private void record(Place place, Hazard hazard) throws Failure {
-        if (!planned.includes(hazard) && reported.add(hazard)) {
-            log.emitDurably(new Event.HazardAccepted(log.now(), place, hazard));
+        if (planned.includes(hazard) || !reported.add(hazard)) {
+            return;
+        }
+        Event event = new Event.HazardAccepted(log.now(), place, hazard);
+        if (log.ledger().isHandlingFailure(place.host())) {
+            log.tryEmitDurably(event); // A rollback must not depend on the journal.
+        } else {
+            log.emitDurably(event);
         }
     }
 

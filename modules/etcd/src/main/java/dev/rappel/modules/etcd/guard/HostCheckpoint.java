@@ -5,6 +5,9 @@ import dev.rappel.engine.module.GuardSettings;
 import dev.rappel.engine.module.GuardVerdict;
 import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.module.MemberRestart;
+import dev.rappel.engine.module.ModuleCall;
+import dev.rappel.engine.module.Notices;
+import dev.rappel.engine.module.StartReview;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.value.Value;
 import dev.rappel.modules.Failures;
@@ -45,21 +48,23 @@ record HostCheckpoint(List<MemberCheckpoint> members) {
     }
 
     GuardVerdict canRevert(HostAccess host, GuardSettings settings) throws Failure, InterruptedException {
+        Notices notices = Notices.NONE;
         for (MemberCheckpoint before : members) {
             Optional<GuardVerdict.Denied> denial;
             try {
                 denial = check(host, before, settings);
             } catch (Failure failure) {
                 Failures.throwIfUnreachable(failure);
-                denial = StartFindings.undiscovered(failure)
-                        .toReview(settings.fromVariables(Waivers.class, host.name()), List.of())
-                        .denial();
+                StartReview review = StartFindings.undiscovered(failure)
+                        .toReview(host, settings.fromVariables(Waivers.class, host.name()), List.of());
+                denial = review.denial();
+                notices = notices.and(review.notices());
             }
             if (denial.isPresent()) {
                 return denial.get();
             }
         }
-        return GuardVerdict.UNCONDITIONAL;
+        return new GuardVerdict.Allowed(ModuleCall.nothing(), false, notices);
     }
 
     /** Returns the restarts of the members that have started with something that is reverted. */

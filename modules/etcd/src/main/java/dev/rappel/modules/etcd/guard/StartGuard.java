@@ -5,6 +5,8 @@ import dev.rappel.engine.module.Disruption;
 import dev.rappel.engine.module.GuardSettings;
 import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.module.MayStart;
+import dev.rappel.engine.module.NoteKind;
+import dev.rappel.engine.module.Notices;
 import dev.rappel.engine.module.ServiceMember;
 import dev.rappel.engine.module.StartReview;
 import dev.rappel.engine.module.UpcomingStart;
@@ -36,6 +38,7 @@ import java.util.stream.Stream;
 
 /** Finds the members that any task or rollback starts, and puts each through the {@link StartChecks}. */
 record StartGuard(HostAccess host, UpcomingStart upcoming, GuardSettings settings) {
+    private static final NoteKind UNREADABLE = new NoteKind("etcd-start-unreadable");
     private static final Pattern PROXY = Pattern.compile(" (gateway|grpc-proxy) ");
     private static final SafetyQuery HAS_SYSTEMD = SafetyQuery.of(
             "systemd",
@@ -146,7 +149,7 @@ record StartGuard(HostAccess host, UpcomingStart upcoming, GuardSettings setting
             Failures.throwIfUnreachable(failure);
             return lacksSystemd()
                     ? unreadable(unit, "systemd does not answer")
-                    : StartFindings.undiscovered(failure).toReview(waivers, List.of());
+                    : StartFindings.undiscovered(failure).toReview(host, waivers, List.of());
         }
         StartForecast forecast = new StartForecast(occasion(), member, upcoming);
         MemberStart start = withContext(forecast.start(), member, unit);
@@ -178,6 +181,7 @@ record StartGuard(HostAccess host, UpcomingStart upcoming, GuardSettings setting
                         && upcoming.before().stream()
                                 .anyMatch(change -> !change.module().startsWith("etcd.")));
         StartReview review = findings.toReview(
+                host,
                 waivers,
                 Stream.concat(forecast.versionChange().stream(), postponed.stream())
                         .toList());
@@ -310,7 +314,8 @@ record StartGuard(HostAccess host, UpcomingStart upcoming, GuardSettings setting
     private static StartReview unreadable(String name, String why) {
         return new StartReview(
                 List.of(),
-                List.of("cannot fully check that the etcd member of " + name + " will start again: " + why),
+                Notices.of(UNREADABLE.of(
+                        "cannot fully check that the etcd member of " + name + " will start again: " + why)),
                 List.of());
     }
 }

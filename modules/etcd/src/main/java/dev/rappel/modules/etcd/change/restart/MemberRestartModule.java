@@ -133,7 +133,7 @@ public final class MemberRestartModule implements DisruptingModule<MemberRestart
             return state.isFresh() || !member.isDeployed()
                     ? state
                     : state.withHindrance(
-                            check(host, member, call).blocker(call.args().waivers()));
+                            check(host, member, call).hindrance(call.args().waivers()));
         }
         return state.isFresh() && !call.args().always()
                 ? state
@@ -345,7 +345,7 @@ public final class MemberRestartModule implements DisruptingModule<MemberRestart
         RestartNeed state = inspect(host, call);
         Optional<HostProblem> blocker = state.isFresh()
                 ? Optional.empty()
-                : check(host, state.member(), call).blocker(waivers);
+                : check(host, state.member(), call).refusal(host, waivers);
         switch (blocker.<Change<RestartNeed>>map(HostProblem::blocked).orElseGet(() -> diff(state, call))) {
             case Change.None<RestartNeed>() -> {}
             case Change.Blocked<RestartNeed>(String why, String help, var _) ->

@@ -5,6 +5,7 @@ import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.module.LocalFileReader;
 import dev.rappel.engine.module.ModuleCall;
 import dev.rappel.engine.module.ModuleSpec;
+import dev.rappel.engine.module.Notices;
 import dev.rappel.engine.module.ObservationMethod;
 import dev.rappel.engine.module.Parallel;
 import dev.rappel.engine.platform.RandomHex;
@@ -50,9 +51,10 @@ public record CreationPreflightModule(MemberDiscovery discovery, LocalReleaseCac
             String endpoints,
             List<String> reset,
             Optional<HostProblem> blocker,
-            List<String> warnings) {
+            List<String> warnings,
+            Notices notices) {
         static State refused(HostProblem problem) {
-            return new State("", "", "", List.of(), Optional.of(problem), List.of());
+            return new State("", "", "", List.of(), Optional.of(problem), List.of(), Notices.NONE);
         }
 
         static State refused(List<ClusterProblem> problems) {
@@ -160,7 +162,8 @@ public record CreationPreflightModule(MemberDiscovery discovery, LocalReleaseCac
             check.warning().ifPresent(warnings::add);
         }
         return problems.isEmpty()
-                ? new State("", "", "", List.of(), Optional.empty(), NewClusterCheck.warningLines(warnings))
+                ? new State(
+                        "", "", "", List.of(), Optional.empty(), NewClusterCheck.warningLines(warnings), Notices.NONE)
                 : State.refused(problems);
     }
 
@@ -229,12 +232,18 @@ public record CreationPreflightModule(MemberDiscovery discovery, LocalReleaseCac
                 endpoints,
                 reset,
                 Optional.empty(),
-                check.warnings());
+                check.warnings(),
+                check.startNotices());
     }
 
     @Override
     public Change<State> diff(State state, ModuleCall<CreationPreflightArguments> call) {
         return state.blocker().isPresent() ? state.blocker().get().blocked() : new Change.None<>();
+    }
+
+    @Override
+    public Notices notices(State state, ModuleCall<CreationPreflightArguments> call) {
+        return state.notices();
     }
 
     @Override

@@ -1,6 +1,7 @@
 package dev.rappel.modules.etcd.job.creation;
 
 import dev.rappel.engine.module.HostAccess;
+import dev.rappel.engine.module.Notices;
 import dev.rappel.engine.module.Parallel;
 import dev.rappel.engine.module.Upload;
 import dev.rappel.engine.text.Failure;
@@ -88,9 +89,7 @@ record NewClusterCheck(List<Candidate> candidates, NewCluster cluster, List<Stri
         if (problem.isEmpty()) {
             problem = isKept(candidate) ? ofStarted(candidate) : ofFiles(candidate);
         }
-        return problem.isPresent()
-                ? problem
-                : checkStart(candidate).blocker(candidate.args().waivers());
+        return problem;
     }
 
     private Optional<HostProblem> ofFiles(Candidate candidate) throws Failure, InterruptedException {
@@ -120,9 +119,8 @@ record NewClusterCheck(List<Candidate> candidates, NewCluster cluster, List<Stri
                 .filter(path -> !installed.contains(path))
                 .toList();
         HostDirectories directories = HostDirectories.on(candidate.host(), member.settings(), named);
-        return checkMounts(candidate)
-                .blocker(candidate.args().waivers())
-                .or(() -> directories.problem(missing))
+        return directories
+                .problem(missing)
                 .or(() -> named.stream()
                         .flatMap(path -> directories
                                 .accessProblem(path, referenced.logs().contains(path))
@@ -134,6 +132,19 @@ record NewClusterCheck(List<Candidate> candidates, NewCluster cluster, List<Stri
         var settings = candidate.member().settings();
         return StartChecks.ofNewData(
                 candidate.host(), settings.dataDir(), settings.option("wal-dir").orElse(""), mounts);
+    }
+
+    /** Returns what the start checks find. */
+    Notices startNotices() throws Failure, InterruptedException {
+        return Parallel.all(candidates, this::startNotices).stream().reduce(Notices.NONE, Notices::and);
+    }
+
+    private Notices startNotices(Candidate candidate) throws Failure, InterruptedException {
+        // A member that is kept has its data already.
+        StartFindings mounts = isKept(candidate) ? StartFindings.NONE : checkMounts(candidate);
+        return mounts.and(checkStart(candidate))
+                .notices(candidate.args().waivers())
+                .on(candidate.host().name());
     }
 
     List<String> warnings() throws Failure, InterruptedException {
@@ -151,9 +162,7 @@ record NewClusterCheck(List<Candidate> candidates, NewCluster cluster, List<Stri
 
     private List<ClusterProblem> warnings(Candidate candidate) throws Failure, InterruptedException {
         NewMember member = candidate.member();
-        List<String> warnings = new ArrayList<>(checkStart(candidate)
-                .and(checkMounts(candidate))
-                .warnings(candidate.args().waivers()));
+        List<String> warnings = new ArrayList<>();
         EtcdVersions.inconsistencyWarning(cluster.release().version())
                 .ifPresent(warning -> warnings.add(warning + "; use the latest patch release"));
         if (member.settings().option("auto-compaction-retention").isEmpty()) {

@@ -53,15 +53,9 @@ final class HostNeeds {
     private record Need(Kind kind, String subject, long bytes) {}
 
     private final Set<Need> needs = new LinkedHashSet<>();
-    private final List<HostProblem> unmet = new ArrayList<>();
 
     void add(Kind kind, String subject) {
         needs.add(new Need(kind, subject, 0));
-    }
-
-    /** Adds a need that is already known not to be met. */
-    void addUnmet(HostProblem problem) {
-        unmet.add(problem);
     }
 
     /** Adds the space for a database of this size and for the WAL. */
@@ -109,7 +103,7 @@ final class HostNeeds {
         String[] arguments = all.stream()
                 .flatMap(need -> Stream.of(need.kind.name(), need.subject, Long.toString(need.bytes)))
                 .toArray(String[]::new);
-        List<HostProblem> problems = new ArrayList<>(unmet);
+        List<HostProblem> problems = new ArrayList<>();
         for (String line : SafetyQuery.of(
                         "the requirements of the new member",
                         ScriptFactory.text(HostNeeds.class, "needs.sh"),

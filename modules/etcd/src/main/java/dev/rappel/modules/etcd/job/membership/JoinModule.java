@@ -8,6 +8,7 @@ import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.module.LocalFileReader;
 import dev.rappel.engine.module.ModuleCall;
 import dev.rappel.engine.module.ModuleSpec;
+import dev.rappel.engine.module.Notices;
 import dev.rappel.engine.module.ObservationMethod;
 import dev.rappel.engine.module.StepRunner;
 import dev.rappel.engine.module.Undo;
@@ -60,10 +61,15 @@ public record JoinModule(MemberDiscovery discovery, MemberRestartModule start)
      * @param refusal why the host cannot join
      * @param divergence the signs that the voters hold different data
      * @param warnings warnings about the state of the cluster after the play, and steps left to the operator
+     * @param notices what the start checks have found
      */
     public record State(
-            List<Act> left, Optional<Failure> refusal, List<ClusterProblem> divergence, List<String> warnings) {
-        private static final State DONE = new State(List.of(), Optional.empty(), List.of(), List.of());
+            List<Act> left,
+            Optional<Failure> refusal,
+            List<ClusterProblem> divergence,
+            List<String> warnings,
+            Notices notices) {
+        private static final State DONE = new State(List.of(), Optional.empty(), List.of(), List.of(), Notices.NONE);
 
         public State {
             left = List.copyOf(left);
@@ -141,7 +147,7 @@ public record JoinModule(MemberDiscovery discovery, MemberRestartModule start)
                     List<ClusterProblem> divergence =
                             new DataComparator(host, connections(call)).signsOfDivergence(cluster);
                     if (!divergence.isEmpty()) {
-                        return new State(List.of(), Optional.empty(), divergence, List.of());
+                        return new State(List.of(), Optional.empty(), divergence, List.of(), Notices.NONE);
                     }
                 }
                 JoinPlanner.Remaining remaining =
@@ -160,12 +166,12 @@ public record JoinModule(MemberDiscovery discovery, MemberRestartModule start)
                                 .isEmpty()) {
                     acts.addFirst(JoinStep.TruncateLog.act());
                 }
-                return new State(acts, Optional.empty(), List.of(), warnings);
+                return new State(acts, Optional.empty(), List.of(), warnings, remaining.notices());
             } catch (Failure refused) {
                 Failures.throwIfUnreachable(refused);
                 // No earlier task can lift this refusal: the planner already skips the causes that
                 // they remove.
-                return new State(List.of(), Optional.of(refused), List.of(), List.of());
+                return new State(List.of(), Optional.of(refused), List.of(), List.of(), Notices.NONE);
             }
         });
     }
@@ -212,6 +218,11 @@ public record JoinModule(MemberDiscovery discovery, MemberRestartModule start)
             PeerConnections.all(host, connections(call), cluster).verify(host, Duration.ZERO);
         }
         return JoinPlanner.Remaining.of(promotion);
+    }
+
+    @Override
+    public Notices notices(State state, ModuleCall<JoinArguments> call) {
+        return state.notices;
     }
 
     @Override

@@ -3,6 +3,7 @@ package dev.rappel.modules.etcd.job.membership;
 import dev.rappel.engine.module.Act;
 import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.module.ModuleCall;
+import dev.rappel.engine.module.Notices;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.text.syntax.ShellWords;
 import dev.rappel.modules.etcd.access.probe.Activity;
@@ -25,7 +26,6 @@ import dev.rappel.modules.etcd.format.config.UnitSettings;
 import dev.rappel.modules.etcd.format.version.MinorVersion;
 import dev.rappel.modules.etcd.job.certificates.LocalCertificateDirectory;
 import dev.rappel.modules.etcd.member.discovery.EtcdProcess;
-import dev.rappel.modules.etcd.member.discovery.HostProblem;
 import dev.rappel.modules.etcd.member.discovery.LimitedJob;
 import dev.rappel.modules.etcd.member.discovery.Member;
 import dev.rappel.modules.etcd.member.discovery.MemberDiscovery;
@@ -65,8 +65,13 @@ record JoinPlanner(
      * The remaining work.
      *
      * @param instructions what the operator must do instead
+     * @param notices what the start checks have found
      */
-    record Remaining(List<Act> acts, Optional<String> instructions) {
+    record Remaining(List<Act> acts, Optional<String> instructions, Notices notices) {
+        Remaining(List<Act> acts, Optional<String> instructions) {
+            this(acts, instructions, Notices.NONE);
+        }
+
         static Remaining of(List<Act> acts) {
             return new Remaining(acts, Optional.empty());
         }
@@ -97,11 +102,11 @@ record JoinPlanner(
         LimitedJob.ADD_MEMBER.requireSupported(newHost);
         checkAddresses(remainingMembers());
         if (newHost.deployment() instanceof Deployment.Pod) {
-            return Remaining.of(rejoinPod(newHost, template, source, listed));
+            return rejoinPod(newHost, template, source, listed);
         } else if (member.deployment() instanceof Deployment.Pod) {
             return new Remaining(List.of(), Optional.of(kubeadmInstructions(template, member, newHost)));
         }
-        return Remaining.of(copyMember(newHost, template, source, listed, member));
+        return copyMember(newHost, template, source, listed, member);
     }
 
     /** Checks the cluster for {@code kubeadm join}, and returns how to run it. */
@@ -141,7 +146,7 @@ record JoinPlanner(
     }
 
     /** Plans a new member on a node that still has its manifest and certificates, but no data. */
-    private List<Act> rejoinPod(Member pod, MemberReport.Answered template, HostAccess source, ListedMember listed)
+    private Remaining rejoinPod(Member pod, MemberReport.Answered template, HostAccess source, ListedMember listed)
             throws Failure, InterruptedException {
         MinorVersion minor = JoinVersions.minor(template);
         RejoiningPod rejoining = RejoiningPod.of(pod, minor);
@@ -162,11 +167,11 @@ record JoinPlanner(
                     "stop it and move its data aside with " + leaving.retireFirst(host.name()));
         }
         List<Act> acts = new ArrayList<>(rejoining.configure(identity));
-        acts.addAll(0, checkHost(new HostNeeds(), identity, DataDirectories.of(pod)));
-        acts.addAll(0, checkStart(MemberStart.ofNewMember(pod, pod.config(minor), minor), host));
+        Notices notices = checkHost(new HostNeeds(), identity, DataDirectories.of(pod))
+                .and(checkStart(MemberStart.ofNewMember(pod, pod.config(minor), minor), host));
         new JoinConnections(host, identity, cluster).check(option -> rejoining.pem(host, option), pod::option);
         acts.addAll(membershipActs(identity, JoinStep.Start.ofPod(pod.unit())));
-        return acts;
+        return new Remaining(acts, Optional.empty(), notices);
     }
 
     /** Returns the acts that add, start and promote the configured member. */
@@ -185,7 +190,7 @@ record JoinPlanner(
     }
 
     /** Plans a new member as a copy of the template's unit. */
-    private List<Act> copyMember(
+    private Remaining copyMember(
             Member newHost, MemberReport.Answered template, HostAccess source, ListedMember listed, Member member)
             throws Failure, InterruptedException {
         MinorVersion minor = minor(member, newHost);
@@ -239,9 +244,9 @@ record JoinPlanner(
                 new LocalCertificateDirectory(call.args().certificates()),
                 sandbox);
         acts.addAll(copy.acts(written));
-        acts.addAll(0, checkStart(MemberStart.ofNewMember(newHost, written.config(), minor), source));
+        Notices notices = checkStart(MemberStart.ofNewMember(newHost, written.config(), minor), source);
         checkFlags(source, member, written);
-        acts.addAll(0, checkHost(copy.needs(), identity, directories));
+        notices = notices.and(checkHost(copy.needs(), identity, directories));
         new JoinConnections(host, identity, cluster)
                 .check(
                         option -> {
@@ -250,7 +255,7 @@ record JoinPlanner(
                         },
                         references.config()::value);
         acts.addAll(membershipActs(identity, JoinStep.Start.act(member.unit(), copy.paths())));
-        return acts;
+        return new Remaining(acts, Optional.empty(), notices);
     }
 
     /** Checks that the cluster would accept this member. */
@@ -322,37 +327,32 @@ record JoinPlanner(
         }
     }
 
-    /** Checks the host's disks, besides the given needs, and returns the warnings for the plan. */
-    private List<Act> checkHost(HostNeeds needs, JoiningMember identity, DataDirectories directories)
+    /** Checks the host's disks, besides the given needs. */
+    private Notices checkHost(HostNeeds needs, JoiningMember identity, DataDirectories directories)
             throws Failure, InterruptedException {
         StartFindings mounts = StartFindings.NONE;
         // A learner of an earlier run may have filled that space already.
         if (identity.listed().isEmpty()) {
             mounts = StartChecks.ofNewData(host, directories.data(), directories.wal(), MountSettings.of(call));
-            mounts.blocker(call.args().waivers()).ifPresent(needs::addUnmet);
+
             needs.addStorage(directories, JoinModule.largestDatabase(cluster));
         }
         needs.check(host);
-        return mounts.notices(host.name(), call.args().waivers());
+        return mounts.notices(call.args().waivers());
     }
 
     /**
-     * Makes the start checks, and returns their warnings for the plan.
+     * Makes the start checks.
      *
      * @param template the host whose options the new member gets
      */
-    private List<Act> checkStart(MemberStart start, HostAccess template) throws Failure, InterruptedException {
+    private Notices checkStart(MemberStart start, HostAccess template) throws Failure, InterruptedException {
         StartFindings findings = StartChecks.run(host, start, MemberAccessByHost.of(call, JoinArguments::access))
                 .withHelp(StartCheck.LISTEN_URLS, "free the port on %s, or set its etcd_address".formatted(host.name()))
                 .withHelp(StartCheck.OPTIONS, correctTemplate(template))
                 .withHelp(StartCheck.FORCE_NEW_CLUSTER, correctTemplate(template));
-        Optional<HostProblem> blocker = findings.blocker(call.args().waivers());
-        if (blocker.isPresent()) {
-            throw refused(
-                    "the new member would not start: " + blocker.get().what(),
-                    blocker.get().help());
-        }
-        return findings.notices(host.name(), call.args().waivers());
+
+        return findings.notices(call.args().waivers());
     }
 
     private static String correctTemplate(HostAccess template) {

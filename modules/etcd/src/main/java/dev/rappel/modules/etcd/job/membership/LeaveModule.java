@@ -372,7 +372,7 @@ public record LeaveModule(MemberDiscovery discovery) implements ResultlessModule
         } catch (Failure refused) {
             Member local = discovery.on(host, connections.of(host).unit());
             Optional<HostProblem> blocker = StartChecks.run(host, MemberStart.of(Occasion.ROLLBACK, local), connections)
-                    .blocker(waivers);
+                    .refusal(host, waivers);
             if (blocker.isPresent()) {
                 throw refused.help(local.unit() + " stays stopped: " + blocker.get());
             }

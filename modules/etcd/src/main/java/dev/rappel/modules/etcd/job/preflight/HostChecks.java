@@ -72,9 +72,7 @@ final class HostChecks {
         if (!member.isDeployed()) {
             return;
         }
-        seen.start()
-                .blockers(args.waivers())
-                .forEach(f -> found.add(new ClusterProblem(seen.host(), f.what(), f.help())));
+
         packages(seen);
         others(seen, member);
         String type = member.serviceSettings().type();

@@ -1,6 +1,7 @@
 package dev.rappel.modules.etcd.job.preflight;
 
 import dev.rappel.engine.module.HostAccess;
+import dev.rappel.engine.module.Notices;
 import dev.rappel.engine.module.Parallel;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.modules.etcd.access.rpc.AuthStatus;
@@ -10,7 +11,6 @@ import dev.rappel.modules.etcd.access.survey.ClusterQuery;
 import dev.rappel.modules.etcd.access.survey.MemberAccessByHost;
 import dev.rappel.modules.etcd.format.version.EtcdVersions;
 import dev.rappel.modules.etcd.format.version.MinorVersion;
-import dev.rappel.modules.etcd.member.discovery.HostProblem;
 import dev.rappel.modules.etcd.member.discovery.Member;
 import dev.rappel.modules.etcd.member.discovery.MemberDiscovery;
 import dev.rappel.modules.etcd.member.discovery.VersionChangeCheck;
@@ -25,12 +25,23 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Finds problems that would block a later step of a change across several minor versions, so that they are reported
  * before the first step starts. The first step has its own preflight.
  */
 final class LaterSteps {
+
+    /** What a later step would refuse, and the hazards that it would raise. */
+    record Findings(List<ClusterProblem> problems, Notices notices) {
+        static final Findings NONE = new Findings(List.of(), Notices.NONE);
+
+        Findings and(Findings other) {
+            return new Findings(
+                    Stream.concat(problems.stream(), other.problems.stream()).toList(), notices.and(other.notices));
+        }
+    }
 
     private LaterSteps() {}
 
@@ -42,7 +53,7 @@ final class LaterSteps {
     /**
      * Checks authentication and the members' options; queries nothing if there is no later step.
      */
-    static List<ClusterProblem> ofCluster(
+    static Findings ofCluster(
             HostAccess host,
             MemberAccessByHost connections,
             MemberDiscovery discovery,
@@ -53,14 +64,14 @@ final class LaterSteps {
             throws Failure, InterruptedException {
         List<ClusterProblem> problems = new ArrayList<>();
         if (from.towards(target).equals(target)) {
-            return problems;
+            return Findings.NONE;
         }
         if (reach34(from, target) && !kept.keepAuthentication() && hasAuthentication(host, connections)) {
             problems.add(PreflightChecks.AUTHENTICATION_ACROSS_34);
         }
-        Parallel.all(host.partitionHosts(), each -> ofHost(each, connections, discovery, target, waivers))
-                .forEach(problems::addAll);
-        return problems;
+        return Parallel.all(host.partitionHosts(), each -> ofHost(each, connections, discovery, target, waivers))
+                .stream()
+                .reduce(new Findings(problems, Notices.NONE), Findings::and);
     }
 
     private static boolean hasAuthentication(HostAccess host, MemberAccessByHost connections)
@@ -72,7 +83,7 @@ final class LaterSteps {
         }
     }
 
-    private static List<ClusterProblem> ofHost(
+    private static Findings ofHost(
             HostAccess host,
             MemberAccessByHost connections,
             MemberDiscovery discovery,
@@ -83,22 +94,21 @@ final class LaterSteps {
             Member member = discovery.on(host, connections.of(host).unit());
             // In the middle of a step, the files may already be written for the next minor.
             if (member.hasPendingRestart()) {
-                return List.of();
+                return Findings.NONE;
             }
             Optional<MinorVersion> running = member.runningMinor();
             if (running.isEmpty()) {
-                return List.of();
+                return Findings.NONE;
             }
-            List<HostProblem> problems =
-                    new ArrayList<>(VersionChangeCheck.ofLaterSteps(member, running.get(), target));
-            problems.addAll(
-                    ofFiles(host, connections, member, running.get(), target).blockers(waivers));
-            return problems.stream()
+            List<ClusterProblem> problems = VersionChangeCheck.ofLaterSteps(member, running.get(), target).stream()
                     .map(problem -> new ClusterProblem(
                             host.name(), "a later step would be refused: " + problem.what(), problem.help()))
                     .toList();
+            Notices files =
+                    ofFiles(host, connections, member, running.get(), target).notices(waivers);
+            return new Findings(problems, Notices.of(files.hazards()).on(host.name()));
         } catch (Failure unavailable) {
-            return List.of(); // The first step's preflight reports why.
+            return Findings.NONE; // The first step's preflight reports why.
         }
     }
 

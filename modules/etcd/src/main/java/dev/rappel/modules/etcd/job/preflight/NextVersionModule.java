@@ -6,6 +6,7 @@ import dev.rappel.engine.module.Effect;
 import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.module.ModuleCall;
 import dev.rappel.engine.module.ModuleSpec;
+import dev.rappel.engine.module.Notices;
 import dev.rappel.engine.module.ObservationMethod;
 import dev.rappel.engine.module.Parallel;
 import dev.rappel.engine.text.Failure;
@@ -43,7 +44,7 @@ public record NextVersionModule(MemberDiscovery discovery, ReleaseArchives archi
      *
      * @param from the minor version that this step starts from, which is the running version farthest from the target
      * @param planned whether the cluster reaches that version only after earlier tasks of the plan have run
-     * @param laterProblems the problems that would block a later step
+     * @param later what would block a later step
      * @param rollback whether the step abandons an unfinished downgrade
      * @param running the versions that the members run; empty after a planned rollback
      */
@@ -51,11 +52,11 @@ public record NextVersionModule(MemberDiscovery discovery, ReleaseArchives archi
             MinorVersion from,
             ReleaseDirectory releases,
             boolean planned,
-            List<ClusterProblem> laterProblems,
+            LaterSteps.Findings later,
             boolean rollback,
             Set<VersionNumber> running) {
         public State {
-            laterProblems = List.copyOf(laterProblems);
+
             running = Set.copyOf(running);
         }
 
@@ -229,8 +230,8 @@ public record NextVersionModule(MemberDiscovery discovery, ReleaseArchives archi
         return earlier.stream()
                 .flatMap(act -> act.effects(Arrived.class))
                 .reduce((_, last) -> last)
-                .map(arrived ->
-                        new State(arrived.minor(), observed.releases(), true, List.of(), false, arrived.running()))
+                .map(arrived -> new State(
+                        arrived.minor(), observed.releases(), true, LaterSteps.Findings.NONE, false, arrived.running()))
                 .orElse(observed);
     }
 
@@ -260,7 +261,7 @@ public record NextVersionModule(MemberDiscovery discovery, ReleaseArchives archi
                                             + String.join(
                                                     " and ", state.releases().architectures())));
         }
-        List<ClusterProblem> problems = new ArrayList<>(state.laterProblems());
+        List<ClusterProblem> problems = new ArrayList<>(state.later().problems());
         problems.addAll(LaterSteps.ofReleases(
                 state.remainingMinors(target)
                         .map(minor -> state.releases().of(minor, target).orElseThrow())
@@ -288,6 +289,11 @@ public record NextVersionModule(MemberDiscovery discovery, ReleaseArchives archi
         }
         return new Change.Some<>(
                 acts, state, state.planned() ? Set.of("from", "to", "version", "archive", "needed") : Set.of());
+    }
+
+    @Override
+    public Notices notices(State state, ModuleCall<NextVersionArguments> call) {
+        return state.later().notices();
     }
 
     @Override

@@ -1,5 +1,6 @@
 package dev.rappel.modules.etcd.job.preflight;
 
+import dev.rappel.engine.module.Notices;
 import dev.rappel.engine.value.VersionNumber;
 import dev.rappel.modules.etcd.access.rpc.AuthStatus;
 import dev.rappel.modules.etcd.access.rpc.DowngradeStatus;
@@ -57,6 +58,18 @@ final class PreflightChecks {
         PreflightChecks checks = new PreflightChecks(context, args);
         checks.find(outside);
         return List.copyOf(new LinkedHashSet<>(checks.found));
+    }
+
+    /** Returns the hazards and notes of a change that is not complete yet. */
+    static Notices notices(PreflightContext context, PreflightArguments args) {
+        if (new PreflightChecks(context, args).hasArrived()) {
+            return Notices.NONE;
+        }
+        Notices starts = context.hosts().stream()
+                .map(report -> report.start().notices(args.waivers()).on(report.host()))
+                .reduce(Notices.NONE, Notices::and);
+        // A rollback must work on a degraded cluster, and changes the files first. Each start has its own checks.
+        return args.back() ? Notices.of(starts.notes()) : starts;
     }
 
     /** Returns the hosts that cannot roll back to their old binary after this step; empty for most steps. */

@@ -111,7 +111,7 @@ record PreflightContext(
                     owned = packaged.get();
                 } catch (Failure unknown) {
                     Failures.throwIfUnreachable(unknown);
-                    findings = findings.and(StartFindings.warning(StartCheck.BINARY, unknown));
+                    findings = findings.and(StartFindings.unanswered(StartCheck.BINARY, unknown));
                 }
                 return new HostReport(
                         host.name(),

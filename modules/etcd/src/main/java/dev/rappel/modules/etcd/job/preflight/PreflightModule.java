@@ -6,6 +6,7 @@ import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.module.Module;
 import dev.rappel.engine.module.ModuleCall;
 import dev.rappel.engine.module.ModuleSpec;
+import dev.rappel.engine.module.Notices;
 import dev.rappel.engine.module.ObservationMethod;
 import dev.rappel.engine.module.Parallel;
 import dev.rappel.engine.module.Undo;
@@ -192,10 +193,7 @@ public record PreflightModule(MemberDiscovery discovery, LocalReleaseCache relea
         if (PreflightChecks.left(state.situation, call.args()) > 0) {
             state.situation.releases().archives().forEach(archive -> warnings.add(archive.notice()));
         }
-        state.situation
-                .hosts()
-                .forEach(report -> warnings.addAll(
-                        report.start().notices(report.host(), call.args().waivers())));
+
         PreflightChecks.outage(state.situation, call.args())
                 .ifPresent(outage -> warnings.add(Act.quiet(Act.Kind.CHECK, "clients", outage)));
         if (PreflightChecks.keepsAuthentication(state.situation, call.args())) {
@@ -226,6 +224,11 @@ public record PreflightModule(MemberDiscovery discovery, LocalReleaseCache relea
         return warnings.isEmpty() || call.done().isPresent()
                 ? new Change.None<>()
                 : new Change.Some<>(warnings, state, Set.of());
+    }
+
+    @Override
+    public Notices notices(State state, ModuleCall<PreflightArguments> call) {
+        return PreflightChecks.notices(state.situation, call.args());
     }
 
     @Override

@@ -6,6 +6,7 @@ import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.module.MachineIdentity;
 import dev.rappel.engine.module.ModuleCall;
 import dev.rappel.engine.module.ModuleSpec;
+import dev.rappel.engine.module.Notices;
 import dev.rappel.engine.module.ObservationMethod;
 import dev.rappel.engine.module.Parallel;
 import dev.rappel.engine.text.Failure;
@@ -207,8 +208,12 @@ public record RestorePreflightModule(MemberDiscovery discovery, SnapshotReader s
         }
         List<Act> notices = new ArrayList<>(RestoreNotices.of(cluster, state.excluded, state.otherMachines));
         state.v2Notice.ifPresent(notices::add);
-        notices.addAll(state.start.notices());
         return new Change.Some<>(notices, state, Set.of());
+    }
+
+    @Override
+    public Notices notices(State state, ModuleCall<RestorePreflightArguments> call) {
+        return state.cluster.isDone() ? Notices.NONE : state.start.notices();
     }
 
     @Override

@@ -1,8 +1,8 @@
 package dev.rappel.modules.etcd.job.restore;
 
-import dev.rappel.engine.module.Act;
 import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.module.ModuleCall;
+import dev.rappel.engine.module.Notices;
 import dev.rappel.engine.module.Parallel;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.text.QuantityText;
@@ -39,10 +39,10 @@ final class RestoredStartCheck {
     private static final long DEFAULT_QUOTA = 2L << 30;
 
     private record Findings(
-            MemberToRestore member, List<HostProblem> problems, List<Act> notices, Optional<PeerHandshake> peerTls) {}
+            MemberToRestore member, List<HostProblem> problems, Notices notices, Optional<PeerHandshake> peerTls) {}
 
-    /** @param notices the warnings, for the plan */
-    record Result(List<ClusterProblem> problems, List<Act> notices) {}
+    /** @param notices what the start checks have found */
+    record Result(List<ClusterProblem> problems, Notices notices) {}
 
     private RestoredStartCheck() {}
 
@@ -58,7 +58,7 @@ final class RestoredStartCheck {
                         .flatMap(own -> Stream.concat(own.problems.stream(), untrusted(own, all).stream())
                                 .map(problem -> new ClusterProblem(own.member.host(), problem.what(), problem.help())))
                         .toList(),
-                all.stream().flatMap(own -> own.notices.stream()).toList());
+                all.stream().map(Findings::notices).reduce(Notices.NONE, Notices::and));
     }
 
     private static Findings inspect(
@@ -70,7 +70,7 @@ final class RestoredStartCheck {
         // A member that already runs in the restored cluster is not started again.
         if (restored.blocker().isPresent()
                 || (restored.wasStarted(cluster.token()) && restored.member().isRunning())) {
-            return new Findings(restored, List.of(), List.of(), Optional.empty());
+            return new Findings(restored, List.of(), Notices.NONE, Optional.empty());
         }
         Member member = restored.member();
         List<HostProblem> problems = new ArrayList<>(directories(host, restored));
@@ -85,12 +85,12 @@ final class RestoredStartCheck {
         StartFindings findings = StartChecks.ofNewData(
                         host, restored.dataDir(), restored.walDir(), MountSettings.of(call))
                 .and(StartChecks.run(host, start, MemberAccessByHost.of(call, RestorePreflightArguments::access)));
-        problems.addAll(findings.blockers(waivers));
+
         Optional<PeerHandshake> peerTls = TlsFiles.load(host, start)
                 .serving()
                 .filter(_ -> hasPeers && restored.peerUrls().contains("https://"));
         peerTls.flatMap(own -> uncovered(restored, own)).ifPresent(problems::add);
-        return new Findings(restored, problems, findings.notices(host.name(), waivers), peerTls);
+        return new Findings(restored, problems, findings.notices(waivers).on(host.name()), peerTls);
     }
 
     private static List<HostProblem> directories(HostAccess host, MemberToRestore member)

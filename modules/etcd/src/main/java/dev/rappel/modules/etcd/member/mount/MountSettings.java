@@ -13,11 +13,13 @@ import java.time.Duration;
  * @param searchTimeout for the search beneath a file system
  */
 public record MountSettings(
-        @DefaultFromVariable("etcd_assume_mounted") @DefaultValue("false")
+        @DefaultFromVariable(MountSettings.ASSUME_MOUNTED) @DefaultValue("false")
         boolean assumeMounted,
 
         @DefaultFromVariable("etcd_search_timeout") @DefaultValue("10s")
         Duration searchTimeout) {
+    public static final String ASSUME_MOUNTED = "etcd_assume_mounted";
+
     public static MountSettings of(ModuleCall<?> call) throws Failure {
         return call.variables().read(MountSettings.class);
     }

@@ -2,6 +2,7 @@ package dev.rappel.modules.etcd.member.start;
 
 import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.text.Failure;
+import dev.rappel.modules.Failures;
 import dev.rappel.modules.KeywordLines;
 import dev.rappel.modules.SafetyQuery;
 import dev.rappel.modules.ScriptFactory;
@@ -76,14 +77,16 @@ final class DataMountRule implements StartRule {
         return afterReboot(start, mounts)
                 .map(fault -> fault.kind() == MountFault.Kind.NOT_AWAITED
                         ? Fault.advice(fault.problem())
-                        : Fault.harm(fault.problem()))
-                .min(Comparator.comparing(Fault::severity));
+                        : Fault.harm(fault.problem())
+                                .waivedBy(
+                                        MountSettings.ASSUME_MOUNTED,
+                                        fault.restsOnConfiguration() && start.has(MemberStart.Trait.ASSUME_MOUNTED)))
+                .min(Comparator.comparing(Fault::severity)
+                        .thenComparing(fault -> fault.acceptedBy().isPresent()));
     }
 
     private static Stream<MountFault> afterReboot(MemberStart start, Mounts mounts) {
-        return directories(start).stream()
-                .flatMap(directory -> mounts.afterReboot(directory).stream())
-                .filter(fault -> !fault.restsOnConfiguration() || !start.has(MemberStart.Trait.ASSUME_MOUNTED));
+        return directories(start).stream().flatMap(directory -> mounts.afterReboot(directory).stream());
     }
 
     private static Optional<Fault> beforeStart(MemberStart start, Mounts mounts, HostAccess host)
@@ -111,7 +114,8 @@ final class DataMountRule implements StartRule {
                                         "%s is not mounted, so the data in %s may be an old copy"
                                                 .formatted(fault.point(), fault.directory()),
                                         "mount it if it has the member's latest data; otherwise remove its entry or unit, or set etcd_assume_mounted=true"))
-                        .restingOn(StartInput.DATA));
+                        .restingOn(StartInput.DATA)
+                        .waivedBy(MountSettings.ASSUME_MOUNTED, start.has(MemberStart.Trait.ASSUME_MOUNTED)));
     }
 
     /** Whether the mount brings an exact copy of the directory that it hides, as when the data is being moved. */
@@ -140,10 +144,7 @@ final class DataMountRule implements StartRule {
     /** Checks the directories into which the data of a new or restored member will go. */
     static List<Fault> ofNewData(HostAccess host, String data, String wal, MountSettings settings)
             throws Failure, InterruptedException {
-        List<Fault> faults = new ArrayList<>();
-        if (!settings.assumeMounted()) {
-            Mounts.above(host, data, wal).missing(data, wal).forEach(mount -> faults.add(Fault.harm(mount.problem())));
-        }
+        List<Fault> faults = new ArrayList<>(missingMounts(host, data, wal, settings.assumeMounted()));
         Duration timeout = settings.searchTimeout();
         KeywordLines search = KeywordLines.parse(SafetyQuery.of(
                         "what is beneath the mounts of the member's data",
@@ -153,7 +154,7 @@ final class DataMountRule implements StartRule {
                         wal,
                         Long.toString(Math.max(1, timeout.toSeconds())))
                 .output(host));
-        // Only a warning: a host without unshare must still be restorable.
+        // Only a note: a host without unshare must still be restorable.
         search.first("unfinished")
                 .ifPresent(_ -> faults.add(Fault.advice(new HostProblem(
                         "a file system above " + data
@@ -162,20 +163,35 @@ final class DataMountRule implements StartRule {
         for (String point : new TreeSet<>(search.all("beneath"))) {
             String hides = "the file system on " + point + " hides etcd data";
             String help = "if that is the member's latest data, unmount the file system";
-            boolean returns = Mounts.above(host, point)
+            Optional<MountFault> lost = Mounts.above(host, point)
                     .afterReboot(point)
-                    .filter(fault -> fault.kind() != MountFault.Kind.NOT_AWAITED
-                            && !(fault.restsOnConfiguration() && settings.assumeMounted()))
-                    .isEmpty();
-            faults.add(
-                    returns
-                            ? Fault.advice(new HostProblem(hides, help))
-                            : Fault.harm(
-                                    new HostProblem(
-                                            hides + ", and a reboot would replace the new data with that",
-                                            help
-                                                    + "; otherwise remove the hidden data, and have a disk mounted there at boot")));
+                    .filter(fault -> fault.kind() != MountFault.Kind.NOT_AWAITED);
+            if (lost.isEmpty()) {
+                faults.add(Fault.advice(new HostProblem(hides, help)));
+                continue;
+            }
+            faults.add(Fault.harm(new HostProblem(
+                            hides + ", and a reboot would replace the new data with that",
+                            help + "; otherwise remove the hidden data, and have a disk mounted there at boot"))
+                    .waivedBy(
+                            MountSettings.ASSUME_MOUNTED,
+                            lost.get().restsOnConfiguration() && settings.assumeMounted()));
         }
         return faults;
+    }
+
+    private static List<Fault> missingMounts(HostAccess host, String data, String wal, boolean assumeMounted)
+            throws Failure, InterruptedException {
+        try {
+            return Mounts.above(host, data, wal).missing(data, wal).stream()
+                    .map(mount -> Fault.harm(mount.problem()).waivedBy(MountSettings.ASSUME_MOUNTED, assumeMounted))
+                    .toList();
+        } catch (Failure unknown) {
+            Failures.throwIfUnreachable(unknown);
+            if (assumeMounted) {
+                return List.of();
+            }
+            throw unknown;
+        }
     }
 }

@@ -36,7 +36,7 @@ public enum StartCheck {
     enum Protects {
         /** Data, membership or access control. If such a check cannot be made, the start is blocked. */
         DATA,
-        /** A member that fails to start is rolled back, so a check that cannot be made is a warning. */
+        /** A member that fails to start is rolled back, so a check that cannot be made is a note. */
         AVAILABILITY
     }
 

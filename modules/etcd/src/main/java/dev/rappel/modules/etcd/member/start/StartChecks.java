@@ -72,8 +72,8 @@ public final class StartChecks {
             throws Failure, InterruptedException {
         return new StartFindings(
                 DataMountRule.ofNewData(host, data, wal.isEmpty() ? data + "/member/wal" : wal, settings).stream()
-                        .map(fault -> new StartFindings.Finding(
-                                StartCheck.DATA_MOUNT, fault.problem(), true, fault.severity() == Fault.Severity.HARM))
+                        .map(fault -> StartFindings.Finding.of(
+                                StartCheck.DATA_MOUNT, fault, fault.problem(), fault.severity() == Fault.Severity.HARM))
                         .toList());
     }
 
@@ -121,9 +121,13 @@ public final class StartChecks {
                     boolean deferred = start.has(MemberStart.Trait.AFTER_COMMAND) && !check.protectsData();
                     if ((certainty == StartInput.Certainty.KNOWN && !deferred)
                             || fault.severity() == Fault.Severity.ADVICE) {
-                        findings.add(new StartFindings.Finding(
-                                check, withCaution(fault.problem(), start), true, blocks(check, fault, start, probe)));
-                    } else if (certainty != StartInput.Certainty.UNKNOWN) {
+                        boolean harms = blocks(check, fault, start, probe);
+                        if (harms || fault.acceptedBy().isEmpty()) {
+                            findings.add(
+                                    StartFindings.Finding.of(check, fault, withCaution(fault.problem(), start), harms));
+                        }
+                    } else if (certainty != StartInput.Certainty.UNKNOWN
+                            && fault.acceptedBy().isEmpty()) {
                         HostProblem problem = new HostProblem(
                                 "unless a task changes this before the start, "
                                         + fault.problem().what(),

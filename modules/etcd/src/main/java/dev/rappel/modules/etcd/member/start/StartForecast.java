@@ -118,7 +118,7 @@ public final class StartForecast {
         }
     }
 
-    /** An etcd module is there to change what it touches, so a fault that it is about to fix is not worth a warning. */
+    /** An etcd module is there to change what it touches, so a fault that it is about to fix is not worth a note. */
     private static StartInput.Certainty certaintyAfter(PendingChange change) {
         return change.module().startsWith("etcd.") ? UNKNOWN : DOUBTFUL;
     }

@@ -18,7 +18,7 @@ enum StartInput {
     /** How well an input is known for the time of the start, from best to worst. */
     enum Certainty {
         KNOWN,
-        /** A task may change it. A fault that rests on it is a warning. */
+        /** A task may change it. A fault that rests on it is a note. */
         DOUBTFUL,
         /** A task will change it, in a way that cannot be predicted. It is checked right before the start. */
         UNKNOWN

@@ -6,12 +6,12 @@ import dev.rappel.engine.value.ExampleValue;
 import dev.rappel.modules.CommaSeparated;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The start checks whose findings the operator accepts. */
 public record Waivers(
-        @Doc("The start checks that only warn, separated by commas. A blocker prints the name of its check.")
+        @Doc(
+                "The start checks whose hazards are accepted, separated by commas. `etcd-start-NAME` is the hazard of the check `NAME`.")
         @DefaultFromVariable(Waivers.VARIABLE)
         @ExampleValue("listen-urls")
         Optional<String> waiveChecks) {
@@ -34,12 +34,5 @@ public record Waivers(
 
     public boolean contains(StartCheck check) {
         return names(waiveChecks).contains(check.id());
-    }
-
-    /** Returns the help that waives these checks too. */
-    public String helpToAdd(List<StartCheck> checks) {
-        return Stream.concat(names(waiveChecks).stream(), checks.stream().map(StartCheck::id))
-                .distinct()
-                .collect(Collectors.joining(",", "to accept the risk, add -e " + VARIABLE + "=", ""));
     }
 }

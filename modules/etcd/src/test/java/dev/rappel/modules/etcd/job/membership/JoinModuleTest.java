@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.rappel.engine.module.Act;
 import dev.rappel.engine.module.Change;
 import dev.rappel.engine.module.ModuleCall;
+import dev.rappel.engine.module.Notices;
 import dev.rappel.engine.module.Undo;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.modules.etcd.access.survey.ClusterProblem;
@@ -64,6 +65,6 @@ final class JoinModuleTest {
     }
 
     private static JoinModule.State state(Optional<Failure> refusal, List<ClusterProblem> divergence) {
-        return new JoinModule.State(List.of(PROMOTION), refusal, divergence, List.of());
+        return new JoinModule.State(List.of(PROMOTION), refusal, divergence, List.of(), Notices.NONE);
     }
 }

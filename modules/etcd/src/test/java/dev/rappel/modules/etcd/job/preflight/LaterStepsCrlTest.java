@@ -2,10 +2,10 @@ package dev.rappel.modules.etcd.job.preflight;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.rappel.engine.module.Hazard;
 import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.module.Script;
 import dev.rappel.engine.module.ScriptResult;
-import dev.rappel.modules.etcd.access.survey.ClusterProblem;
 import dev.rappel.modules.etcd.access.survey.MemberAccess;
 import dev.rappel.modules.etcd.change.TestMember;
 import dev.rappel.modules.etcd.format.version.MinorVersion;
@@ -41,7 +41,7 @@ final class LaterStepsCrlTest {
     void a_pem_crl_blocks_a_ladder_from_3_4_to_3_6_or_later() throws Exception {
         for (int target : List.of(6, 7)) {
             assertThat(problems(pem, 4, target)).singleElement().satisfies(problem -> {
-                assertThat(problem.who()).isEqualTo("here");
+                assertThat(problem.hosts()).containsExactly("here");
                 assertThat(problem.help()).contains("openssl crl -in /peer.crl -outform DER");
             });
         }
@@ -58,7 +58,7 @@ final class LaterStepsCrlTest {
         assertThat(problems(pem, 7, 5)).isEmpty();
     }
 
-    private static List<ClusterProblem> problems(byte[] crl, int from, int to) throws Exception {
+    private static List<Hazard> problems(byte[] crl, int from, int to) throws Exception {
         String discovered = String.join(
                 "\n",
                 "property LoadState=loaded",
@@ -91,12 +91,14 @@ final class LaterStepsCrlTest {
             }
         };
         return LaterSteps.ofCluster(
-                host,
-                _ -> MemberAccess.DEFAULTS,
-                TestMember.discovery(),
-                new MinorVersion(3, from),
-                new MinorVersion(3, to),
-                KeptAuthentication.NO,
-                Waivers.NONE);
+                        host,
+                        _ -> MemberAccess.DEFAULTS,
+                        TestMember.discovery(),
+                        new MinorVersion(3, from),
+                        new MinorVersion(3, to),
+                        KeptAuthentication.NO,
+                        Waivers.NONE)
+                .notices()
+                .hazards();
     }
 }

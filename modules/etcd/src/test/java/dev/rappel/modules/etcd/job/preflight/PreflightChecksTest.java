@@ -2,6 +2,7 @@ package dev.rappel.modules.etcd.job.preflight;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.rappel.engine.module.Hazard;
 import dev.rappel.engine.value.VersionNumber;
 import dev.rappel.modules.etcd.StatusBuilder;
 import dev.rappel.modules.etcd.access.rpc.AuthStatus;
@@ -174,12 +175,12 @@ final class PreflightChecksTest {
     }
 
     @Test
-    void a_failed_start_check_blocks_and_names_its_waiver() {
+    void a_failed_start_check_is_a_hazard() {
         start = new StartFindings(List.of(new StartFindings.Finding(
                 StartCheck.FORCE_NEW_CLUSTER, new HostProblem("it is set", "remove the option"), true, true)));
-        assertThat(to("3.6.14")).hasSize(3).first().satisfies(problem -> {
-            assertThat(problem.seen()).isEqualTo("it is set");
-            assertThat(problem.help()).startsWith("remove the option").endsWith("etcd_waive_checks=force-new-cluster");
+        assertThat(hazards("3.6.14")).singleElement().satisfies(hazard -> {
+            assertThat(hazard.line()).isEqualTo("h1, h2, h3: it is set");
+            assertThat(hazard.help()).startsWith("remove the option").endsWith("--accept etcd-start-force-new-cluster");
         });
     }
 
@@ -381,6 +382,11 @@ final class PreflightChecksTest {
         versions.replaceAll(_ -> "3.7.1");
         assertThat(PreflightChecks.rewrites(situation(), arguments("3.7.1", Optional.empty(), false)))
                 .isEmpty();
+    }
+
+    private List<Hazard> hazards(String version) {
+        return PreflightChecks.notices(situation(), arguments(version, Optional.empty(), false))
+                .hazards();
     }
 
     private List<ClusterProblem> to(String version) {

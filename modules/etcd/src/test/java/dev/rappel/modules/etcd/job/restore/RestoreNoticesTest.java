@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rappel.engine.module.Act;
 import dev.rappel.engine.module.ModuleCall;
+import dev.rappel.engine.module.Notices;
 import dev.rappel.modules.etcd.access.survey.MemberAccess;
 import dev.rappel.modules.etcd.change.TestMember;
 import dev.rappel.modules.etcd.job.snapshot.SnapshotReader;
@@ -47,7 +48,7 @@ final class RestoreNoticesTest {
                                         cluster,
                                         List.of(),
                                         List.of(),
-                                        new RestoredStartCheck.Result(List.of(), List.of()),
+                                        new RestoredStartCheck.Result(List.of(), Notices.NONE),
                                         false,
                                         Optional.empty()),
                                 ModuleCall.of(args))

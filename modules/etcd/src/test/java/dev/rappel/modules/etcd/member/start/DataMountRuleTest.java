@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rappel.modules.etcd.access.survey.MemberAccess;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 
@@ -36,7 +37,8 @@ final class DataMountRuleTest {
                         "mounted /d xfs /dev/a",
                         Occasion.REBOOT,
                         MemberStart.Trait.ASSUME_MOUNTED))
-                .isEmpty();
+                .singleElement()
+                .matches(finding -> finding.acceptedBy().equals(Optional.of("etcd_assume_mounted")));
         assertThat(findings(
                         new FakeMemberHost(),
                         "mounted /d tmpfs none",

@@ -4,12 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rappel.engine.module.Act;
 import dev.rappel.engine.module.Disruption;
-import dev.rappel.engine.module.GuardVerdict;
+import dev.rappel.engine.module.Hazard;
 import dev.rappel.engine.module.PendingChange;
 import dev.rappel.engine.module.ServiceMember;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.List;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
 /** The start checks of a static pod judge what the kubelet will run. */
@@ -25,11 +26,13 @@ final class PodStartTest {
                 .formatted(Base64.getEncoder().encodeToString(text.getBytes(StandardCharsets.UTF_8)), name));
     }
 
-    private String denial(PendingChange... changes) throws Exception {
+    private String hazards(PendingChange... changes) throws Exception {
         return TestChanges.review(host, Waivers.NONE, TestChanges.upcoming(ServiceMember.Purpose.PLAN, false, changes))
-                .denial()
-                .map(GuardVerdict.Denied::why)
-                .orElse("");
+                .notices()
+                .hazards()
+                .stream()
+                .map(Hazard::text)
+                .collect(Collectors.joining("\n"));
     }
 
     private PendingChange edit(String old, String replacement) {
@@ -45,16 +48,16 @@ final class PodStartTest {
         PendingChange removal = new PendingChange(
                 "file", List.of(Act.quiet(Act.Kind.REMOVE, FakeMemberHost.MANIFEST + ".bak", "")), true);
 
-        assertThat(denial(reboot)).contains("removes all other members", "etcd.yaml.bak");
-        assertThat(denial(removal, reboot)).isEmpty();
+        assertThat(hazards(reboot)).contains("removes all other members", "etcd.yaml.bak");
+        assertThat(hazards(removal, reboot)).isEmpty();
     }
 
     @Test
     void the_running_binary_tries_the_options_only_while_the_version_stays() throws Exception {
         host.answers.put("member/start/try-binary.sh", "flag provided but not defined: -typo");
 
-        assertThat(denial(edit("- etcd\n", "- etcd\n    - --typo\n"))).contains("etcd rejects its options");
-        assertThat(denial(edit("3.6.14-0", "3.6.17-0"))).isEmpty();
+        assertThat(hazards(edit("- etcd\n", "- etcd\n    - --typo\n"))).contains("etcd rejects its options");
+        assertThat(hazards(edit("3.6.14-0", "3.6.17-0"))).isEmpty();
     }
 
     @Test
@@ -72,17 +75,18 @@ final class PodStartTest {
 
     private List<String> warnings(PendingChange change) throws Exception {
         return TestChanges.review(host, Waivers.NONE, TestChanges.upcoming(ServiceMember.Purpose.PLAN, false, change))
-                .warnings();
+                .notices()
+                .noteLines();
     }
 
     @Test
     void a_new_image_is_a_change_of_version() throws Exception {
-        assertThat(denial(edit("3.6.14-0", "3.5.33-0"))).contains("the downgrade is not enabled");
+        assertThat(hazards(edit("3.6.14-0", "3.5.33-0"))).contains("the downgrade is not enabled");
     }
 
     @Test
     void a_flag_that_continues_the_name_of_the_binary_is_found() throws Exception {
-        assertThat(denial(edit("- etcd\n", "- etcd\n      - --max-wals=7\n"))).contains("more than the binary's name");
+        assertThat(hazards(edit("- etcd\n", "- etcd\n      - --max-wals=7\n"))).contains("more than the binary's name");
     }
 
     @Test

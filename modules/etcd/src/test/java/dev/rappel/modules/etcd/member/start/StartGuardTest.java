@@ -11,6 +11,7 @@ import static dev.rappel.modules.etcd.member.start.TestChanges.upcoming;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.rappel.engine.module.Hazard;
 import dev.rappel.engine.module.PendingChange;
 import dev.rappel.engine.module.ServiceMember;
 import dev.rappel.engine.module.StartReview;
@@ -22,6 +23,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -290,16 +292,23 @@ final class StartGuardTest {
     }
 
     private static String outcome(StartReview review) {
-        return review.denial()
-                .map(denied -> denied.help().replaceFirst(".*etcd_waive_checks=", ""))
-                .orElse(review.warnings().isEmpty() ? "clean" : "warning");
+        String checks = review.notices().hazards().stream()
+                .filter(hazard -> !hazard.isAccepted())
+                .map(hazard -> hazard.name().replace("etcd-start-", ""))
+                .distinct()
+                .collect(Collectors.joining(","));
+        if (!checks.isEmpty()) {
+            return checks;
+        }
+        return review.notices().isEmpty() ? "clean" : "warning";
     }
 
     @Test
     void a_play_that_allows_an_outage_may_restore_by_hand() throws Exception {
         FakeMemberHost host = onCopy(3, 40).with(restored -> restored.snapshot = RESTORED);
         assertThat(review(host, Waivers.NONE, upcoming(ServiceMember.Purpose.ACT, true, RESTART))
-                        .denials())
+                        .notices()
+                        .hazards())
                 .isEmpty();
     }
 
@@ -332,7 +341,7 @@ final class StartGuardTest {
 
         host.discovered.add("cmdline --force-new-cluster");
         host.files.put("/run.sh", "#!/bin/sh\nexec /bin/etcd --data-dir /d/data\n".getBytes(StandardCharsets.UTF_8));
-        assertThat(review(host, RESTART).denials()).isEmpty();
+        assertThat(review(host, RESTART).notices().hazards()).isEmpty();
     }
 
     @Test
@@ -363,8 +372,10 @@ final class StartGuardTest {
                 host,
                 new Waivers(Optional.of("data-dir, wal-dir")),
                 upcoming(ServiceMember.Purpose.ACT, false, RESTART));
-        assertThat(waived.denials()).isEmpty();
-        assertThat(waived.warnings()).isNotEmpty().allMatch(warning -> warning.contains("could not be made"));
+        assertThat(waived.notices().hazards()).allMatch(Hazard::isAccepted);
+        assertThat(waived.notices().all())
+                .isNotEmpty()
+                .allMatch(notice -> notice.text().contains("could not be made"));
     }
 
     @Test

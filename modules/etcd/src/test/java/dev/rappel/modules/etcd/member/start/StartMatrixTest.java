@@ -5,10 +5,14 @@ import static dev.rappel.modules.etcd.member.start.TestChanges.shell;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rappel.engine.module.Disruption;
+import dev.rappel.engine.module.ForwardingHost;
+import dev.rappel.engine.module.Hazard;
+import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.module.MayStart;
 import dev.rappel.engine.module.PendingChange;
 import dev.rappel.engine.module.ServiceMember;
 import dev.rappel.engine.module.StartReview;
+import dev.rappel.engine.plan.Acceptances;
 import dev.rappel.modules.etcd.access.rpc.MemberAlarm;
 import dev.rappel.modules.etcd.access.survey.MemberAccess;
 import dev.rappel.modules.etcd.change.restart.OutageRestart;
@@ -30,7 +34,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /** Every start check against every way to start a member: a member with that fault is started in that way. */
 final class StartMatrixTest {
-    /** B: blocked, and only a warning once waived. W: a warning. A dash: not checked. The columns are the {@link Way}s. */
+    /** B: a hazard, which its waiver accepts. W: a note. A dash: not checked. The columns are the {@link Way}s. */
     private static final String DECISIONS = """
             check             SYS SVC STP CMD RBT CTR POD EST ERB ALL RBK HLT PRE RST NEW BOO
             force-new-cluster  B   B   B   B   B   B   B   B   B   B   B   B   B   B   B   B
@@ -113,6 +117,34 @@ final class StartMatrixTest {
     }
 
     @Test
+    void a_rollback_is_refused_unless_the_operator_has_accepted_the_hazard() throws Exception {
+        FakeMemberHost host = host(Way.ROLLBACK);
+        String symptom = damage(StartCheck.FORCE_NEW_CLUSTER, host);
+        StartFindings findings =
+                StartChecks.run(host, MemberStart.of(Occasion.ROLLBACK, host.member()), MemberAccess.DEFAULTS);
+
+        assertThat(findings.toReview(inRun(host, Acceptances.NONE), Waivers.NONE, List.of())
+                        .denial())
+                .hasValueSatisfying(denied -> {
+                    assertThat(denied.why()).contains(symptom);
+                    assertThat(denied.help()).endsWith("--accept etcd-start-force-new-cluster");
+                });
+        assertThat(findings.refusal(inRun(host, Acceptances.of(List.of("etcd-start-force-new-cluster"))), Waivers.NONE))
+                .isEmpty();
+        assertThat(findings.refusal(inRun(host, Acceptances.NONE), new Waivers(Optional.of("force-new-cluster"))))
+                .isEmpty();
+    }
+
+    private static HostAccess inRun(HostAccess host, Acceptances accepted) {
+        return new ForwardingHost(host) {
+            @Override
+            public boolean proceedsDespite(Hazard hazard) {
+                return accepted.applyTo(hazard).isAccepted();
+            }
+        };
+    }
+
+    @Test
     void each_occasion_and_each_class_that_starts_a_member_has_a_column() throws Exception {
         assertThat(Way.values()).extracting(way -> way.occasion).containsOnly(Occasion.values());
         Pattern starts = Pattern.compile("(supervisor\\(\\)|\\bstart)\\s*\\.start\\(|new MayStart\\(");
@@ -139,14 +171,18 @@ final class StartMatrixTest {
         FakeMemberHost host = host(way);
         String symptom = damage(check, host);
         StartReview review = start(way, host, Waivers.NONE);
-        if (review.denial().filter(denied -> denied.why().contains(symptom)).isEmpty()) {
-            return review.warnings().toString().contains(symptom) ? "W" : "-";
+        Optional<Hazard> hazard = review.notices().hazards().stream()
+                .filter(raised -> raised.text().contains(symptom))
+                .findFirst();
+        if (hazard.isEmpty()) {
+            return review.notices().notes().toString().contains(symptom) ? "W" : "-";
         }
-        String printed = review.denial().orElseThrow().help().replaceFirst(".* -e etcd_waive_checks=", "");
-        StartReview waived = start(way, host, new Waivers(Optional.of(printed)));
-        assertThat(printed).contains(check.id());
-        assertThat(waived.denials()).isEmpty();
-        assertThat(waived.warnings().toString()).contains(symptom);
+        assertThat(hazard.get().name()).isEqualTo("etcd-start-" + check.id());
+        assertThat(hazard.get().isAccepted()).isFalse();
+        assertThat(start(way, host, new Waivers(Optional.of(check.id())))
+                        .notices()
+                        .hazards())
+                .contains(hazard.get().acceptedBy("etcd_waive_checks"));
         return "B";
     }
 
@@ -322,6 +358,6 @@ final class StartMatrixTest {
     }
 
     private static StartReview directly(FakeMemberHost host, Waivers waivers, MemberStart start) throws Exception {
-        return StartChecks.run(host, start, MemberAccess.DEFAULTS).toReview(waivers, List.of());
+        return StartChecks.run(host, start, MemberAccess.DEFAULTS).toReview(host, waivers, List.of());
     }
 }
