@@ -5,6 +5,7 @@ import dev.rappel.engine.plan.PlannedOutcome;
 import dev.rappel.engine.plan.PlayPlan;
 import dev.rappel.engine.plan.TaskPlan;
 import dev.rappel.engine.plan.allowance.Cause;
+import dev.rappel.engine.text.QuantityText;
 import dev.rappel.engine.text.TerminalCapabilities.TextStyle;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -22,12 +23,14 @@ import java.util.stream.Collectors;
  * @param runs whether the plan has any work; without it, nothing can cause more
  */
 record MoreWorkText(OutputSanitizer style, boolean runs) {
-    /** Says why these plays may do more than the plan shows; empty if they may not. */
+
+    /** Says why these plays may do more than the plan shows; empty if there is nothing to name. */
     private Optional<String> reason(List<PlayPlan> plays) {
         List<String> causes = new ArrayList<>();
-        if (growsAfter(Cause.SIDE_EFFECT, plays)) {
-            causes.add(
-                    hasSideEffects(plays) ? "a command or other side effect" : "a failure that the playbook handles");
+        List<String> commands = commands(plays);
+        if (!commands.isEmpty() && growsAfter(Cause.SIDE_EFFECT, plays)) {
+            String others = commands.size() == 1 ? "" : " and " + QuantityText.count(commands.size() - 1, "other task");
+            causes.add("\"" + commands.getFirst() + "\"" + others);
         }
         if (growsAfter(Cause.ALIAS_CHANGE, plays)) {
             causes.add("another name of the same machine");
@@ -37,14 +40,22 @@ record MoreWorkText(OutputSanitizer style, boolean runs) {
                 : Optional.of(String.join(", or ", causes) + " may cause more work than shown");
     }
 
-    /** Without any, the cause is a rescue or a retry. */
-    private static boolean hasSideEffects(List<PlayPlan> plays) {
+    /** Returns the titles of the commands that may run and change a host. */
+    private static List<String> commands(List<PlayPlan> plays) {
         return plays.stream()
                 .flatMap(play -> play.tasks().stream())
                 .filter(task -> !task.onFailure() && !task.readOnly())
-                .flatMap(task -> task.hostPlans().stream())
-                .flatMap(host -> host.iterations().stream())
-                .anyMatch(PlannedOutcome::isUnpredictable);
+                .filter(task -> task.outcomes().anyMatch(MoreWorkText::isCommand))
+                .map(TaskPlan::title)
+                .distinct()
+                .toList();
+    }
+
+    /** Packages and units have side effects too, but their modules know what they change, and can revert it. */
+    private static boolean isCommand(PlannedOutcome outcome) {
+        return outcome instanceof PlannedOutcome.Acts acts
+                && acts.unknown().contains(PlannedOutcome.SIDE_EFFECTS)
+                && acts.cannotUndo().isPresent();
     }
 
     private boolean growsAfter(Cause cause, List<PlayPlan> plays) {

@@ -58,8 +58,14 @@ final class MoreWorkTest {
     void a_removal_that_may_follow_a_command_is_named_and_approved() throws Exception {
         assertThat(trial.run(play("", CREATES_DATA) + play("", DROP, CONFIG)).failure())
                 .isEmpty();
-        assertThat(planText()).containsOnlyOnce(NOTE).containsOnlyOnce("? may remove data  on h1");
+        assertThat(planText()).containsOnlyOnce("\"action\" " + NOTE).containsOnlyOnce("? may remove data  on h1");
         assertThat(trial.hosts.of("h1")).doesNotContainKey("data");
+    }
+
+    @Test
+    void a_play_without_commands_announces_nothing_more() throws Exception {
+        trial.run(play("", "keep: {key: package, value: new, mode: anything}", CONFIG));
+        assertThat(planText()).doesNotContain(NOTE);
     }
 
     @Test
