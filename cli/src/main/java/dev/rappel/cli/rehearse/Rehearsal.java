@@ -178,7 +178,8 @@ record Rehearsal(
         PlaybookFinder finder = new PlaybookFinder(ShippedFiles.installed());
         return Optional.of(new Request(
                 request.playbooks().stream().map(finder::convert).toList(),
-                inputs.options().forRequest(request)));
+                // Both runs belong to the one command, and change only the twin.
+                inputs.options().forRequest(request.accepting(forward.accepted()))));
     }
 
     /** Replaces {@code NAME=PLACEHOLDER} by a JSON mapping, in which the value needs no further quoting. */
