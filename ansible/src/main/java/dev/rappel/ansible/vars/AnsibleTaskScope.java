@@ -44,6 +44,11 @@ public record AnsibleTaskScope(VariableStack stack, List<Evaluable> parts, Sourc
     }
 
     @Override
+    public List<String> undecryptedFilesAbove(Host host, NameBindings learned, String variable) {
+        return stack.on(Optional.of(host), learned, SecretSink.NONE).undecryptedFilesAbove(variable);
+    }
+
+    @Override
     public void findNamedFiles(NameBindings bindings, LocalFileSink sink) {
         search(
                 parts.stream().filter(NamedFiles.class::isInstance).toList(),

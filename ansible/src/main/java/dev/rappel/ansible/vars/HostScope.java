@@ -207,6 +207,13 @@ public final class HostScope implements NameBindings {
         return host.map(play()::ofHost).orElseGet(VariableLayers::empty);
     }
 
+    /** See {@link VariableLayers#undecryptedFilesAbove}. */
+    List<String> undecryptedFilesAbove(String name) {
+        boolean isSetAboveInventory = layers.subList(layers.indexOf(HostLayers.INVENTORY) + 1, layers.size()).stream()
+                .anyMatch(layer -> layer.find(name, this).isPresent());
+        return isSetAboveInventory ? List.of() : inventoryVariables().undecryptedFilesAbove(name);
+    }
+
     public Binding lookup(String name) {
         return values().ofVariable(name, () -> resolve(name, layers.size() - 1, 0));
     }

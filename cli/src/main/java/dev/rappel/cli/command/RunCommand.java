@@ -18,6 +18,7 @@ import dev.rappel.cli.terminal.ExitCode;
 import dev.rappel.engine.fleet.ClusterPlans;
 import dev.rappel.engine.fleet.Shard;
 import dev.rappel.engine.journal.NextCommands;
+import dev.rappel.engine.module.NoteKind;
 import dev.rappel.engine.report.HostNameRanges;
 import dev.rappel.engine.text.Failure;
 import java.nio.file.Path;
@@ -68,6 +69,9 @@ import picocli.CommandLine.Spec;
     rappel run etcd-defrag -i fleet.yml --each cluster --waves 1,25%
     """)
 public final class RunCommand implements Callable<Integer> {
+    private static final NoteKind METRICS_NOT_WRITTEN = new NoteKind("metrics-not-written");
+    private static final NoteKind DRY_RUN_AFRESH = new NoteKind("dry-run-afresh");
+
     @Spec
     private CommandSpec spec = CommandSpec.create();
 
@@ -123,7 +127,7 @@ public final class RunCommand implements Callable<Integer> {
             return call(run);
         } else if (previewOptions.mode() != PreviewOptions.Mode.RUN) {
             // Monitoring would take the preview for a successful run.
-            run.output().warnings(List.of(metricsFile + " is not written, because nothing is run"));
+            run.output().note(METRICS_NOT_WRITTEN.of(metricsFile + " is not written, because nothing is run"));
             return call(run);
         }
         return run.metrics().exportAfter(() -> call(run), metricsFile, run.output());
@@ -212,7 +216,7 @@ public final class RunCommand implements Callable<Integer> {
             case DRY_RUN -> {
                 if (name != null) {
                     run.output()
-                            .warnings(List.of(
+                            .note(DRY_RUN_AFRESH.of(
                                     "a dry run plans every cluster afresh, even if a run named " + name + " exists"));
                 }
                 yield preview.endDryRun(new FleetPlanCommand(run.output(), connectionOptions)

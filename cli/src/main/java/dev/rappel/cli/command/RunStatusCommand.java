@@ -11,6 +11,7 @@ import dev.rappel.engine.event.NextCommand;
 import dev.rappel.engine.fleet.RecordedFleet;
 import dev.rappel.engine.journal.EventJson;
 import dev.rappel.engine.journal.RecordedRun;
+import dev.rappel.engine.module.NoteKind;
 import dev.rappel.engine.plan.PlanDirectory;
 import dev.rappel.engine.secret.KnownSecrets;
 import dev.rappel.engine.text.Failure;
@@ -40,6 +41,8 @@ import picocli.CommandLine.Spec;
     rappel status 4GD --json
     """)
 public final class RunStatusCommand implements Callable<Integer> {
+    private static final NoteKind DAMAGED_JOURNAL = new NoteKind("damaged-journal");
+
     @Spec
     private CommandSpec spec = CommandSpec.create();
 
@@ -117,7 +120,8 @@ public final class RunStatusCommand implements Callable<Integer> {
         }
         text.lines(recent.getFirst(), history, verbose).forEach(out::println);
         if (name == null) {
-            CommandOutput.of(spec, false, new KnownSecrets()).warnings(history.damaged());
+            CommandOutput.of(spec, false, new KnownSecrets())
+                    .notes(history.damaged().stream().map(DAMAGED_JOURNAL::of).toList());
         }
         Optional<History.Run> successor = successor(history, recent.getFirst());
         boolean undone = successor

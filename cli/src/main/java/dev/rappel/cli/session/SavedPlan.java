@@ -4,6 +4,7 @@ import dev.rappel.cli.terminal.CommandOutput;
 import dev.rappel.engine.fleet.ClusterPlans;
 import dev.rappel.engine.inventory.InventoryVariable;
 import dev.rappel.engine.journal.RecordedRun;
+import dev.rappel.engine.module.NoteKind;
 import dev.rappel.engine.module.ServiceGuard;
 import dev.rappel.engine.plan.Acceptances;
 import dev.rappel.engine.plan.AdHocTask;
@@ -35,6 +36,8 @@ import java.util.stream.Stream;
 /** A plan loaded from a file in order to run it. */
 public record SavedPlan(Path file, Plan plan) {
     private static final int MAX_LINES = 20;
+    private static final NoteKind SECRETS_NOT_SAVED = new NoteKind("plan-secrets-not-saved");
+    private static final NoteKind SECRETS_NOT_COMPARED = new NoteKind("plan-secrets-not-compared");
 
     /** Returns the saved plan among the arguments, or empty if they are all playbooks. */
     public static Optional<SavedPlan> among(List<Path> files) throws Failure {
@@ -65,10 +68,8 @@ public record SavedPlan(Path file, Plan plan) {
     /** Warns if a plan was written without its secrets, and returns whether {@code rappel run} can read it back. */
     public static boolean report(PlanFile.Written written, Path file, CommandOutput output) {
         if (written == PlanFile.Written.STREAM_WITHOUT_SECRETS) {
-            output.err()
-                    .println("warning: the plan's secrets were not saved, because " + file
-                            + " is not a regular file; pass them again to run it");
-            output.err().flush();
+            output.note(SECRETS_NOT_SAVED.of("the plan's secrets were not saved, because " + file
+                    + " is not a regular file; pass them again to run it"));
         }
         return written == PlanFile.Written.FILE;
     }
@@ -384,8 +385,9 @@ public record SavedPlan(Path file, Plan plan) {
     /** Warns of the files whose secrets a saved plan cannot vouch for, if there are any. */
     public static void warnOfUncompared(Collection<String> files, CommandOutput output) {
         if (!files.isEmpty()) {
-            output.warnings(List.of("the plan was created with another digest.key, so the secrets in these files were"
-                    + " not compared with it: " + String.join(", ", files)));
+            output.note(SECRETS_NOT_COMPARED.of(
+                    "the plan was created with another digest.key, so the secrets in these files were"
+                            + " not compared with it: " + String.join(", ", files)));
         }
     }
 }

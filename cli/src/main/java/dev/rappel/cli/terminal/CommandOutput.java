@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.rappel.engine.event.Event;
 import dev.rappel.engine.event.NextCommand;
 import dev.rappel.engine.journal.EventJson;
+import dev.rappel.engine.module.Note;
 import dev.rappel.engine.report.FailureText;
 import dev.rappel.engine.report.NextCommandText;
 import dev.rappel.engine.report.WarningText;
@@ -73,7 +74,15 @@ public record CommandOutput(PrintWriter out, PrintWriter err, boolean json, Know
         err.flush();
     }
 
-    /** Prints warnings to standard error, also in JSON mode. */
+    /** Prints a note to standard error, also in JSON mode. */
+    public void note(Note note) {
+        notes(List.of(note));
+    }
+
+    public void notes(List<Note> notes) {
+        warnings(notes.stream().map(Note::line).toList());
+    }
+
     public void warnings(List<String> warnings) {
         WarningText.lines(OutputCapabilities.err(secrets), "", warnings).forEach(err::println);
         err.flush();

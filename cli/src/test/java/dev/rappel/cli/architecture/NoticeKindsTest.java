@@ -14,12 +14,14 @@ import dev.rappel.engine.module.HazardKind;
 import dev.rappel.engine.module.Note;
 import dev.rappel.engine.module.NoteKind;
 import dev.rappel.engine.registry.Modules;
+import dev.rappel.engine.text.Diagnostic;
 import java.io.IOException;
 import java.lang.reflect.Field;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -52,6 +54,17 @@ final class NoticeKindsTest {
         List<HazardKind> known = List.copyOf(Modules.installed().hazards().values());
         assertThat(known).containsAll(constants(HazardKind.class));
         assertThat(known).allMatch(kind -> kind.name().matches(NAME));
+    }
+
+    /** A warning about an input file is a note too. It has a code instead of a kind, so its sources are listed. */
+    @Test
+    void every_source_of_a_warning_about_input_is_listed_with_its_reason() throws Exception {
+        List<String> sources = PRODUCT.get(Diagnostic.class).getMethodCallsToSelf().stream()
+                .filter(call -> Set.of("warning", "asWarning").contains(call.getName()))
+                .map(call -> call.getOriginOwner().getSimpleName())
+                .toList();
+        assertThat(sources)
+                .containsExactlyInAnyOrderElementsOf(firstColumn(Path.of("src/test/resources/input-warnings.tsv")));
     }
 
     @Test
@@ -98,12 +111,15 @@ final class NoticeKindsTest {
         List<String> names = new ArrayList<>();
         try (Stream<Path> files = Files.list(Path.of("src/test/resources/notes"))) {
             for (Path file : files.toList()) {
-                for (String line : Files.readAllLines(file)) {
-                    assertThat(line).as("a name, a tab and a reason").matches(NAME + "\t\\S.*");
-                    names.add(line.substring(0, line.indexOf('\t')));
-                }
+                names.addAll(firstColumn(file));
             }
         }
         return names;
+    }
+
+    private static List<String> firstColumn(Path file) throws IOException {
+        List<String> lines = Files.readAllLines(file);
+        assertThat(lines).as("a name, a tab and a reason").allMatch(line -> line.matches("\\S+\t\\S.*"));
+        return lines.stream().map(line -> line.substring(0, line.indexOf('\t'))).toList();
     }
 }

@@ -85,7 +85,7 @@ public final class ConnectionVariables {
     public static Optional<String> intendedName(InventoryVariable variable) {
         String name = variable.name();
         if (SETTING_PREFIX.matcher(name).lookingAt()) {
-            return DidYouMean.within(MAX_EDITS, name, SETTINGS).filter(_ -> !SETTINGS.contains(name));
+            return intendedSetting(name);
         }
         // No connection setting is a collection, so a list such as `ansible_users` is the playbook's own.
         if (NAMES.contains(name)
@@ -96,6 +96,11 @@ public final class ConnectionVariables {
         }
         return Optional.ofNullable(GUESSES.get(name.toLowerCase(Locale.ROOT)))
                 .or(() -> DidYouMean.within(MAX_EDITS, name, NAMES));
+    }
+
+    /** Returns the engine's setting of which this name is a near miss. */
+    public static Optional<String> intendedSetting(String name) {
+        return SETTINGS.contains(name) ? Optional.empty() : DidYouMean.within(MAX_EDITS, name, SETTINGS);
     }
 
     /** Returns the warning for a near miss of any variable that Rappel reads. */

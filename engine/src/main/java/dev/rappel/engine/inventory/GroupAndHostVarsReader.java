@@ -11,9 +11,9 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -45,6 +45,11 @@ record GroupAndHostVarsReader(Path baseDirectory) {
             List<String> entries =
                     Files.isDirectory(varsPath) ? DirectoryListing.of(varsPath, new DiagnosticCollector()) : List.of();
             return EXTENSIONS.stream().anyMatch(extension -> entries.contains(name + extension));
+        }
+
+        boolean hasUndecryptedFiles() {
+            return Stream.concat(groups.values().stream(), hosts.values().stream())
+                    .anyMatch(layer -> !layer.undecrypted().isEmpty());
         }
 
         void addHost(List<VariableLayers.Layer> layers, String name) {
@@ -99,27 +104,36 @@ record GroupAndHostVarsReader(Path baseDirectory) {
         for (String name : names) {
             List<Path> files = files(varsPath, name, entries, problems);
             List<InventoryVariable> variables = new ArrayList<>();
-            files.forEach(file -> variables.addAll(variables(file, problems)));
-            if (!variables.isEmpty()) {
-                layers.put(name, VariableLayers.Layer.of(new VariableOrigin(origin, name), variables));
+            List<String> undecrypted = new ArrayList<>();
+            files.forEach(file -> variables.addAll(variables(file, undecrypted, problems)));
+            if (!variables.isEmpty() || !undecrypted.isEmpty()) {
+                VariableLayers.Layer read = VariableLayers.Layer.of(new VariableOrigin(origin, name), variables);
+                layers.put(name, new VariableLayers.Layer(read.origin(), read.variables(), undecrypted));
             }
         }
         return Collections.unmodifiableMap(layers);
     }
 
     /**
-     * Reads a variable file. Without a vault password, an encrypted file causes only a warning, because many inventories contain one and few
-     * playbooks need its variables.
+     * Reads a variable file. Without a vault password, an encrypted file is no error, because many inventories contain one
+     * and a health check needs none of its variables. The plan decides whether a run can do without it.
+     *
+     * @param undecrypted receives the name of such a file
      */
-    private static List<InventoryVariable> variables(Path file, DiagnosticCollector problems) {
+    private static List<InventoryVariable> variables(
+            Path file, List<String> undecrypted, DiagnosticCollector problems) {
         DiagnosticCollector found = new DiagnosticCollector();
         List<InventoryVariable> variables = VariableFile.read(file, found);
-        found.sorted().stream()
-                .map(d -> d.code() == InventoryErrorCode.ENCRYPTED
-                                && !Vault.current().hasPasswords()
-                        ? d.asWarning().note("a playbook that uses variables from this file will be rejected")
-                        : d)
-                .forEach(problems::add);
+        for (Diagnostic problem : found.sorted()) {
+            if (problem.code() == InventoryErrorCode.ENCRYPTED
+                    && !Vault.current().hasPasswords()) {
+                undecrypted.add(DirectoryListing.shown(file));
+                problems.add(problem.asWarning()
+                        .note("a run with changes is blocked if it may need a variable from this file"));
+            } else {
+                problems.add(problem);
+            }
+        }
         return variables;
     }
 
@@ -146,20 +160,14 @@ record GroupAndHostVarsReader(Path baseDirectory) {
     }
 
     private static Diagnostic shadowed(Path file, Path chosen, boolean directory) {
-        return new Diagnostic(
-                        Diagnostic.Severity.WARNING,
+        return Diagnostic.warning(
                         InventoryErrorCode.SHADOWED_FILE,
                         "`"
                                 + DirectoryListing.shown(file)
                                 + "` is ignored because `"
                                 + chosen.getFileName()
                                 + (directory ? "/" : "")
-                                + "` takes precedence",
-                        Optional.empty(),
-                        "",
-                        List.of(),
-                        List.of(),
-                        List.of())
+                                + "` takes precedence")
                 .note("only the first file for a name is read, in this order: no extension, .yml, .yaml, .json")
                 .help(directory ? "move the file into the directory" : "merge the files into one");
     }

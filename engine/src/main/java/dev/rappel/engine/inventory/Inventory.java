@@ -64,6 +64,7 @@ public final class Inventory {
     private final Map<String, VariableLayers.Layer> hostVars;
     private final List<GroupAndHostVarsReader.Found> inventoryVars;
     private final List<GroupAndHostVarsReader.Found> playbookVars;
+    private final boolean hasUndecryptedFiles;
 
     /**
      * The cached value of the {@code groups} variable. It is computed lazily, and every host's connection variables
@@ -86,6 +87,8 @@ public final class Inventory {
         this.hostVars = hostVars;
         this.inventoryVars = List.copyOf(inventoryVars);
         this.playbookVars = List.copyOf(playbookVars);
+        this.hasUndecryptedFiles = Stream.concat(inventoryVars.stream(), playbookVars.stream())
+                .anyMatch(GroupAndHostVarsReader.Found::hasUndecryptedFiles);
     }
 
     /**
@@ -202,6 +205,11 @@ public final class Inventory {
                         Stream.of(nameOrAddress).filter(this::lists),
                         known.getOrDefault(nameOrAddress, List.of()).stream())
                 .toList();
+    }
+
+    /** Whether a variable file was skipped for lack of a vault password. */
+    public boolean hasUndecryptedFiles() {
+        return hasUndecryptedFiles;
     }
 
     /** Whether any host has this variable. */

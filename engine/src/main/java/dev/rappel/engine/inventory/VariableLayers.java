@@ -15,10 +15,20 @@ import java.util.SequencedMap;
 public final class VariableLayers {
     private static final VariableLayers EMPTY = new VariableLayers(List.of());
 
-    /** The variables from one origin, in definition order. */
-    public record Layer(VariableOrigin origin, SequencedMap<String, InventoryVariable> variables) {
+    /**
+     * The variables from one origin, in definition order.
+     *
+     * @param undecrypted the origin's files that were skipped for lack of a vault password
+     */
+    public record Layer(
+            VariableOrigin origin, SequencedMap<String, InventoryVariable> variables, List<String> undecrypted) {
         public Layer {
             variables = Collections.unmodifiableSequencedMap(variables);
+            undecrypted = List.copyOf(undecrypted);
+        }
+
+        public Layer(VariableOrigin origin, SequencedMap<String, InventoryVariable> variables) {
+            this(origin, variables, List.of());
         }
 
         /** Creates a layer. If a name repeats, the last definition wins. */
@@ -78,6 +88,22 @@ public final class VariableLayers {
             }
         }
         return Optional.empty();
+    }
+
+    public List<String> undecryptedFiles() {
+        return layers.stream().flatMap(layer -> layer.undecrypted().stream()).toList();
+    }
+
+    /** Returns the files that were not decrypted, and that would take precedence if they defined this variable. */
+    public List<String> undecryptedFilesAbove(String name) {
+        List<String> files = new ArrayList<>();
+        for (Layer layer : layers.reversed()) {
+            files.addAll(layer.undecrypted());
+            if (layer.variables().containsKey(name)) {
+                break;
+            }
+        }
+        return files;
     }
 
     public Optional<Value> value(String name) {

@@ -52,11 +52,15 @@ final class OwnPlaybookIT {
     void a_check_of_the_new_version_belongs_behind_the_roll() throws Exception {
         String restart = ROLL + "  - systemd: {name: etcd, state: restarted}\n";
         String verify = "  - etcd.verify: {version: %s}\n";
-        String warning = "move it to a following play";
+        String premature = restart + verify.formatted(TestSite.NEW);
+        String hazard = "premature-check";
 
-        assertThat(plan(restart + verify.formatted(TestSite.NEW))).contains(warning);
-        assertThat(plan(restart + verify.formatted(TestSite.OLD))).doesNotContain(warning);
-        assertThat(plan(restart + ROLL + verify.formatted(TestSite.NEW))).doesNotContain(warning);
+        LocalCommand.Result blocked = roll.rappel("plan", roll.written("play.yml", premature));
+        assertThat(blocked.status()).isEqualTo(4);
+        assertThat(blocked.out()).contains("--accept " + hazard, "a following play");
+        assertThat(plan(premature, "--accept", hazard)).contains("Accepted: " + hazard);
+        assertThat(plan(restart + verify.formatted(TestSite.OLD))).doesNotContain(hazard);
+        assertThat(plan(restart + ROLL + verify.formatted(TestSite.NEW))).doesNotContain(hazard);
     }
 
     @Test

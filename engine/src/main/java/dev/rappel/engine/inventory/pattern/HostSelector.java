@@ -11,16 +11,21 @@ import dev.rappel.engine.inventory.pattern.HostPattern.Positions;
 import dev.rappel.engine.inventory.pattern.HostPattern.Sign;
 import dev.rappel.engine.text.Diagnostic;
 import dev.rappel.engine.text.DiagnosticCollector;
+import dev.rappel.engine.text.DidYouMean;
 import dev.rappel.engine.text.syntax.GlobPattern;
+import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** Selects the hosts that match a pattern. */
 final class HostSelector {
+    private static final Pattern NUMBER = Pattern.compile("[0-9]+");
     /** Groups that every inventory has. */
     private static final Set<String> IMPLICIT_GROUPS = Set.of(HostGroup.ALL, HostGroup.UNGROUPED);
 
@@ -215,6 +220,39 @@ final class HostSelector {
             diagnostic = diagnostic.help(question);
         }
         return isExact && questions.isEmpty() ? withGroups(diagnostic, part.text()) : diagnostic;
+    }
+
+    List<HostLimit.Misspelling> misspelledExclusions(HostPattern pattern) {
+        Set<Host> _ = hosts(pattern);
+        List<HostLimit.Misspelling> found = new ArrayList<>();
+        for (Part part : unknown) {
+            if (part.sign() != Sign.NOT_IN || !(part.names() instanceof Names.Exactly(String written))) {
+                continue;
+            }
+            List<String> candidates = Stream.concat(inventory.groupNames().stream(), inventory.hostNames().stream())
+                    .filter(name -> !isOfSameSeries(written, name))
+                    .toList();
+            DidYouMean.within(1, written, candidates).ifPresent(meant -> {
+                Set<Host> hosts = new LinkedHashSet<>();
+                boolean _ = matchName(meant, hosts);
+                found.add(new HostLimit.Misspelling(written, meant, List.copyOf(hosts)));
+            });
+        }
+        return found;
+    }
+
+    /** {@code db4} is no misspelling of {@code db1}, nor {@code db-d} of {@code db-a}: it may be a lost host that was deleted. */
+    private static boolean isOfSameSeries(String name, String other) {
+        boolean differsInLastCharacter =
+                name.length() == other.length() && name.regionMatches(0, other, 0, name.length() - 1);
+        return differsInLastCharacter || !numbersIn(name).equals(numbersIn(other));
+    }
+
+    private static List<BigInteger> numbersIn(String name) {
+        return NUMBER.matcher(name)
+                .results()
+                .map(match -> new BigInteger(match.group()))
+                .toList();
     }
 
     private List<String> nearMisses(String name) {

@@ -11,6 +11,7 @@ import dev.rappel.engine.module.Act;
 import dev.rappel.engine.module.ClientForecast;
 import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.module.ModuleCall;
+import dev.rappel.engine.module.NoteKind;
 import dev.rappel.engine.module.Notice;
 import dev.rappel.engine.module.Notices;
 import dev.rappel.engine.module.ObservationMethod;
@@ -87,6 +88,9 @@ public final class Planner {
     /** Stands for the acts of a call that is known later, so that the following tasks allow for them. */
     private static final Act UNKNOWN_CHANGE = Act.quiet(Act.Kind.CHANGE, "a change known later", "");
 
+    private static final NoteKind LATER_PLAYS_NOT_PLANNED = new NoteKind("later-plays-not-planned");
+    private static final NoteKind FAILS_IF_REACHED = new NoteKind("fails-if-reached");
+
     private final Inventory inventory;
     private final CallResolver calls;
     private final Hosts hosts;
@@ -112,6 +116,7 @@ public final class Planner {
 
     private final PredictedValues predicted;
 
+    private final UndecryptedVariables undecrypted;
     private final LocalWrites localWrites;
     private final TaskFiles files;
     private final SideEffectWork sideEffectWork;
@@ -123,10 +128,10 @@ public final class Planner {
     /** The steps of the current play, in the order of its tasks. */
     private final List<PlannedStep> steps = new ArrayList<>();
 
-    /** Those of the current play. */
-    private final Set<String> warnings = new ConcurrentSkipListSet<>();
+    /** Describes the tasks of the current play that fail if a host reaches them. */
+    private final Set<String> failing = new ConcurrentSkipListSet<>();
 
-    /** What the modules of the current play have raised. */
+    /** Those of the current play. */
     private final List<Notice> notices = new ArrayList<>();
 
     private final RepeatedItems repeated = new RepeatedItems(values);
@@ -170,6 +175,7 @@ public final class Planner {
         this.parallel = new Parallel(forks);
         this.predicted = new PredictedValues(calls, values);
 
+        this.undecrypted = new UndecryptedVariables(inventory, calls, values);
         this.machines = new Machines(hosts, parallel, unreachable);
         this.allowances = new AllowancePlanner(machines::of);
         this.reservations = new ReservationOutlook(hosts, parallel);
@@ -210,8 +216,8 @@ public final class Planner {
                 if (reached
                         && aborted
                         && !written.equals(playbooks.getLast().plays().getLast())) {
-                    plan = plan.withAddedWarnings(
-                            List.of("the playbook fails on all hosts of this play, so later plays are not planned"));
+                    plan = plan.withAdded(Notices.of(LATER_PLAYS_NOT_PLANNED.of(
+                            "the playbook fails on all hosts of this play, so later plays are not planned")));
                 }
                 if (changes || unpredictable) {
                     machines.identifyAll(plan.hosts());
@@ -220,13 +226,16 @@ public final class Planner {
                 plans.add(allowances.plan(plan, traits));
             }
         }
+        if (plans.stream().anyMatch(plan -> !plan.changingHosts().isEmpty())) {
+            plans.set(0, plans.getFirst().withAdded(undecrypted.hazards()));
+        }
         return plans;
     }
 
     private PlayPlan plan(Play play, int number, Consumer<String> progress) throws Failure, InterruptedException {
         plays.add(play);
         steps.clear();
-        warnings.clear();
+        failing.clear();
         notices.clear();
         HostPartitions partitions = HostPartitions.of(play, inventory, values);
         List<String> order = play.hosts();
@@ -260,7 +269,8 @@ public final class Planner {
                 }
             }
         }
-        warnings.addAll(files.finishPlay());
+        failing.stream().map(FAILS_IF_REACHED::of).forEach(notices::add);
+        notices.addAll(files.finishPlay());
         InterruptedServices interrupted = new InterruptedServices(calls, play);
         MemberFinder finder = new MemberFinder(calls, play, values, Optional.of(interrupted));
         DisruptionPlanner.Access access = (host, user) ->
@@ -283,7 +293,6 @@ public final class Planner {
                         tasks,
                         play.allowOutage(),
                         List.of())
-                .withAddedWarnings(List.copyOf(warnings))
                 .withAdded(Notices.of(notices));
         for (PlayReview review : reviews) {
             plan = review.review(plan, reviewed);
@@ -331,6 +340,7 @@ public final class Planner {
                 .toList();
 
         predicted.add(play, task, hosts(executors));
+        undecrypted.add(play, task, hosts(executors));
         follows = FollowUps.followedBy(plays, number);
         repeats = repeated.contains(task, hosts);
         List<TaskEvaluation> started = hosts(executors).stream()
@@ -450,7 +460,7 @@ public final class Planner {
         if (certain || !task.scope().failsOnlyIfReached(error.get())) {
             return List.of(PlannedCallResult.of(blocked));
         }
-        warnings.add(blocked.what() + " fails if it reports a change: " + blocked.why());
+        failing.add(blocked.what() + " fails if it reports a change: " + blocked.why());
         return iterations;
     }
 
@@ -680,7 +690,7 @@ public final class Planner {
         if (!call.mayNeverRaise(error)) {
             return PlannedCallResult.of(blocked);
         }
-        warnings.add(blocked.what() + " fails if a host reaches it: " + blocked.why());
+        failing.add(blocked.what() + " fails if a host reaches it: " + blocked.why());
         return PlannedCallResult.later("known to fail if it is reached");
     }
 

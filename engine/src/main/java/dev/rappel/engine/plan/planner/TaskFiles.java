@@ -4,6 +4,8 @@ import dev.rappel.engine.command.UserCommand;
 import dev.rappel.engine.module.LocalFileReader;
 import dev.rappel.engine.module.LocalFileWriter;
 import dev.rappel.engine.module.Module;
+import dev.rappel.engine.module.Note;
+import dev.rappel.engine.module.NoteKind;
 import dev.rappel.engine.plan.PlannedOutcome;
 import dev.rappel.engine.plan.check.LocalInputs;
 import dev.rappel.engine.plan.disruption.PlannedStep;
@@ -42,6 +44,8 @@ public final class TaskFiles {
     private static final Pattern NOT_IN_PATH = Pattern.compile("[^\\w./+@-]+");
     private static final Pattern SCRIPT = Pattern.compile(".*\\.(?:sh|bash|py|pl|rb)");
     private static final int MAX_PLACES = 5;
+    private static final NoteKind NAME_KNOWN_LATER = new NoteKind("local-file-known-later");
+    private static final NoteKind MISSING = new NoteKind("local-file-missing");
 
     /**
      * How a file or directory is read.
@@ -236,20 +240,21 @@ public final class TaskFiles {
         afterCommand = taskRunsCommand;
     }
 
-    /** Returns the warnings about the files of the current play, and begins the next play. */
-    List<String> finishPlay() {
+    /** Returns the notes about the files of the current play, and begins the next play. */
+    List<Note> finishPlay() {
         return Stream.concat(
                         drain(
+                                NAME_KNOWN_LATER,
                                 "the name of a local file is known later, so an edit of it may not make the plan stale: ",
                                 unknownNames),
-                        drain("a local file does not exist, so its task fails if it runs: ", missing))
+                        drain(MISSING, "a local file does not exist, so its task fails if it runs: ", missing))
                 .toList();
     }
 
-    private static Stream<String> drain(String warning, Set<String> found) {
+    private static Stream<Note> drain(NoteKind kind, String text, Set<String> found) {
         String places = found.stream().limit(MAX_PLACES).collect(Collectors.joining(", "))
                 + (found.size() > MAX_PLACES ? " and " + (found.size() - MAX_PLACES) + " more" : "");
         found.clear();
-        return places.isEmpty() ? Stream.empty() : Stream.of(warning + places);
+        return places.isEmpty() ? Stream.empty() : Stream.of(kind.of(text + places));
     }
 }

@@ -187,6 +187,11 @@ public final class PlayNames {
             }
 
             @Override
+            public List<String> undecryptedFilesAbove(Host host, NameBindings learned, String variable) {
+                return vars(host, task).with(extra).undecryptedFilesAbove(variable);
+            }
+
+            @Override
             public Collection<String> files() {
                 return task.stream()
                         .flatMap(layer -> layer.variables().values().stream())
@@ -207,10 +212,14 @@ public final class PlayNames {
      * @param mask receives each secret value as it is resolved
      */
     public NameBindings bindings(Host host, List<VariableLayers.Layer> task, NameBindings seen, SecretSink mask) {
+        return new HostBindings(vars(host, task), extra, groups, seen, definitions, mask);
+    }
+
+    private VariableLayers vars(Host host, List<VariableLayers.Layer> task) {
         VariableLayers vars = vars(host);
         for (VariableLayers.Layer layer : task) {
             vars = vars.with(layer);
         }
-        return new HostBindings(vars, extra, groups, seen, definitions, mask);
+        return vars;
     }
 }

@@ -36,6 +36,11 @@ public interface TaskScope {
         return List.of();
     }
 
+    /** Returns the variable files that were not decrypted, and that would decide this variable if they defined it. */
+    default List<String> undecryptedFilesAbove(Host host, NameBindings learned, String variable) {
+        return List.of();
+    }
+
     /** Reports the local files that the task's arguments name, if its language finds them by rules of its own. */
     default void findNamedFiles(NameBindings bindings, LocalFileSink sink) {}
 

@@ -1,0 +1,73 @@
+package dev.rappel.cli.session;
+
+import dev.rappel.engine.inventory.ConnectionVariables;
+import dev.rappel.engine.inventory.Host;
+import dev.rappel.engine.inventory.Inventory;
+import dev.rappel.engine.inventory.InventoryErrorCode;
+import dev.rappel.engine.inventory.pattern.HostLimit;
+import dev.rappel.engine.module.Hazard;
+import dev.rappel.engine.module.Notices;
+import dev.rappel.engine.plan.InputHazards;
+import dev.rappel.engine.plan.Plan;
+import dev.rappel.engine.text.Diagnostic;
+import dev.rappel.engine.text.DiagnosticCollector;
+import dev.rappel.engine.text.SourceSpan;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/** Finds the typing errors that would take a protection away from a run, without making it fail. */
+final class Misspellings {
+    private Misspellings() {}
+
+    static Notices in(Plan plan, Inventory inventory, List<Diagnostic> problems) {
+        if (!plan.hasPendingWork()) {
+            return Notices.NONE;
+        }
+        List<Hazard> hazards = new ArrayList<>();
+        for (Diagnostic problem : problems) {
+            if (problem.code() == InventoryErrorCode.MISSPELLED_SETTING) {
+                problem.span().flatMap(Misspellings::ofSetting).ifPresent(hazards::add);
+            }
+        }
+        plan.request()
+                .limit()
+                .flatMap(limit -> HostLimit.parse(limit, new DiagnosticCollector()))
+                .ifPresent(limit -> hazards.addAll(ofExclusions(limit, plan, inventory)));
+        return Notices.of(hazards);
+    }
+
+    /** Only the engine's own prefix is evidence. Other people's roles have variables that resemble those of a module. */
+    private static Optional<Hazard> ofSetting(SourceSpan place) {
+        String name = place.text();
+        return ConnectionVariables.intendedSetting(name)
+                .map(meant -> InputHazards.MISSPELLED_SETTING
+                        .of("`%s` (%s) has no effect".formatted(name, place.at()))
+                        .withRemedy("rename it to `" + meant + "`, or delete it")
+                        .about(name));
+    }
+
+    private static List<Hazard> ofExclusions(HostLimit limit, Plan plan, Inventory inventory) {
+        Set<String> changing = plan.plays().stream()
+                .flatMap(play -> play.changingHosts().stream())
+                .collect(Collectors.toSet());
+        List<Hazard> hazards = new ArrayList<>();
+        for (HostLimit.Misspelling exclusion : limit.misspelledExclusions(inventory)) {
+            List<String> exposed = exclusion.hosts().stream()
+                    .map(Host::name)
+                    .filter(changing::contains)
+                    .toList();
+            if (!exposed.isEmpty()) {
+                hazards.add(InputHazards.MISSPELLED_EXCLUSION
+                        .of("`!%s` excludes nothing, so the run would change `%s`"
+                                .formatted(exclusion.written(), exclusion.meant()))
+                        .withRemedy("write `!" + exclusion.meant() + "` in -l, or leave the name out")
+                        .about(exclusion.written())
+                        .on(exposed));
+            }
+        }
+        return hazards;
+    }
+}
