@@ -119,7 +119,7 @@ public record Session(Inventory inventory, CallResolver calls, Hosts hosts, int 
                 : List.of(
                         "left out, with any changes that earlier runs have made there: " + String.join(", ", leftOut));
         return new AbandonedReservations(calls, hosts, new Parallel(forks))
-                .addWarnings(written, plays).stream()
+                .addNotes(written, plays).stream()
                         .map(PlayHazards::addTo)
                         .map(play -> play.number() == 0 ? play.withAddedWarnings(warning) : play)
                         .toList();

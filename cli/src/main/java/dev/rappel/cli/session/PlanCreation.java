@@ -411,7 +411,7 @@ public final class PlanCreation implements AutoCloseable {
                 found = new VariableInference(opened.inventory(), opened.calls(), opened.connections())
                         .of(opened.plays());
             }
-            output.warnings(found.warnings());
+            output.warnings(found.notices().noteLines());
             inferred = found.byHost();
             opened = inferred.isEmpty() ? opened : withVariables(opened, inferred, request);
         }

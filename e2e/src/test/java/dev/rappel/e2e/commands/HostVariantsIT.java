@@ -12,6 +12,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -355,18 +356,21 @@ final class HostVariantsIT {
     @Test
     void logind_spares_the_jobs_of_root_and_the_plan_names_the_others() throws Throwable {
         restricted(KILL_USER_PROCESSES, () -> {
+            String[] run = ansible(
+                    "{shell: 'work; touch /srv/work/job', async: 300, poll: 0, become: true}",
+                    "{shell: 'nohup sleep 301 >/dev/null 2>&1 &', become: true}",
+                    "{name: Job, command: sleep 302, async: 300, poll: 0}",
+                    "{name: Nohup, shell: 'nohup sleep 303 >/dev/null 2>&1 &'}");
+            assertThat(expect(4, run)).contains("--accept daemon-killed-at-logout");
             String output = expect(
                     0,
-                    ansible(
-                            "{shell: 'work; touch /srv/work/job', async: 300, poll: 0, become: true}",
-                            "{shell: 'nohup sleep 301 >/dev/null 2>&1 &', become: true}",
-                            "{name: Job, command: sleep 302, async: 300, poll: 0}",
-                            "{name: Nohup, shell: 'nohup sleep 303 >/dev/null 2>&1 &'}"));
+                    Stream.concat(Stream.of(run), Stream.of("--accept", "daemon-killed-at-logout"))
+                            .toArray(String[]::new));
             await(LOGGED_OUT);
             finishWork();
             assertThat(exec("pgrep -ax sleep || true")).contains("sleep 301").doesNotContain("sleep 302", "sleep 303");
             await("test -e /srv/work/job");
-            assertThat(output).contains("will not survive the run on host1", "run \"Job\", \"Nohup\" as root");
+            assertThat(output).contains("will not survive the run on host1", "run \"Job\" as root");
         });
     }
 

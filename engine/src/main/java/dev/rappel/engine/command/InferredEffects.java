@@ -7,12 +7,11 @@ import java.util.List;
 
 /**
  * What an act probably interrupts and starts, although its task does not say so. The engine adds these effects to the
- * act only where they take down members that their guards can query. Elsewhere the act stays as it is.
+ * act only where they take down members. Elsewhere the act stays as it is.
  *
- * @param effects {@link Disruption}s and {@link ServiceStart}s
- * @param detached whether an interruption may begin after the act has finished
+ * @param effects {@link Disruption}s, their markers, and {@link ServiceStart}s
  */
-public record InferredEffects(List<Effect> effects, boolean detached) implements Effect {
+public record InferredEffects(List<Effect> effects) implements Effect {
     public InferredEffects {
         effects = List.copyOf(effects);
     }

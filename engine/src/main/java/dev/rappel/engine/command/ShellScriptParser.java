@@ -28,7 +28,9 @@ final class ShellScriptParser {
         private final List<String> words = new ArrayList<>();
         private final List<String> input = new ArrayList<>();
         private Optional<Command> pipedFrom = Optional.empty();
-        private boolean background;
+        private Optional<String> inputFile = Optional.empty();
+        private final List<Command> substituted = new ArrayList<>();
+        private List<Command> job = List.of();
 
         List<String> words() {
             return words;
@@ -39,13 +41,46 @@ final class ShellScriptParser {
             List<String> texts = new ArrayList<>(input);
             pipedFrom.ifPresent(previous -> {
                 texts.addAll(previous.input);
-                previous.words.stream().skip(1).forEach(texts::add);
+                List<String> arguments = previous.words.stream().skip(1).toList();
+                if (previous.words.indexOf("echo") == 0) {
+                    texts.add(String.join(
+                            " ",
+                            arguments.stream()
+                                    .dropWhile(word -> word.matches("-[neE]+"))
+                                    .toList()));
+                } else {
+                    texts.addAll(arguments);
+                }
             });
             return texts;
         }
 
+        /** The file that is redirected to standard input. */
+        Optional<String> inputFile() {
+            return inputFile;
+        }
+
+        /** The commands before this one in its pipeline, in order. */
+        List<Command> upstream() {
+            List<Command> upstream = new ArrayList<>();
+            for (Optional<Command> next = pipedFrom; next.isPresent(); next = next.get().pipedFrom) {
+                upstream.add(next.get());
+            }
+            return upstream.reversed();
+        }
+
+        /** The commands whose output becomes part of its words. */
+        List<Command> substituted() {
+            return substituted;
+        }
+
+        /** The commands that a {@code &} puts in the background together with this one; empty in the foreground. */
+        List<Command> job() {
+            return job;
+        }
+
         boolean isBackground() {
-            return background;
+            return !job.isEmpty();
         }
     }
 
@@ -86,10 +121,17 @@ final class ShellScriptParser {
                     take(REDIRECTION)
                             .ifPresentOrElse(
                                     this::redirect,
-                                    () -> take(OPERATOR).ifPresentOrElse(this::operator, () -> add(word())));
+                                    () -> take(OPERATOR).ifPresentOrElse(this::operator, this::readWord));
                 }
             }
             endCommand();
+        }
+
+        private void readWord() {
+            int first = commands.size();
+            String word = word();
+            current.substituted.addAll(commands.subList(first, commands.size()));
+            add(word);
         }
 
         private void redirect(String operator) {
@@ -98,6 +140,8 @@ final class ShellScriptParser {
                 current.input.add(target);
             } else if (operator.contains("<<")) {
                 hereDocuments.add(new HereDocument(target, current));
+            } else if (operator.strip().equals("<")) {
+                current.inputFile = Optional.of(target);
             }
         }
 
@@ -124,7 +168,8 @@ final class ShellScriptParser {
                     close();
                 }
                 case "&" -> {
-                    commands.subList(listStart, commands.size()).forEach(command -> command.background = true);
+                    List<Command> job = List.copyOf(commands.subList(listStart, commands.size()));
+                    job.forEach(command -> command.job = job);
                     listStart = commands.size();
                 }
                 default -> {
@@ -171,6 +216,9 @@ final class ShellScriptParser {
         }
 
         private void endCommand() {
+            if (current.words.isEmpty() && current.inputFile.isPresent() && nesting > 0) {
+                current.words.add("cat"); // $(< FILE)
+            }
             if (!current.words.isEmpty()) {
                 commands.add(current);
             }

@@ -4,6 +4,7 @@ import dev.rappel.engine.module.ModuleCall;
 import dev.rappel.engine.module.UnitController;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
 
 /**
  * A command that a task runs.
@@ -13,6 +14,9 @@ import java.util.Map;
  * @param directory its working directory; an empty string if it is unknown
  */
 public record UserCommand(List<String> arguments, String input, String directory, Map<String, String> environment) {
+    private static final Pattern DAEMONIZER = Pattern.compile(
+            "(?<![\\w.-])(?:nohup|setsid|disown|daemonize|screen\\s+-d\\w*|tmux\\s+new\\S*)(?![\\w./-])");
+
     public UserCommand {
         arguments = List.copyOf(arguments);
         environment = Map.copyOf(environment);
@@ -46,6 +50,12 @@ public record UserCommand(List<String> arguments, String input, String directory
             }
         }
         return false;
+    }
+
+    /** Whether its text shows a process that is meant to outlive the login. */
+    public boolean startsDaemon() {
+        return startsBackgroundProcess()
+                && DAEMONIZER.matcher(String.join(" ", arguments)).find();
     }
 
     private static boolean detaches(List<String> arguments) {

@@ -118,7 +118,10 @@ record UndoCheck(List<Play> plays, Inventory inventory, CallResolver calls, Host
                                 .toList());
                 HostAccess access = access(affected.entry());
                 GuardVerdict verdict = reservations.review(
-                        finder(affected.entry()), member.canSpare(access, situation), affected.member(), access);
+                        finder(affected.entry()),
+                        affected.member().withUnknownAsHazard(member.canSpare(access, situation)),
+                        affected.member(),
+                        access);
                 if (verdict instanceof GuardVerdict.Denied denied
                         && denied.remedy().isEmpty()) {
                     host.lines().add(Reversal.Line.blocked(affected.entry(), denied.why(), denied.help()));

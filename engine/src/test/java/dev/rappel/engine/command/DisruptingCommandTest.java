@@ -15,7 +15,7 @@ final class DisruptingCommandTest {
         return found.stream()
                 .map(command -> command.action()
                         + command.unit().map(" "::concat).orElse("")
-                        + (command.detached() ? " &" : ""))
+                        + (command.detached() ? " " + command.timing() : ""))
                 .collect(Collectors.joining(", "));
     }
 
@@ -26,7 +26,7 @@ final class DisruptingCommandTest {
             value = {
                 "systemctl restart etcd -> RESTART etcd",
                 "systemctl restart a 'b.socket' c@1 >/dev/null 2>&1 -> RESTART a, RESTART b.socket, RESTART c@1",
-                "sudo -n -u root /usr/bin/systemctl --no-block stop etcd.service -> STOP etcd.service &",
+                "sudo -n -u root /usr/bin/systemctl --no-block stop etcd.service -> STOP etcd.service QUEUED",
                 "systemctl daemon-reload && systemctl try-restart app; echo ok -> RESTART app",
                 "systemctl stop a⏎sleep 1⏎systemctl start a -> STOP a, START a",
                 "systemctl \\⏎  restart a -> RESTART a",
@@ -60,16 +60,26 @@ final class DisruptingCommandTest {
                 "podman container stop db -> CONTAINER db",
                 "docker stop $(docker ps -q) -> KILL",
                 "systemctl isolate rescue.target -> KILL",
-                "(sleep 5; systemctl restart a) >/dev/null & -> RESTART a &",
+                "(sleep 5; systemctl restart a) >/dev/null & -> RESTART a DELAYED",
+                "cd /; echo go && nohup systemctl restart a & -> RESTART a BACKGROUND",
+                "nohup sh -c 'systemctl stop a; systemctl stop b' & -> STOP a BACKGROUND, STOP b DELAYED",
+                "setsid sh -c 'sleep 1; systemctl stop a' -> STOP a DELAYED",
+                "setsid -w systemctl stop a -> STOP a",
+                "systemd-run --description x systemctl stop a -> STOP a BACKGROUND",
+                "systemd-run --wait systemctl stop a -> STOP a",
+                "screen -dmS x systemctl stop a -> STOP a BACKGROUND",
+                "tmux new -d -s x 'sleep 1; systemctl stop a' -> STOP a DELAYED",
+                "pgrep a | xargs kill & -> KILL BACKGROUND",
+                "echo systemctl stop a | at now -> STOP a DELAYED",
                 "systemctl restart a & wait -> RESTART a",
-                "systemd-run --on-active=5 systemctl restart a -> RESTART a &",
-                "echo reboot | at now -> SHUTDOWN &",
+                "systemd-run --on-active=5 systemctl restart a -> RESTART a DELAYED",
+                "echo reboot | at now -> SHUTDOWN DELAYED",
                 "/sbin/reboot -> SHUTDOWN",
                 "sleep 2 && reboot -f -> SHUTDOWN",
                 "systemctl reboot -> SHUTDOWN",
                 "init 6 -> SHUTDOWN",
                 "shutdown -r +1 updates -> SHUTDOWN",
-                "nohup shutdown -r now & -> SHUTDOWN &"
+                "nohup shutdown -r now & -> SHUTDOWN BACKGROUND"
             })
     void finds_what_a_script_starts_and_interrupts(String script, String expected) {
         assertThat(describe(DisruptingCommand.inScript(script.replace('⏎', '\n'))))

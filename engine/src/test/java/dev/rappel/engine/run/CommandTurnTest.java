@@ -175,7 +175,7 @@ final class CommandTurnTest {
 
         assertThat(puts("ran")).containsExactly("h1 put ran=x");
         assertThat(plan().warnings())
-                .containsExactly("h1: commands are unguarded, because the db guard failed: no access");
+                .containsExactly("h1: commands take no turns, because the db guard failed: no access");
     }
 
     @Test
@@ -212,7 +212,7 @@ final class CommandTurnTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"", "  serial: 1\n", "  serial: 2\n"})
-    void a_member_that_is_down_goes_first_and_the_plan_warns(String strategy) throws Exception {
+    void a_member_that_is_down_goes_first_and_the_plan_says_so(String strategy) throws Exception {
         trial.hosts.of("h3").put("db", "down");
 
         assertThat(run(strategy, COMMAND)).isEmpty();
@@ -220,7 +220,7 @@ final class CommandTurnTest {
         assertThat(puts("ran")).hasSize(3).startsWith("h3 put ran=x");
         assertThat(plan().warnings())
                 .containsExactly(
-                        "db cannot spare a member: commands run first on h3, where it is down, and are unguarded on h1, h2");
+                        "db cannot spare a member: commands run first on h3, where it is down; on h1, h2, a command is refused only if its text shows an interruption");
     }
 
     @Test
@@ -250,7 +250,7 @@ final class CommandTurnTest {
 
         assertThat(run("", MEET)).isEmpty();
 
-        assertThat(plan().warnings()).containsExactly("h1, h2, h3: db does not serve, so commands run there unguarded");
+        assertThat(plan().warnings()).containsExactly("h1, h2, h3: db does not serve, so commands take no turns");
     }
 
     @Test
@@ -310,17 +310,5 @@ final class CommandTurnTest {
         assertThat(run("", RECOGNIZED)).isEmpty();
 
         assertThat(guard.calls).contains("h2 ACT");
-    }
-
-    @Test
-    void a_recognized_interruption_of_a_member_that_cannot_be_queried_takes_turns() throws Exception {
-        trial.putEverywhere("member", "locked");
-
-        assertThat(run("", RECOGNIZED)).isEmpty();
-
-        assertThat(guard.calls).isNotEmpty().allMatch(call -> call.endsWith("back"));
-        assertThat(plan().warnings())
-                .containsExactly(
-                        "h1, h2, h3: a command interrupts db, which the guard cannot query; the command only takes turns");
     }
 }

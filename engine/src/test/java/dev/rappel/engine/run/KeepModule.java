@@ -1,10 +1,15 @@
 package dev.rappel.engine.run;
 
+import dev.rappel.engine.command.BackgroundWork;
 import dev.rappel.engine.command.InferredEffects;
+import dev.rappel.engine.command.ProcessSelector;
+import dev.rappel.engine.command.SuspectedInterruption;
 import dev.rappel.engine.module.Act;
 import dev.rappel.engine.module.Change;
+import dev.rappel.engine.module.CommandOutline;
 import dev.rappel.engine.module.DeclaredOutput;
 import dev.rappel.engine.module.Disruption;
+import dev.rappel.engine.module.Effect;
 import dev.rappel.engine.module.FileContent;
 import dev.rappel.engine.module.GuardVerdict;
 import dev.rappel.engine.module.HostAccess;
@@ -114,14 +119,31 @@ final class KeepModule implements Module<KeepModule.Arguments, KeepModule.State>
             case "starts" -> act.withAddedEffects(List.of(new ServiceStart(unit)));
             case "secretly", "fails_secretly", "meets_secretly" ->
                 act.withAddedEffects(List.of(new UndeclaredDisruption()));
+            case "seems_to_restart_later" ->
+                act.withAddedEffects(List.of(
+                        new UndeclaredDisruption(),
+                        new InferredEffects(
+                                List.of(new Disruption(unit, Disruption.Extent.UNKNOWN), new Disruption.Detached()))));
+            case "kills" -> act.withAddedEffects(kill(List.of(verbAndUnit).subList(1, verbAndUnit.length)));
+            case "daemonizes" -> act.withAddedEffects(List.of(new UndeclaredDisruption(), BackgroundWork.DAEMON));
             case "seems_to_restart" ->
                 act.withAddedEffects(List.of(
                         new UndeclaredDisruption(),
-                        new InferredEffects(List.of(new Disruption(unit, Disruption.Extent.UNKNOWN)), false)));
+                        new InferredEffects(List.of(new Disruption(unit, Disruption.Extent.UNKNOWN)))));
             default -> act;
         };
         boolean leads = state.leads() || call.args().key().equals("leader");
         return new Change.Some<>(List.of(act), new State(wanted, leads, state.pid()), Set.of());
+    }
+
+    /** Without a name it may kill anything. The key {@code selected} has the output of its query. */
+    private static List<Effect> kill(List<String> names) {
+        ProcessSelector processes =
+                names.isEmpty() ? ProcessSelector.ANY : new ProcessSelector(ProcessSelector.Kind.PIDOF, names);
+        return List.of(
+                new UndeclaredDisruption(),
+                new CommandOutline("kill", false, false),
+                new SuspectedInterruption(processes, Script.of("selected", Duration.ofMinutes(1)), false, false));
     }
 
     /** Overwriting the value {@code precious} is a hazard. */

@@ -3,6 +3,7 @@ package dev.rappel.engine.run;
 import dev.rappel.engine.host.BackupIndex;
 import dev.rappel.engine.host.HostClaim;
 import dev.rappel.engine.host.Hosts;
+import dev.rappel.engine.host.ProcessRestriction;
 import dev.rappel.engine.host.RunAs;
 import dev.rappel.engine.module.ConnectionCache;
 import dev.rappel.engine.module.HostAccess;
@@ -66,6 +67,7 @@ final class KeyValueHosts implements Hosts {
     Runnable onDrop = () -> {};
     Runnable onMeet = () -> {};
     Set<String> slow = Set.of();
+    volatile Set<ProcessRestriction> restrictions = Set.of();
 
     /** Receives the timeout of each failed attempt to connect to an unreachable host. */
     Consumer<Duration> onMiss = _ -> {};
@@ -117,6 +119,11 @@ final class KeyValueHosts implements Hosts {
 
     private static Failure unreachable(String host) {
         return Failure.of(Failure.Kind.UNREACHABLE, host + " does not answer");
+    }
+
+    @Override
+    public Set<ProcessRestriction> processRestrictions(String host, RunAs runAs) {
+        return restrictions;
     }
 
     @Override
@@ -179,6 +186,9 @@ final class KeyValueHosts implements Hosts {
                 throw unreachable(host);
             }
             return new ScriptResult(0, "", "");
+        }
+        if (script.text().equals("selected")) {
+            return new ScriptResult(0, of(host).getOrDefault("selected", ""), "");
         }
         if (script.text().equals(BackupIndex.PRUNE)) {
             return new ScriptResult(0, "", "");

@@ -134,12 +134,19 @@ final class MemoryGuard implements DeclaredGuard {
 
     @Override
     public List<ServiceMember> affectedMembers(
-            HostAccess host, List<Disruption.Target> targets, GuardSettings settings, ScriptResult detected) {
+            HostAccess host, List<Disruption.Target> targets, GuardSettings settings, ScriptResult detected)
+            throws Failure {
         searches.incrementAndGet();
+        if (hosts.of(host.name()).containsKey("broken")) {
+            throw Failure.of(Failure.Kind.FAILED, "cannot find the member").why("no access");
+        }
         String cluster = hosts.of(host.name()).get("member");
         String twin = hosts.of(host.name()).get("twin");
         List<ServiceMember> members = new ArrayList<>();
-        if (cluster != null && !isDown(host.name()) && !targets.contains(new Disruption.Unit("twin"))) {
+        if (cluster != null
+                && !isDown(host.name())
+                && !targets.contains(new Disruption.Unit("twin"))
+                && !targets.contains(new Disruption.Unit("twin.service"))) {
             members.add(new MemoryMember(cluster, "db"));
         }
         if (twin != null && !targets.contains(new Disruption.Unit("db"))) {
@@ -150,7 +157,8 @@ final class MemoryGuard implements DeclaredGuard {
 
     @Override
     public List<ServiceMember> awaitAffectedMembers(
-            HostAccess host, List<Disruption.Target> targets, GuardSettings settings, ScriptResult detected) {
+            HostAccess host, List<Disruption.Target> targets, GuardSettings settings, ScriptResult detected)
+            throws Failure {
         if (hosts.of(host.name()).remove("unlocks") != null) {
             hosts.of(host.name()).put("member", "a");
         }
@@ -245,6 +253,10 @@ final class MemoryGuard implements DeclaredGuard {
         @Override
         public GuardVerdict canSpare(HostAccess host, Situation situation) {
             calls.add(host.name() + " " + situation.purpose());
+            if (!isQueryable()) {
+                return new GuardVerdict.Denied(
+                        GuardVerdict.Reason.UNKNOWN_STATE, "it needs a login", "set db_key", ModuleCall.nothing());
+            }
             hosts.uptime += probeSeconds;
             host.extendVerdict(Duration.ofSeconds(probeSeconds));
             long down = peers(host).stream().filter(MemoryGuard.this::isDown).count()

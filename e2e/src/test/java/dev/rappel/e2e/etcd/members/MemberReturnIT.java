@@ -191,7 +191,7 @@ final class MemberReturnIT {
         String[] blind = {"-l", "etcd1", "-e", "etcd_client_cacert=" + restart}; // not a certificate
         on(roll, "sed -i /^ETCD_INITIAL_CLUSTER=/d /etc/etcd.env && systemctl restart etcd");
 
-        assertThat(run(roll, 0, restart, blind)).contains("cannot query etcd");
+        assertThat(run(roll, REFUSED, restart, blind)).contains("cannot query etcd", "--accept guard-cannot-answer");
         roll.host("etcd3").exec("systemctl stop etcd");
         assertThat(run(roll, REFUSED, restart, blind)).contains("not running: etcd3");
         roll.host("etcd3").exec("systemctl start etcd");

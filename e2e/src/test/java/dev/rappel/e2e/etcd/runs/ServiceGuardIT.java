@@ -149,6 +149,40 @@ final class ServiceGuardIT {
 
     @Test
     @Tag("slow")
+    void a_restart_in_the_background_is_awaited_or_refused() throws Exception {
+        TestRoll roll = cluster();
+
+        assertThat(run(
+                        roll,
+                        REFUSED,
+                        play(roll, "serial: 1", "command: systemd-run --on-active=5 systemctl restart etcd")))
+                .contains("in the background");
+        rolls(
+                roll,
+                play(roll, "name: Job", "shell: nohup systemctl restart etcd >/dev/null 2>&1 &"),
+                "etcd2",
+                "etcd3",
+                "etcd1");
+    }
+
+    @Test
+    @Tag("slow")
+    void a_kill_is_guarded_if_it_hits_a_member() throws Exception {
+        TestRoll roll = cluster();
+        String kill = "shell: kill $(pidof etcd)";
+
+        assertThat(run(roll, 0, play(roll, "name: Kill", kill, START))).contains("leadership");
+        roll.host("etcd3").exec("systemctl stop etcd");
+        Map<String, String> processes = roll.processes();
+        assertThat(run(roll, REFUSED, play(roll, "name: Kill", kill), "-l", "etcd1"))
+                .contains("lose its quorum");
+        run(roll, 0, play(roll, "name: Others", "shell: kill -0 $(pidof etcd); pkill nginx || true"), "-l", "etcd1");
+
+        assertThat(roll.processes()).isEqualTo(processes);
+    }
+
+    @Test
+    @Tag("slow")
     void a_reboot_is_guarded() throws Exception {
         TestRoll roll = cluster();
 
@@ -179,14 +213,18 @@ final class ServiceGuardIT {
 
     @Test
     @Tag("slow")
-    void without_credentials_only_a_serial_restart_beside_running_peers_goes_ahead() throws Exception {
+    void without_credentials_a_restart_is_a_hazard_and_needs_running_peers() throws Exception {
         TestRoll roll = cluster();
         for (String step : List.of("user add root:s3cret-pw", "user grant-role root root", "auth enable")) {
             assertThat(roll.cluster().etcdctl(step.split(" ")).ok()).isTrue();
         }
 
         assertThat(run(roll, REFUSED, play(roll, "name: All", RESTART))).contains("etcd_auth_user");
-        assertThat(run(roll, 0, play(roll, "serial: 1", RESTART))).contains("warning", "etcd_auth_user");
+        assertThat(run(roll, REFUSED, play(roll, "serial: 1", "command: systemctl restart etcd")))
+                .contains("--accept guard-cannot-answer", "etcd_auth_user");
+        run(roll, 0, play(roll, "name: Harmless", "command: 'true'"));
+        run(roll, 0, play(roll, "name: All", RESTART), "--accept", "guard-cannot-answer");
+        assertThat(Outage.assertOneAtATime(roll)).hasSize(3);
         assertThat(run(
                         roll,
                         0,
@@ -196,10 +234,17 @@ final class ServiceGuardIT {
                         "-e",
                         "etcd_auth_password=s3cret-pw"))
                 .contains("one member at a time")
-                .doesNotContain("warning", "s3cret-pw");
+                .doesNotContain("guard-cannot-answer", "s3cret-pw");
 
         roll.host("etcd3").exec("systemctl stop etcd");
-        assertThat(run(roll, REFUSED, play(roll, "serial: 1", RESTART), "-l", "etcd1"))
+        assertThat(run(
+                        roll,
+                        REFUSED,
+                        play(roll, "serial: 1", RESTART),
+                        "-l",
+                        "etcd1",
+                        "--accept",
+                        "guard-cannot-answer"))
                 .contains("not running");
     }
 
@@ -226,7 +271,7 @@ final class ServiceGuardIT {
 
     @Test
     @Tag("slow")
-    void a_single_member_restarts_with_a_warning() throws Exception {
+    void a_single_member_restarts_with_a_note() throws Exception {
         TestRoll roll = site.cluster(ClusterSpec.of(1, TestSite.OLD));
 
         assertThat(run(roll, 0, play(roll, "name: Alone", RESTART))).contains("only voter");

@@ -1,6 +1,8 @@
 package dev.rappel.engine.plan.disruption;
 
 import dev.rappel.engine.module.Handover;
+import dev.rappel.engine.module.Note;
+import dev.rappel.engine.module.NoteKind;
 import dev.rappel.engine.plan.GuardedCluster;
 import dev.rappel.engine.plan.observe.AffectedMember;
 import java.util.HashSet;
@@ -12,8 +14,10 @@ import java.util.Set;
 
 /** Collects what a plan shows about one cluster while a play is simulated. */
 final class ClusterSummary {
+    private static final NoteKind SEVERAL_SWITCHOVERS = new NoteKind("several-switchovers");
+
     private final SequencedSet<String> hosts = new LinkedHashSet<>();
-    private final SequencedSet<String> warnings = new LinkedHashSet<>();
+    private final SequencedSet<Note> notes = new LinkedHashSet<>();
     private Optional<String> leader = Optional.empty();
     private Optional<Handover> handover = Optional.empty();
     private final Set<Integer> handoverTasks = new HashSet<>();
@@ -30,8 +34,8 @@ final class ClusterSummary {
         }
     }
 
-    void warn(String warning) {
-        warnings.add(warning);
+    void add(Note note) {
+        notes.add(note);
     }
 
     /** Records that the leader passes on its role before a task. */
@@ -42,12 +46,18 @@ final class ClusterSummary {
                 && !member.member().handoverRewritesConfig()
                 && handoverTasks.size() > 1
                 && handover.get() == Handover.SWITCHOVER) {
-            warnings.add("each task that interrupts " + member.service()
-                    + " may cause its own switchover; with `serial: 1` on the play there is only one");
+            notes.add(SEVERAL_SWITCHOVERS.of("each task that interrupts " + member.service()
+                    + " may cause its own switchover; with `serial: 1` on the play there is only one"));
         }
     }
 
     GuardedCluster toPlan(AffectedMember.ClusterKey key) {
-        return new GuardedCluster(key.service(), key.id(), List.copyOf(hosts), leader, handover, List.copyOf(warnings));
+        return new GuardedCluster(
+                key.service(),
+                key.id(),
+                List.copyOf(hosts),
+                leader,
+                handover,
+                notes.stream().map(Note::line).toList());
     }
 }

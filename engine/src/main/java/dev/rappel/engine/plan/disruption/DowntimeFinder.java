@@ -1,6 +1,7 @@
 package dev.rappel.engine.plan.disruption;
 
 import dev.rappel.engine.command.DisruptingCommand;
+import dev.rappel.engine.command.SuspectedInterruption;
 import dev.rappel.engine.command.UserCommand;
 import dev.rappel.engine.host.RunAs;
 import dev.rappel.engine.ledger.Entry;
@@ -19,6 +20,7 @@ import dev.rappel.engine.plan.observe.CommandRules;
 import dev.rappel.engine.plan.observe.HostObserver;
 import dev.rappel.engine.plan.observe.InterruptedServices;
 import dev.rappel.engine.plan.observe.MemberFinder;
+import dev.rappel.engine.plan.observe.SuspectedTargets;
 import dev.rappel.engine.plan.resolve.CallResolution;
 import dev.rappel.engine.plan.resolve.CallResolver;
 import dev.rappel.engine.playbook.model.Task;
@@ -77,7 +79,7 @@ record DowntimeFinder(
                 PlannedStep step = tentative ? withTentativeActs(planned, earlier) : planned;
                 earlier.addAll(step.acts());
                 for (Act act : step.acts()) {
-                    visitor.visit(step, CommandRules.withInferredEffects(act), tentative);
+                    visitor.visit(step, withInferredEffects(step, act), tentative);
                 }
             } catch (Failure failure) {
                 // Any other failure is reported by the task's own plan, or by the run if the task is reached.
@@ -86,6 +88,16 @@ record DowntimeFinder(
                 }
             }
         }
+    }
+
+    private Act withInferredEffects(PlannedStep step, Act act) throws Failure, InterruptedException {
+        Act inferred = CommandRules.withInferredEffects(act);
+        if (act.effects(SuspectedInterruption.class).findAny().isEmpty()) {
+            return inferred;
+        }
+        RunAs user = privileges(step);
+        return new SuspectedTargets(finder, access.to(step.on(), user), user, finder.settings(step.task()))
+                .addTo(inferred);
     }
 
     private void add(PlannedStep step, Act act, boolean tentative, List<Downtime> downtimes)

@@ -9,7 +9,7 @@ public record GuardReview(TurnPlanner turns, DisruptionPlanner disruptions) impl
     public PlayPlan review(PlayPlan plan, PlannedPlay planned) throws Failure, InterruptedException {
         TurnPlanner.Result commands = turns.plan(plan, planned.finder(), planned.steps(), planned.access());
         return disruptions.guard(
-                plan.withTurns(commands.turns()).withAddedWarnings(commands.warnings()),
+                plan.withTurns(commands.turns()).withAdded(commands.notices()),
                 planned.finder(),
                 planned.partitions(),
                 commands.steps(),

@@ -6,6 +6,7 @@ import dev.rappel.engine.module.Disruption;
 import dev.rappel.engine.module.GuardVerdict;
 import dev.rappel.engine.module.Hazard;
 import dev.rappel.engine.module.HostAccess;
+import dev.rappel.engine.module.NoteKind;
 import dev.rappel.engine.module.Notices;
 import dev.rappel.engine.module.ServiceMember;
 import dev.rappel.engine.module.ServiceStart;
@@ -13,6 +14,7 @@ import dev.rappel.engine.plan.GuardedCluster;
 import dev.rappel.engine.plan.PlannedOutcome;
 import dev.rappel.engine.plan.disruption.MemberFindings.Finding;
 import dev.rappel.engine.plan.observe.AffectedMember;
+import dev.rappel.engine.plan.observe.CommandRules;
 import dev.rappel.engine.plan.observe.MemberFinder;
 import dev.rappel.engine.plan.observe.ReservationOutlook;
 import dev.rappel.engine.text.Failure;
@@ -28,6 +30,8 @@ import java.util.stream.Stream;
 
 /** Asks the service guards about each planned interruption of one play, as if the earlier ones had happened. */
 final class GuardSimulation {
+    private static final NoteKind START_ASSUMED = new NoteKind("start-assumed");
+
     private final MemberFinder finder;
     private final DisruptionPlanner.Access access;
     private final ReservationOutlook reservations;
@@ -111,28 +115,33 @@ final class GuardSimulation {
         HostAccess host = access.to(call.on(), member.privileges());
         if (!summary.hasHosts()) {
             reservations
-                    .warning(finder, member, host, findings.memberHosts(member.cluster()))
-                    .ifPresent(summary::warn);
+                    .note(finder, member, host, findings.memberHosts(member.cluster()))
+                    .ifPresent(summary::add);
         }
         summary.addHost(call.on(), finding.leaders().contains(member));
         List<AffectedMember> certain = stops.certainlyDown(member.cluster());
         List<AffectedMember> possible = stops.possiblyDown(member.cluster());
-        GuardVerdict verdict = member.member().canSpare(host, situation(member, finding.members(), certain, serial));
+        GuardVerdict verdict = member.withUnknownAsHazard(
+                member.member().canSpare(host, situation(member, finding.members(), certain, serial)));
         switch (certain.isEmpty() ? reservations.review(finder, verdict, member, host) : verdict) {
             case GuardVerdict.Allowed allowed -> {
-                allowed.notices().noteLines().forEach(summary::warn);
+                allowed.notices().notes().forEach(summary::add);
                 hazards.addAll(allowed.notices().on(call.on()).hazards());
             }
-            case GuardVerdict.Denied denied when denied.remedy().isEmpty() -> block(call, denied.why(), denied.help());
+            case GuardVerdict.Denied denied
+            when denied.remedy().isEmpty() ->
+                block(call, denied.why(), CommandRules.helpFor(finding.act(), denied.help()));
             case GuardVerdict.Denied _ -> summary.handsOver(member, call.number(), serial);
         }
         if (certain.size() < possible.size()
                 && !blocked.containsKey(call.place())
-                && member.member().canSpare(host, situation(member, finding.members(), possible, serial))
+                && member.withUnknownAsHazard(
+                                member.member().canSpare(host, situation(member, finding.members(), possible, serial)))
                         instanceof GuardVerdict.Denied denied
                 && denied.remedy().isEmpty()) {
-            summary.warn("the plan assumes that a task after the stop starts each member again; if none does, the"
-                    + " run fails before the quorum is lost");
+            summary.add(START_ASSUMED.of(
+                    "the plan assumes that a task after the stop starts each member again; if none does, the"
+                            + " run fails before the quorum is lost"));
             stops.denyIfStillDown(member.cluster(), denied);
         }
     }

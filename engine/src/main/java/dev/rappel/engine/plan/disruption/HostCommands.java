@@ -1,10 +1,13 @@
 package dev.rappel.engine.plan.disruption;
 
-import dev.rappel.engine.command.InferredEffects;
 import dev.rappel.engine.host.RunAs;
 import dev.rappel.engine.module.Act;
+import dev.rappel.engine.module.Disruption;
 import dev.rappel.engine.module.GuardVerdict;
 import dev.rappel.engine.module.HostAccess;
+import dev.rappel.engine.module.NoteKind;
+import dev.rappel.engine.module.Notice;
+import dev.rappel.engine.module.Notices;
 import dev.rappel.engine.module.ServiceStart;
 import dev.rappel.engine.plan.observe.AffectedMember;
 import dev.rappel.engine.plan.observe.CommandRules;
@@ -25,7 +28,11 @@ final class HostCommands {
     record Command(PlannedStep step, RunAs privileges) {}
 
     /** A call whose inferred effects start members, or take down these. */
-    record InferredCall(PlannedStep step, List<Serving> interrupted) {}
+    record InferredCall(PlannedStep step, List<Serving> interrupted) {
+        boolean isDetached() {
+            return step.acts().stream().anyMatch(act -> act.effects().contains(new Disruption.Detached()));
+        }
+    }
 
     /** @param denial why its cluster cannot spare it */
     record Serving(AffectedMember member, boolean leads, Optional<GuardVerdict.Reason> denial) {
@@ -38,6 +45,8 @@ final class HostCommands {
         }
     }
 
+    private static final NoteKind GUARD_FAILED = new NoteKind("guard-failed");
+
     private final MemberFinder finder;
     private final DisruptionPlanner.Access access;
     private final String name;
@@ -45,7 +54,7 @@ final class HostCommands {
     private final Map<List<String>, Serving> members = new HashMap<>();
     private final Set<Serving> takingTurns = new LinkedHashSet<>();
     private final List<InferredCall> inferredCalls = new ArrayList<>();
-    private final Set<String> warnings = new LinkedHashSet<>();
+    private final Set<Notice> notices = new LinkedHashSet<>();
 
     private HostCommands(MemberFinder finder, DisruptionPlanner.Access access, String name) {
         this.finder = finder;
@@ -86,27 +95,31 @@ final class HostCommands {
             return;
         }
         CommandRules.Decision decision = rules.decide(acts, host, survey);
-        List<AffectedMember> guarded = new ArrayList<>();
-        for (Act act : decision.acts()) {
-            guarded.addAll(rules.servingAmongAffected(act, host, survey));
-        }
+        notices.addAll(decision.notices().all());
+        List<AffectedMember> guarded = guardedMembers(rules, decision, host, survey);
         if (decision.takesTurns()) {
             takingTurns.addAll(describe(survey.servingExcept(guarded), host));
         }
-        decision.unqueried()
-                .forEach(member -> warnings.add("a command interrupts " + member.service()
-                        + ", which the guard cannot query; "
-                        + (decision.takesTurns() ? "the command only takes turns" : "the command is unguarded")));
-
         if (!decision.acts().equals(acts) || startsMember(acts, survey)) {
-            List<Act> inferred =
-                    acts.stream().map(CommandRules::withInferredEffects).toList();
-            inferredCalls.add(new InferredCall(command.step().withActs(inferred), describe(guarded, host)));
+            inferredCalls.add(new InferredCall(command.step().withActs(decision.inferred()), describe(guarded, host)));
         }
-        if (acts.stream().flatMap(act -> act.effects(InferredEffects.class)).anyMatch(InferredEffects::detached)) {
-            guarded.forEach(member -> warnings.add("a command interrupts " + member.service()
-                    + " in the background, so the next member could go down before this one is back"));
+    }
+
+    private static List<AffectedMember> guardedMembers(
+            CommandRules rules, CommandRules.Decision decision, HostAccess host, HostSurvey survey)
+            throws Failure, InterruptedException {
+        List<AffectedMember> guarded = new ArrayList<>();
+        try {
+            for (Act act : decision.acts()) {
+                guarded.addAll(rules.servingAmongAffected(act, host, survey));
+            }
+        } catch (Failure failure) {
+            if (failure.kind() == Failure.Kind.UNREACHABLE) {
+                throw failure;
+            }
+            return survey.serving(); // The guard check blocks the task.
         }
+        return guarded;
     }
 
     /** Whether the acts interrupt nothing, and start a member that an earlier task may have stopped. */
@@ -127,8 +140,8 @@ final class HostCommands {
             survey = rules.survey(host);
             surveys.put(rules.privileges(), survey);
             survey.failures()
-                    .forEach((service, failure) -> warnings.add(
-                            "commands are unguarded, because the " + service + " guard failed: " + failure.why()));
+                    .forEach((service, failure) -> notices.add(GUARD_FAILED.of(
+                            "commands take no turns, because the " + service + " guard failed: " + failure.why())));
         }
         return survey;
     }
@@ -169,7 +182,7 @@ final class HostCommands {
         return inferredCalls;
     }
 
-    Set<String> warnings() {
-        return warnings;
+    Notices notices() {
+        return Notices.of(notices).on(name);
     }
 }

@@ -195,8 +195,10 @@ public final class InterruptionForecast implements PlayReview {
         if (!expected.isEmpty()) {
             return expected;
         } else if (!step.acts().isEmpty()) {
-            // No guard is consulted for what a native command only seems to reload or kill.
-            return entry.targets().isEmpty() ? List.of() : List.of(interruption(false, entry.targets(), List.of()));
+            // The act of a command that reloads or kills something does not say what.
+            return entry.targets().isEmpty()
+                    ? List.of()
+                    : List.of(interruption(false, entry.targets(), disruptions.servicesInterruptedBy(step.place())));
         }
         List<Disruption.Target> targets = entry.targets();
         List<String> guards = List.of();

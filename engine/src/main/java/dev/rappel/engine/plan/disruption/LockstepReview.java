@@ -17,7 +17,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * Reviews what a play takes down on several hosts at once if it runs as written. Where no guard knows the service, that
@@ -100,10 +99,8 @@ public final class LockstepReview implements PlayReview {
         return plan.withOutcomes(blocks)
                 .withRewritingMembers(members)
                 .withAddedWarnings(earlierEdits)
-                .withAddedWarnings(Stream.concat(
-                                rolled.warnings().stream(),
-                                unguarded.warnings(plan, planned.access(), parallel).stream())
-                        .toList());
+                .withAdded(rolled.notices())
+                .withAddedWarnings(unguarded.warnings(plan, planned.access(), parallel));
     }
 
     private void carryOver(PlannedStep step) {

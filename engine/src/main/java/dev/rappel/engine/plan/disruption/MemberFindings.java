@@ -7,6 +7,7 @@ import dev.rappel.engine.module.Act;
 import dev.rappel.engine.module.Handover;
 import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.plan.observe.AffectedMember;
+import dev.rappel.engine.plan.observe.DisruptedMembers;
 import dev.rappel.engine.plan.observe.MemberFinder;
 import dev.rappel.engine.plan.resolve.CallResolution;
 import dev.rappel.engine.plan.resolve.CallResolver;
@@ -188,8 +189,10 @@ final class MemberFindings {
         try {
             CallResolution.Ready<?, ?> ready = call.call().orElseThrow();
             HostAccess host = access.to(ready.on(), ready.privileges());
-            List<AffectedMember> members = finder.affectedBy(act, host, call.task(), ready);
-            MemberFinder.requireAttached(act, members);
+            DisruptedMembers found =
+                    finder.disruptedBy(act, host, ready.privileges(), finder.settings(call.task(), ready));
+            MemberFinder.requireAttached(act, found, host);
+            List<AffectedMember> members = found.guarded();
             List<AffectedMember> leading = new ArrayList<>();
             for (AffectedMember member : members) {
                 if (member.member().isLeader(host)) {

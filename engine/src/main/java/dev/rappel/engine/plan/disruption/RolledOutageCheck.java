@@ -4,6 +4,9 @@ import dev.rappel.engine.command.DataChanges;
 import dev.rappel.engine.command.ResetFinder;
 import dev.rappel.engine.ledger.Place;
 import dev.rappel.engine.module.MemberData;
+import dev.rappel.engine.module.Note;
+import dev.rappel.engine.module.NoteKind;
+import dev.rappel.engine.module.Notices;
 import dev.rappel.engine.module.ServiceGuard;
 import dev.rappel.engine.plan.PlannedOutcome;
 import dev.rappel.engine.plan.observe.AffectedMember;
@@ -23,16 +26,18 @@ import java.util.stream.Stream;
 
 /**
  * Reviews an Ansible play that takes several members of a cluster down together, which the guard turns into a roll.
- * A play that only restarts them loses nothing by that. A play that stops the members gets a warning, and one that resets their data is
+ * A play that only restarts them loses nothing by that. A play that stops the members gets a note, and one that resets their data is
  * blocked: the first member would lose its data and could not join the others, which still run.
  */
 final class RolledOutageCheck {
+    private static final NoteKind RUNS_AS_ROLL = new NoteKind("stop-runs-as-roll");
+
     private final CallResolver calls;
     private final MemberFinder finder;
     private final DisruptionPlanner.Access access;
     private final Function<String, List<PlannedStep>> steps;
     private final Function<String, List<PlannedStep>> earlierPlays;
-    private final SequencedSet<String> warnings = new LinkedHashSet<>();
+    private final SequencedSet<Note> notes = new LinkedHashSet<>();
     private final Map<Place, PlannedOutcome> blocks = new HashMap<>();
 
     /**
@@ -68,9 +73,10 @@ final class RolledOutageCheck {
                 review(downtime, cluster.getValue());
             }
             if (blocks.size() == blocked && rolled.stream().anyMatch(this::stopsForWork)) {
-                warnings.add(
-                        "the play stops several " + cluster.getKey().service()
-                                + " members together, but runs as a roll: each is stopped, worked on and started while the others keep serving; to stop them together, set `allow_outage: true` on the play");
+                notes.add(
+                        RUNS_AS_ROLL.of(
+                                "the play stops several " + cluster.getKey().service()
+                                        + " members together, but runs as a roll: each is stopped, worked on and started while the others keep serving; to stop them together, set `allow_outage: true` on the play"));
             }
         }
     }
@@ -157,8 +163,8 @@ final class RolledOutageCheck {
                                 : ""));
     }
 
-    List<String> warnings() {
-        return List.copyOf(warnings);
+    Notices notices() {
+        return Notices.of(notes);
     }
 
     Map<Place, PlannedOutcome> blocks() {

@@ -3,6 +3,10 @@ package dev.rappel.engine.plan.disruption;
 import dev.rappel.engine.ledger.Interruption;
 import dev.rappel.engine.ledger.Place;
 import dev.rappel.engine.module.GuardVerdict;
+import dev.rappel.engine.module.Note;
+import dev.rappel.engine.module.NoteKind;
+import dev.rappel.engine.module.Notice;
+import dev.rappel.engine.module.Notices;
 import dev.rappel.engine.module.Parallel;
 import dev.rappel.engine.plan.CommandTurns;
 import dev.rappel.engine.plan.PlannedOutcome;
@@ -28,12 +32,14 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Finds the clusters on which the commands of a play take turns, and the commands that get the full guard. It blocks
- * nothing.
+ * Finds the clusters on which the commands of a play take turns, and the commands that get the full guard.
  */
 public final class TurnPlanner {
     /** @param steps the play's, with the inferred effects that the {@link DisruptionPlanner} must simulate */
-    public record Result(List<CommandTurns> turns, List<PlannedStep> steps, List<String> warnings) {}
+    public record Result(List<CommandTurns> turns, List<PlannedStep> steps, Notices notices) {}
+
+    private static final NoteKind CANNOT_SPARE = new NoteKind("cluster-cannot-spare");
+    private static final NoteKind CLUSTER_IS_DOWN = new NoteKind("cluster-is-down");
 
     private final CallResolver calls;
     private final Parallel parallel;
@@ -57,7 +63,7 @@ public final class TurnPlanner {
                 .map(step -> new HostCommands.Command(step, step.privileges(calls)))
                 .toList();
         if (commands.isEmpty()) {
-            return new Result(List.of(), steps, List.of());
+            return new Result(List.of(), steps, Notices.NONE);
         }
         List<HostCommands> hosts =
                 parallel.each(byTarget(finder, commands, plan.hosts()), own -> HostCommands.plan(finder, own, access));
@@ -69,7 +75,7 @@ public final class TurnPlanner {
         for (HostCommands host : hosts) {
             members.addAll(host.takingTurns());
             for (HostCommands.InferredCall call : host.inferredCalls()) {
-                if (call.interrupted().stream().anyMatch(this::awaitsRepair)) {
+                if (!call.isDetached() && call.interrupted().stream().anyMatch(this::awaitsRepair)) {
                     members.addAll(call.interrupted()); // The guard decides during the run.
                 } else {
                     guarded.put(call.step().place(), call.step());
@@ -77,7 +83,8 @@ public final class TurnPlanner {
             }
         }
         List<CommandTurns> turns = new ArrayList<>();
-        List<String> warnings = warnings(hosts);
+        List<Notice> notices = new ArrayList<>();
+        hosts.forEach(host -> notices.addAll(host.notices().all()));
         for (String service : services) {
             List<String> awaited = returning.stream()
                     .filter(member -> member.service().equals(service))
@@ -90,13 +97,14 @@ public final class TurnPlanner {
             for (List<HostCommands.Serving> cluster : clusters) {
                 CommandTurns described = describe(cluster, down, finder.play().strategy());
                 turns.add(described);
-                unguarded(cluster, described)
-                        .filter(_ -> awaited.isEmpty() || !down.isEmpty())
-                        .ifPresent(warnings::add);
+                if (awaited.isEmpty() || !down.isEmpty()) {
+                    cannotSpare(cluster, described).ifPresent(notices::add);
+                }
             }
             if (down.size() > 1 && hosts.stream().noneMatch(host -> host.hasMemberServing(service))) {
-                warnings.add(
-                        String.join(", ", down) + ": " + service + " does not serve, so commands run there unguarded");
+                notices.add(CLUSTER_IS_DOWN
+                        .of(service + " does not serve, so commands take no turns")
+                        .on(down));
             }
         }
         Comparator<String> byRole = CommandTurns.order(turns);
@@ -105,7 +113,7 @@ public final class TurnPlanner {
                 steps.stream()
                         .map(step -> guarded.getOrDefault(step.place(), step))
                         .toList(),
-                warnings);
+                Notices.of(notices));
     }
 
     /** One that is known later counts if the host that it runs on is known. */
@@ -173,18 +181,20 @@ public final class TurnPlanner {
                 hosts(members, HostCommands.Serving::leads).stream().findFirst().filter(_ -> !strategy.keepsOrder()));
     }
 
-    /** Returns the warning for a cluster that cannot spare a member. */
-    private static Optional<String> unguarded(List<HostCommands.Serving> members, CommandTurns turns) {
+    /** Returns the note for a cluster that cannot spare a member. */
+    private static Optional<Note> cannotSpare(List<HostCommands.Serving> members, CommandTurns turns) {
         List<String> needed = hosts(
                 members,
                 serving -> serving.isDenied(GuardVerdict.Reason.PEERS_UNHEALTHY)
                         || serving.isDenied(GuardVerdict.Reason.TOO_FEW_MEMBERS));
+        if (needed.isEmpty()) {
+            return Optional.empty();
+        }
         String first = turns.down().isEmpty()
                 ? ""
-                : " run first on " + String.join(", ", turns.down()) + ", where it is down, and";
-        return Optional.of(turns.service() + " cannot spare a member: commands" + first + " are unguarded on "
-                        + String.join(", ", needed))
-                .filter(_ -> !needed.isEmpty());
+                : "commands run first on " + String.join(", ", turns.down()) + ", where it is down; ";
+        return Optional.of(CANNOT_SPARE.of(turns.service() + " cannot spare a member: " + first + "on "
+                + String.join(", ", needed) + ", a command is refused only if its text shows an interruption"));
     }
 
     private static List<String> hosts(List<HostCommands.Serving> members, Predicate<HostCommands.Serving> wanted) {
@@ -193,19 +203,5 @@ public final class TurnPlanner {
                 .map(serving -> serving.member().host())
                 .distinct()
                 .toList();
-    }
-
-    /** Returns each warning once, with the hosts that it applies to. */
-    private static List<String> warnings(List<HostCommands> hosts) {
-        SequencedMap<String, List<String>> hostsByText = new LinkedHashMap<>();
-        for (HostCommands host : hosts) {
-            host.warnings()
-                    .forEach(warning -> hostsByText
-                            .computeIfAbsent(warning, _ -> new ArrayList<>())
-                            .add(host.name()));
-        }
-        List<String> warnings = new ArrayList<>();
-        hostsByText.forEach((text, names) -> warnings.add(String.join(", ", names) + ": " + text));
-        return warnings;
     }
 }

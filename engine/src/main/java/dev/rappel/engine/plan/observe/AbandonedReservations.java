@@ -4,6 +4,9 @@ import dev.rappel.engine.host.HostClaim;
 import dev.rappel.engine.host.Hosts;
 import dev.rappel.engine.host.RunAs;
 import dev.rappel.engine.module.HostAccess;
+import dev.rappel.engine.module.Note;
+import dev.rappel.engine.module.NoteKind;
+import dev.rappel.engine.module.Notices;
 import dev.rappel.engine.module.Parallel;
 import dev.rappel.engine.module.ServiceCluster;
 import dev.rappel.engine.plan.PlannedOutcome;
@@ -21,10 +24,12 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * Warns of the reservations whose runs are gone, in plans that interrupt a cluster or use its modules. That takes one
+ * Reports the reservations whose runs are gone, in plans that interrupt a cluster or use its modules. That takes one
  * request to each host, unless one of them has the claim of a silent run.
  */
 public final class AbandonedReservations {
+    private static final NoteKind ABANDONED = new NoteKind("abandoned-reservation");
+
     private final CallResolver calls;
     private final Hosts hosts;
     private final Parallel parallel;
@@ -37,16 +42,16 @@ public final class AbandonedReservations {
         this.parallel = parallel;
     }
 
-    /** Adds each warning to the first play that it concerns. */
-    public List<PlayPlan> addWarnings(List<Play> plays, List<PlayPlan> plans) throws InterruptedException {
+    /** Adds each note to the first play that it concerns. */
+    public List<PlayPlan> addNotes(List<Play> plays, List<PlayPlan> plans) throws InterruptedException {
         if (isIdle(plans)) {
             return plans;
         }
-        List<PlayPlan> warned = new ArrayList<>();
+        List<PlayPlan> noted = new ArrayList<>();
         for (PlayPlan plan : plans) {
-            warned.add(plan.withAddedWarnings(warnings(plays.get(plan.number()), plan)));
+            noted.add(plan.withAdded(Notices.of(notes(plays.get(plan.number()), plan))));
         }
-        return warned;
+        return noted;
     }
 
     /** Whether a playbook that could change hosts has nothing to do, unlike a health check. */
@@ -59,21 +64,21 @@ public final class AbandonedReservations {
                         .noneMatch(outcome -> outcome.mayChange() || outcome instanceof PlannedOutcome.Blocked);
     }
 
-    private List<String> warnings(Play play, PlayPlan plan) throws InterruptedException {
+    private List<Note> notes(Play play, PlayPlan plan) throws InterruptedException {
         MemberFinder finder = new MemberFinder(calls, play, new LearnedValues());
         Stream<String> concerned = usesGuardedService(finder)
                 ? plan.hosts().stream()
                 : plan.clusters().stream().flatMap(cluster -> cluster.hosts().stream());
         List<String> names =
                 concerned.filter(calls::mayRunOn).filter(surveyed::add).toList();
-        List<String> warnings = new ArrayList<>();
+        List<Note> notes = new ArrayList<>();
         for (Map.Entry<String, HostClaim.Listing> host :
                 ClaimSurvey.take(hosts, parallel, names, RunAs.LOGIN).listings().entrySet()) {
             if (host.getValue().claims().stream().anyMatch(this::needsExamination)) {
-                warnings.addAll(examine(finder, host.getKey()));
+                notes.addAll(examine(finder, host.getKey()));
             }
         }
-        return warnings;
+        return notes;
     }
 
     /** The modules of a service are named after it. */
@@ -90,10 +95,10 @@ public final class AbandonedReservations {
                         claim.cluster().service(), claim.cluster().id()));
     }
 
-    private List<String> examine(MemberFinder finder, String name) throws InterruptedException {
+    private List<Note> examine(MemberFinder finder, String name) throws InterruptedException {
         Play play = finder.play();
         RunAs user = calls.elevatedPrivileges(play, play.names().host(name).orElseThrow());
-        List<String> warnings = new ArrayList<>();
+        List<Note> notes = new ArrayList<>();
         try {
             HostAccess host = HostAccessWithPeers.alone(hosts.to(name, user), hosts, user);
             for (AffectedMember member : finder.allOn(host, user, _ -> true)) {
@@ -102,13 +107,13 @@ public final class AbandonedReservations {
                     new ReservationOutlook(hosts, parallel)
                             .runs(finder, member, cluster).stream()
                                     .filter(run -> run.isAbandoned() && !takesOver(finder, run))
-                                    .forEach(run -> warnings.add(warning(member.claimed(), run)));
+                                    .forEach(run -> notes.add(ABANDONED.of(describe(member.claimed(), run))));
                 }
             }
         } catch (Failure unknown) {
             // The run names the holder if it has to wait.
         }
-        return warnings;
+        return notes;
     }
 
     /** A run takes over from the run that it continues, but only on hosts that answer. */
@@ -117,7 +122,7 @@ public final class AbandonedReservations {
                 && run.work().stream().noneMatch(work -> work.kind() == ClaimingRun.Work.Kind.UNKNOWN);
     }
 
-    private static String warning(HostClaim.Cluster cluster, ClaimingRun run) {
+    private static String describe(HostClaim.Cluster cluster, ClaimingRun run) {
         ClaimingRun.Work work = run.work().getFirst();
         return "%s is reserved by %s, which has gone silent: %s. Until that ends, no other member can be interrupted; %s"
                 .formatted(

@@ -4,6 +4,10 @@ import dev.rappel.engine.host.HostClaim;
 import dev.rappel.engine.host.RunAs;
 import dev.rappel.engine.ledger.Entry;
 import dev.rappel.engine.ledger.Interruption;
+import dev.rappel.engine.module.GuardHazards;
+import dev.rappel.engine.module.GuardVerdict;
+import dev.rappel.engine.module.Hazard;
+import dev.rappel.engine.module.Notices;
 import dev.rappel.engine.module.ServiceMember;
 import dev.rappel.engine.module.ServiceStart;
 import java.util.List;
@@ -55,6 +59,18 @@ public record AffectedMember(String service, ServiceMember member, String host, 
                         member.clusterId().isPresent() && cluster().equals(other.cluster()) && !isSameMember(other))
                 .map(AffectedMember::member)
                 .toList();
+    }
+
+    /** Returns a verdict of the member's guard, in which a denial for lack of knowledge has become a hazard. */
+    public GuardVerdict withUnknownAsHazard(GuardVerdict verdict) {
+        if (!(verdict instanceof GuardVerdict.Denied denied)
+                || denied.reason() != GuardVerdict.Reason.UNKNOWN_STATE
+                || denied.remedy().isPresent()) {
+            return verdict;
+        }
+        Hazard hazard = GuardHazards.CANNOT_ANSWER.of(denied.why()).about(service);
+        return new GuardVerdict.Allowed(
+                denied.seen(), true, Notices.of(denied.help().isEmpty() ? hazard : hazard.withRemedy(denied.help())));
     }
 
     /** Whether a change declares that it starts this member. */

@@ -13,6 +13,7 @@ import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.module.MemberRestart;
 import dev.rappel.engine.module.ModuleCall;
 import dev.rappel.engine.module.Notices;
+import dev.rappel.engine.module.ServiceCluster;
 import dev.rappel.engine.module.ServiceGuard;
 import dev.rappel.engine.module.ServiceMember;
 import dev.rappel.engine.module.StartReview;
@@ -32,6 +33,7 @@ import dev.rappel.engine.value.Value;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedMap;
@@ -97,9 +99,23 @@ public final class MemberFinder {
     /** Whether an act would take down members, none of which serves now. */
     public boolean isRepair(Act act, HostAccess host, RunAs privileges, GuardSettings settings)
             throws Failure, InterruptedException {
-        DisruptedMembers found = search(guardsOn(host.name()), targetsOf(act), privileges, settings)
-                .findNow(host);
+        DisruptedMembers found = disruptedNow(targetsOf(act), host, privileges, settings);
         return found.serving().isEmpty() && !found.down().isEmpty();
+    }
+
+    /** Returns the members that go down with the targets, without waiting for an election. */
+    DisruptedMembers disruptedNow(
+            List<Disruption.Target> targets, HostAccess host, RunAs privileges, GuardSettings settings)
+            throws Failure, InterruptedException {
+        return search(guardsOn(host.name()), targets, privileges, settings).findNow(host);
+    }
+
+    /** Returns the names of a guard's service and of its processes, in lower case. */
+    static List<String> namesOf(ServiceGuard guard) {
+        return Stream.concat(Stream.of(guard.service()), guard.processWords().stream())
+                .map(name -> name.toLowerCase(Locale.ROOT))
+                .distinct()
+                .toList();
     }
 
     private static List<Disruption.Target> targetsOf(Act act) {
@@ -320,13 +336,24 @@ public final class MemberFinder {
     }
 
     /** Refuses an act that interrupts these members at a time that the guards cannot control. */
-    public static void requireAttached(Act act, List<AffectedMember> members) throws Failure {
-        if (!members.isEmpty() && act.effects().contains(new Disruption.Detached())) {
-            throw Failure.of(
-                            Failure.Kind.REFUSED,
-                            "the command interrupts " + members.getFirst().service() + " in the background")
-                    .why("the next member could go down before this one is back")
-                    .help("let the command wait: remove `poll: 0`, `&`, `--no-block`, `at` or `systemd-run`");
+    public static void requireAttached(Act act, DisruptedMembers members, HostAccess host)
+            throws Failure, InterruptedException {
+        if (!act.effects().contains(new Disruption.Detached())) {
+            return;
+        }
+        for (AffectedMember member : members.serving()) {
+            boolean hasPeers = member.member()
+                    .cluster(host)
+                    .map(ServiceCluster::needsReservation)
+                    .orElse(true);
+            if (hasPeers) {
+                throw Failure.of(
+                                Failure.Kind.REFUSED,
+                                "the command interrupts " + member.service() + " in the background")
+                        .why("nothing shows when, so the next member could go down before this one is back")
+                        .help(CommandRules.helpFor(
+                                act, "run it in the foreground, without `poll: 0`, `&`, `at` or a timer"));
+            }
         }
     }
 

@@ -6,6 +6,9 @@ import dev.rappel.engine.host.RunAs;
 import dev.rappel.engine.module.ClusterLease;
 import dev.rappel.engine.module.GuardVerdict;
 import dev.rappel.engine.module.HostAccess;
+import dev.rappel.engine.module.Note;
+import dev.rappel.engine.module.NoteKind;
+import dev.rappel.engine.module.Notices;
 import dev.rappel.engine.module.Parallel;
 import dev.rappel.engine.module.ServiceClient;
 import dev.rappel.engine.module.ServiceCluster;
@@ -17,15 +20,18 @@ import java.util.Optional;
 
 /** Predicts, without changing anything, whether a run will be able to reserve a cluster. */
 public record ReservationOutlook(Hosts hosts, Parallel parallel) {
+    private static final NoteKind NOT_RESERVED = new NoteKind("not-reserved");
+    private static final NoteKind OTHER_RUN = new NoteKind("other-run-interrupts");
+
     /** By default, a run that is paused for longer loses its hosts' locks. */
     private static final Duration MAX_PAUSE = Duration.ofMinutes(2);
 
     /**
-     * Returns a warning if other runs cannot be excluded.
+     * Returns a note if other runs cannot be excluded.
      *
      * @param known hosts on which members of the cluster have been found
      */
-    public Optional<String> warning(MemberFinder finder, AffectedMember member, HostAccess host, List<String> known)
+    public Optional<Note> note(MemberFinder finder, AffectedMember member, HostAccess host, List<String> known)
             throws Failure, InterruptedException {
         Optional<ServiceCluster> cluster = member.member().cluster(host);
         if (cluster.isEmpty()) {
@@ -38,17 +44,19 @@ public record ReservationOutlook(Hosts hosts, Parallel parallel) {
                 .formatted(cluster.get().majority(), cluster.get().size());
         return Optional.of(
                 cluster.get().lease().filter(ClusterLease::isAvailable).isPresent()
-                        ? "only a lease reserves the cluster, which a run without a login cannot see and which expires"
-                                + " during a reboot: a full reservation needs " + needs
+                        ? NOT_RESERVED.of(
+                                "only a lease reserves the cluster, which a run without a login cannot see and which expires"
+                                        + " during a reboot: a full reservation needs " + needs)
                         : notExcluded("that needs " + needs));
     }
 
-    private static String notExcluded(String why) {
-        return "the cluster cannot be reserved, so another run could interrupt a second member: " + why;
+    private static Note notExcluded(String why) {
+        return NOT_RESERVED.of(
+                "the cluster cannot be reserved, so another run could interrupt a second member: " + why);
     }
 
     /**
-     * Turns a denial into a warning if it may be due to a member that another run is interrupting right now. This run then
+     * Turns a denial into a note if it may be due to a member that another run is interrupting right now. This run then
      * waits for that one, and checks the guard again.
      */
     public GuardVerdict review(MemberFinder finder, GuardVerdict verdict, AffectedMember member, HostAccess host)
@@ -66,12 +74,12 @@ public record ReservationOutlook(Hosts hosts, Parallel parallel) {
                             || !run.work().isEmpty())
                     .findFirst();
             if (holder.isPresent() || (all.stream().noneMatch(ClaimingRun::hasLease) && isRenewed(cluster.lease()))) {
-                String warning = (holder.filter(ClaimingRun::isAbandoned).isPresent()
+                String text = (holder.filter(ClaimingRun::isAbandoned).isPresent()
                                 ? "another run has left an interruption unfinished"
                                 : "another run is interrupting a member now")
                         + holder.map(run -> " (" + run.owner().name() + ")").orElse("")
                         + "; this run waits for it, and then checks the guard again";
-                return new GuardVerdict.Allowed(denied.seen(), true, List.of(warning));
+                return new GuardVerdict.Allowed(denied.seen(), true, Notices.of(OTHER_RUN.of(text)));
             }
             return ClaimingRun.blame(others, denied);
         } catch (Failure unknown) {

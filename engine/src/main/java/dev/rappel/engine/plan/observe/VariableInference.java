@@ -4,6 +4,8 @@ import dev.rappel.engine.host.Hosts;
 import dev.rappel.engine.host.RunAs;
 import dev.rappel.engine.inventory.Inventory;
 import dev.rappel.engine.module.InferredVariables;
+import dev.rappel.engine.module.Notice;
+import dev.rappel.engine.module.Notices;
 import dev.rappel.engine.module.ServiceGuard;
 import dev.rappel.engine.plan.resolve.CallResolver;
 import dev.rappel.engine.plan.resolve.LearnedValues;
@@ -23,7 +25,7 @@ public record VariableInference(Inventory inventory, CallResolver calls, Hosts h
                 .map(task -> task.module().name())
                 .collect(Collectors.toSet());
         Map<String, Map<String, String>> byHost = new TreeMap<>();
-        List<String> warnings = new ArrayList<>();
+        List<Notice> notices = new ArrayList<>();
         for (ServiceGuard guard : calls.modules().guards()) {
             List<Play> using = plays.stream()
                     .filter(play -> !play.hosts().isEmpty()
@@ -44,8 +46,8 @@ public record VariableInference(Inventory inventory, CallResolver calls, Hosts h
             found.byHost()
                     .forEach((host, values) ->
                             byHost.computeIfAbsent(host, _ -> new TreeMap<>()).putAll(values));
-            warnings.addAll(found.warnings());
+            notices.addAll(found.notices().all());
         }
-        return new InferredVariables(byHost, warnings);
+        return new InferredVariables(byHost, Notices.of(notices));
     }
 }

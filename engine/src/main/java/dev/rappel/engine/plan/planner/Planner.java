@@ -185,9 +185,8 @@ public final class Planner {
         this.sideEffectWork = new SideEffectWork(calls);
         this.clients = new ClientForecaster(parallel, disruptions);
         this.interruptions = new InterruptionForecast(calls, parallel, disruptions);
-        ProcessRestrictionReview restrictions = new ProcessRestrictionReview(calls, hosts, parallel);
         this.reviews = List.of(
-                (plan, play) -> plan.withAddedWarnings(restrictions.warnings(play.steps())),
+                new ProcessRestrictionReview(calls, hosts, parallel),
                 new GuardReview(new TurnPlanner(calls, parallel), disruptions),
                 new CrashReview(calls.ledger(), hosts, parallel),
                 new LockstepReview(calls, parallel),

@@ -262,7 +262,7 @@ public final class ActJson {
         effects.addAll(SCHEMA.codec(ResumePoint.class).list().read(act.path("resume_points")));
         effects.addAll(SCHEMA.codec(InferredReload.class).list().read(act.path("inferred_reloads")));
         if (act.has("inferred")) {
-            effects.add(new InferredEffects(readEffects(act.get("inferred")), false));
+            effects.add(new InferredEffects(readEffects(act.get("inferred"))));
         }
         return effects;
     }

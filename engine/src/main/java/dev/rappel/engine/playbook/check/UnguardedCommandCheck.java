@@ -12,8 +12,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Warns about commands that interrupt a service without declaring {@code disrupts}. Such a command gets the full
- * guard only if its text names a member that can be queried.
+ * Warns about commands that interrupt a service without declaring {@code disrupts}. The guards then know
+ * only what their text shows.
  */
 public record UnguardedCommandCheck(DiagnosticCollector problems) {
     private static final String DISRUPTS = "disrupts";
@@ -37,7 +37,7 @@ public record UnguardedCommandCheck(DiagnosticCollector problems) {
                                                 + (target.equals("host") ? "the host" : "a service")
                                                 + " without declaring it",
                                         command.span())
-                                .label("only guarded for a cluster member that can be queried")
+                                .label("the guards know only what its text shows")
                                 .help("add `disrupts: "
                                         + target
                                         + "`, or use the `"

@@ -7,6 +7,7 @@ import dev.rappel.engine.ledger.Entry;
 import dev.rappel.engine.ledger.Interruption;
 import dev.rappel.engine.ledger.Place;
 import dev.rappel.engine.module.GuardVerdict;
+import dev.rappel.engine.module.NoteKind;
 import dev.rappel.engine.module.Parallel;
 import dev.rappel.engine.module.Script;
 import dev.rappel.engine.module.ServiceCluster;
@@ -48,6 +49,8 @@ import java.util.function.Predicate;
  * down has a reservation of its own for the duration of one act, which all other hosts wait for. Thread-safe.
  */
 public final class ClusterReservations {
+    private static final NoteKind ENDS_WITH_LOGIN = new NoteKind("reservation-ends-with-login");
+
     private static final Duration RETRY_INTERVAL = Duration.ofSeconds(1);
     private static final Duration MAX_RETRY_INTERVAL = Duration.ofSeconds(8);
 
@@ -240,10 +243,13 @@ public final class ClusterReservations {
                 .filter(warnedHosts::add)
                 .toList();
         if (!unwarned.isEmpty()) {
-            log.report(
-                    place,
-                    "if this run is killed, logind deletes its reservation on " + String.join(", ", unwarned)
-                            + "; set RemoveIPC=no in logind.conf, or run `loginctl enable-linger` as the login user");
+            log.notices()
+                    .show(
+                            place,
+                            ENDS_WITH_LOGIN.of(
+                                    "if this run is killed, logind deletes its reservation on "
+                                            + String.join(", ", unwarned)
+                                            + "; set RemoveIPC=no in logind.conf, or run `loginctl enable-linger` as the login user"));
         }
     }
 

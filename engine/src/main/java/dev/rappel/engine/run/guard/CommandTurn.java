@@ -62,9 +62,23 @@ public final class CommandTurn implements AutoCloseable {
 
     /** Surveys the host if a rule applies. Returns the acts with the inferred effects that the guards must allow. */
     List<Act> prepare(List<Act> acts) throws Failure, InterruptedException {
+        log.notices().admit(place, guards.restrictionHazards(attempt, acts));
         if (!CommandRules.appliesTo(acts)) {
             return acts;
         }
+        List<Act> decided = decide(acts);
+        return guards.hasPlayGuard(attempt)
+                ? decided.stream().map(CommandTurn::forPlayGuard).toList()
+                : decided;
+    }
+
+    /** A play's own guard precedes every interruption that a command's text shows, whether or not it hits a member. */
+    private static Act forPlayGuard(Act act) {
+        Act inferred = CommandRules.withInferredEffects(act);
+        return !act.disrupts() && inferred.disrupts() ? inferred : act;
+    }
+
+    private List<Act> decide(List<Act> acts) throws Failure, InterruptedException {
         long starts =
                 log.changesSincePlan(on).stream().filter(Entry::loadsService).count();
         if (surveys.hasNoMember(place, on, starts) || !guards.needsSurvey(attempt, acts)) {
@@ -79,23 +93,22 @@ public final class CommandTurn implements AutoCloseable {
             requirePlannedMembersKnown();
             surveys.record(place, on, starts, survey);
         }
-        if (survey.serving().isEmpty()) {
-            return withRepairs(acts);
+        if (survey.isEmpty()) {
+            return acts;
         }
         CommandRules.Decision decision = guards.decide(attempt, acts, survey);
+        log.notices().admit(place, decision.notices());
         takesTurns = decision.takesTurns();
-        return withRepairs(decision.acts());
+        return withRepairs(decision);
     }
 
     /** Also declares the inferred effects on members that are down, so that the gate sees whether they come back. */
-    private List<Act> withRepairs(List<Act> acts) throws Failure, InterruptedException {
+    private List<Act> withRepairs(CommandRules.Decision decision) throws Failure, InterruptedException {
         List<Act> decided = new ArrayList<>();
-        for (Act act : acts) {
-            Act inferred = CommandRules.withInferredEffects(act);
-            boolean repairs = hasDownMember()
-                    && inferred.effects().stream()
-                            .anyMatch(effect -> !act.effects().contains(effect))
-                    && guards.isRepair(attempt, inferred);
+        for (int i = 0; i < decision.acts().size(); i++) {
+            Act act = decision.acts().get(i);
+            Act inferred = decision.inferred().get(i);
+            boolean repairs = hasDownMember() && !inferred.equals(act) && guards.isRepair(attempt, inferred);
             decided.add(repairs ? inferred : act);
         }
         return decided;

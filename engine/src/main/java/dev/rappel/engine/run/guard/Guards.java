@@ -8,11 +8,14 @@ import dev.rappel.engine.ledger.Interruption;
 import dev.rappel.engine.ledger.Invocation;
 import dev.rappel.engine.ledger.Place;
 import dev.rappel.engine.module.Act;
+import dev.rappel.engine.module.GuardHazards;
 import dev.rappel.engine.module.GuardSettings;
 import dev.rappel.engine.module.GuardVerdict;
 import dev.rappel.engine.module.Handover;
 import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.module.MemberRestart;
+import dev.rappel.engine.module.NoteKind;
+import dev.rappel.engine.module.Notices;
 import dev.rappel.engine.module.Parallel;
 import dev.rappel.engine.module.ServiceCluster;
 import dev.rappel.engine.module.ServiceMember;
@@ -28,6 +31,7 @@ import dev.rappel.engine.plan.observe.HostSurvey;
 import dev.rappel.engine.plan.observe.MemberFinder;
 import dev.rappel.engine.plan.observe.MemberHosts;
 import dev.rappel.engine.plan.observe.ReservationOutlook;
+import dev.rappel.engine.plan.observe.RestrictionRules;
 import dev.rappel.engine.plan.resolve.CallResolution;
 import dev.rappel.engine.plan.resolve.CallResolver;
 import dev.rappel.engine.playbook.model.Task;
@@ -52,6 +56,8 @@ import java.util.function.Predicate;
 public final class Guards {
     /** The maximum number of reconnects while waiting for a member. */
     private static final int MAX_RECONNECTS = 3;
+
+    private static final NoteKind START_NOT_COMPARED = new NoteKind("start-not-compared");
 
     private record MemberOfChange(long entry, Interruption.Member member) {}
 
@@ -135,7 +141,7 @@ public final class Guards {
                 hosts.open(attempt),
                 attempt.ready().privileges(),
                 finder.settings(attempt.task(), attempt.ready()));
-        MemberFinder.requireAttached(act, members.guarded());
+        MemberFinder.requireAttached(act, members, hosts.open(attempt));
         return members;
     }
 
@@ -166,7 +172,7 @@ public final class Guards {
         return RunHosts.retryOnce(() -> switch (request) {
             case Request.ForAct act -> {
                 DisruptedMembers members = act.found().findAgain(hosts.open(act.attempt()));
-                MemberFinder.requireAttached(act.act(), members.guarded());
+                MemberFinder.requireAttached(act.act(), members, hosts.open(act.attempt()));
                 yield members;
             }
             case Request.ForRollback rollback -> rollback.found().findAgain(hosts.open(rollback.change()));
@@ -269,6 +275,24 @@ public final class Guards {
                 change.map(this::settings).orElseGet(finder(play)::settings));
     }
 
+    /** See {@link RestrictionRules}. */
+    Notices restrictionHazards(Attempt<?, ?> attempt, List<Act> acts) throws Failure, InterruptedException {
+        if (!RestrictionRules.appliesTo(acts)) {
+            return Notices.NONE;
+        }
+        HostAccess host = hosts.open(attempt);
+        return RestrictionRules.hazards(
+                commandRules(attempt),
+                acts,
+                host,
+                connections.processRestrictions(attempt.on(), attempt.ready().privileges()));
+    }
+
+    /** Whether the strategy of an attempt's play has a {@code guard}. */
+    boolean hasPlayGuard(Attempt<?, ?> attempt) {
+        return !playbook.play(attempt.place().play()).strategy().guard().isEmpty();
+    }
+
     CommandRules.Decision decide(Attempt<?, ?> attempt, List<Act> acts, HostSurvey survey)
             throws Failure, InterruptedException {
         return commandRules(attempt).decide(acts, hosts.open(attempt), survey);
@@ -369,10 +393,19 @@ public final class Guards {
                         .isSerial(partitionOf(place.play(), place.host()).size());
         ServiceMember.Purpose purpose =
                 request instanceof Request.ForAct ? ServiceMember.Purpose.ACT : ServiceMember.Purpose.ROLLBACK;
-        return member.member()
+        GuardVerdict verdict = member.member()
                 .canSpare(
                         open(place, member),
                         new ServiceMember.Situation(purpose, serial, member.peersAmong(request.members()), List.of()));
+        // No hazard stops a rollback, so only the operator's acceptance lets it go on without the guard's answer.
+        boolean mayAccept = request instanceof Request.ForAct
+                || log.ledger().isUndo()
+                || log.notices()
+                        .isAccepted(GuardHazards.CANNOT_ANSWER
+                                .of("")
+                                .about(member.service())
+                                .on(member.host()));
+        return mayAccept ? member.withUnknownAsHazard(verdict) : verdict;
     }
 
     /** Performs the remedy that a member's guard requires. */
@@ -422,7 +455,8 @@ public final class Guards {
         }
         MemberFinder finder = finder(attempt.place().play());
         finder.verifyStart(acts, hosts.open(attempt), finder.settings(attempt.task(), attempt.ready()))
-                .forEach(warning -> log.report(attempt.place(), "warning: " + warning));
+                .forEach(text -> log.notices()
+                        .show(attempt.place(), START_NOT_COMPARED.of(text).on(attempt.on())));
     }
 
     /** Waits for the members that a host has interrupted up to a place, if any act has started them again. */

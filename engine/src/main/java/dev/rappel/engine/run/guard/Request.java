@@ -5,6 +5,7 @@ import dev.rappel.engine.ledger.Place;
 import dev.rappel.engine.module.Act;
 import dev.rappel.engine.module.GuardVerdict;
 import dev.rappel.engine.plan.observe.AffectedMember;
+import dev.rappel.engine.plan.observe.CommandRules;
 import dev.rappel.engine.plan.observe.DisruptedMembers;
 import dev.rappel.engine.run.state.Attempt;
 import dev.rappel.engine.text.Failure;
@@ -65,7 +66,7 @@ public sealed interface Request {
             return Failure.of(Failure.Kind.REFUSED, title() + ": " + act.line() + " is not safe now")
                     .reason(Reason.NOT_ALLOWED)
                     .why(denied.why())
-                    .help(denied.help());
+                    .help(CommandRules.helpFor(act, denied.help()));
         }
     }
 

@@ -9,7 +9,7 @@
  * both the plan and the run. {@code fence.sh} precedes each script of an interruption: it refuses to begin under a
  * lapsed claim, shows other runs that the script is running, and enforces its deadline. A silent run's claim also ends
  * if {@code ServiceMember.isClusterConfinedTo} finds all members on other machines; until then,
- * {@code AbandonedReservations} warns of it in plans.
+ * {@code AbandonedReservations} reports it in plans.
  *
  * <p>An act on a {@code DownMember} is a repair. {@code DownMemberCluster} identifies its cluster through a peer. A
  * repair's claims coexist with those of the run that holds the reservation, which reads the claims again after each

@@ -69,6 +69,11 @@ public final class RunNotices {
         return hazard.isAccepted();
     }
 
+    /** Whether the operator has accepted a hazard, should it be raised. */
+    public boolean isAccepted(Hazard hazard) {
+        return accepted.applyTo(hazard).isAccepted();
+    }
+
     /** Shows hazards as notes too, for work that nothing may stop, or that is done. */
     public void show(Place place, Notices raised) {
         raised.mapHazards(Hazard::asNote).notes().forEach(note -> show(place, note));

@@ -1,6 +1,6 @@
 package dev.rappel.engine.run.task;
 
-import dev.rappel.engine.command.InferredEffects;
+import dev.rappel.engine.command.BackgroundWork;
 import dev.rappel.engine.command.UserCommand;
 import dev.rappel.engine.host.Liveness;
 import dev.rappel.engine.host.UnitStatus;
@@ -227,7 +227,7 @@ public record RestartedUnitCheck(RunLog log, RunControl control, RunHosts hosts,
 
     private static List<Disruption.Unit> interrupted(Act act, Predicate<Disruption.Extent> extent) {
         boolean detached = act.effects().contains(new Disruption.Detached())
-                || act.effects(InferredEffects.class).anyMatch(InferredEffects::detached);
+                || act.effects().contains(BackgroundWork.INTERRUPTION);
         return detached || act.reloadsService()
                 ? List.of()
                 : units(CommandRules.withInferredEffects(act)

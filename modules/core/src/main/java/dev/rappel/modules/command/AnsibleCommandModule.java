@@ -235,11 +235,9 @@ public final class AnsibleCommandModule<A extends Record & AnsibleCommand>
     private Act plan(AnsibleCommandState state, ModuleCall<A> call) {
         A args = call.args();
         AnsibleCommand.Context context = args.context();
-        CommandDisruptions disruptions = CommandDisruptions.of(args, state.script());
+        CommandDisruptions disruptions = disruptions(args, state.script());
         boolean secret = AnsibleCommandScript.isSecret(call);
-        List<Effect> effects = new ArrayList<>(
-                disruptions.effects(state.script().map(LocalScript::text).orElse(args.text())));
-        effects.addAll(disruptions.outline(args, state.script()));
+        List<Effect> effects = new ArrayList<>(disruptions.ansibleEffects());
         if (disruptions.declared().isEmpty() && !args.safety().readOnly()) {
             effects.add(new UndeclaredDisruption());
         }
@@ -268,6 +266,11 @@ public final class AnsibleCommandModule<A extends Record & AnsibleCommand>
                 .withAddedEffects(effects);
     }
 
+    private CommandDisruptions disruptions(AnsibleCommand args, Optional<LocalScript> script) {
+        CommandDisruptions disruptions = CommandDisruptions.of(args, script);
+        return job.isPresent() ? disruptions.asJob() : disruptions;
+    }
+
     private static String subject(AnsibleCommandState state, AnsibleCommand args) {
         String program = args.commandLine().getFirst();
         return state.script().map(LocalScript::name).orElse(program.isEmpty() ? "the login shell" : program);
@@ -282,9 +285,14 @@ public final class AnsibleCommandModule<A extends Record & AnsibleCommand>
         Script script = ((Step.Run) act.steps().getFirst()).script();
         // The gate refuses a detached reboot on the host of a member that serves.
         boolean detached = host.interruptsMembers() && act.effects().contains(new Disruption.Detached());
+        Optional<LocalScript> file =
+                call.args() instanceof AnsibleScriptArguments local ? LocalScript.read(local) : Optional.empty();
+        InterruptionWatch watch =
+                InterruptionWatch.before(host, act, disruptions(call.args(), file), script.deadline());
         Ran ran = act.effects().contains(new Disruption.MayReboot())
                 ? CommandRunner.runAndAwaitReboot(host, script, 0, detached)
                 : CommandRunner.run(host, script);
+        watch.await();
         return CommandResultFormat.write(ran);
     }
 

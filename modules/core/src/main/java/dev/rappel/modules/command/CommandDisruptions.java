@@ -1,9 +1,16 @@
 package dev.rappel.modules.command;
 
+import dev.rappel.engine.command.BackgroundWork;
 import dev.rappel.engine.command.CommandOutliner;
 import dev.rappel.engine.command.DisruptingCommand;
+import dev.rappel.engine.command.DisruptingCommand.Action;
+import dev.rappel.engine.command.DisruptingCommand.Timing;
 import dev.rappel.engine.command.InferredEffects;
 import dev.rappel.engine.command.InferredReload;
+import dev.rappel.engine.command.Kill;
+import dev.rappel.engine.command.ProcessSelector;
+import dev.rappel.engine.command.SuspectedInterruption;
+import dev.rappel.engine.command.UserCommand;
 import dev.rappel.engine.module.Disruption;
 import dev.rappel.engine.module.Effect;
 import dev.rappel.engine.module.ServiceStart;
@@ -14,6 +21,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -21,10 +29,11 @@ import java.util.stream.Stream;
 /**
  * What a command interrupts and starts, according to its text and its {@code disrupts} argument.
  *
+ * @param command what runs; for a shell script of Ansible's {@code script}, its content
  * @param found the commands recognized in the text
  * @param declared the value of {@code disrupts}, which replaces the guess for commands that name no unit
  */
-record CommandDisruptions(List<DisruptingCommand> found, Optional<String> declared) {
+record CommandDisruptions(UserCommand command, String text, List<DisruptingCommand> found, Optional<String> declared) {
     static final String WHOLE_HOST = "host";
 
     /** The value of {@code disrupts} for a command that interrupts nothing. */
@@ -44,17 +53,42 @@ record CommandDisruptions(List<DisruptingCommand> found, Optional<String> declar
         }
     }
 
-    static CommandDisruptions of(AnsibleCommand command, Optional<LocalScript> script) {
+    static CommandDisruptions of(CommandOrShellArguments arguments) {
+        CommandOptions options = arguments.options();
+        UserCommand command =
+                new UserCommand(arguments.commandLine(), options.stdin().orElse(""), "", Map.of());
+        return new CommandDisruptions(
+                command, String.join(" ", arguments.commandLine()), command.disruptingCommands(), options.disrupts());
+    }
+
+    static CommandDisruptions of(AnsibleCommand arguments, Optional<LocalScript> script) {
+        String input = arguments.streams().stdin();
+        UserCommand line = new UserCommand(
+                arguments.style() == AnsibleCommand.Style.COMMAND
+                        ? arguments.commandLine()
+                        : List.of("sh", "-c", arguments.text()),
+                input,
+                "",
+                Map.of());
         List<DisruptingCommand> found = new ArrayList<>();
-        if (command.style() == AnsibleCommand.Style.COMMAND) {
-            found.addAll(DisruptingCommand.inArguments(
-                    command.commandLine(), command.streams().stdin()));
-        } else {
-            script.ifPresent(file -> found.addAll(file.disruptingCommands()));
-            found.addAll(DisruptingCommand.inArguments(
-                    List.of("sh", "-c", command.text()), command.streams().stdin()));
-        }
-        return new CommandDisruptions(found, command.safety().disrupts());
+        script.ifPresent(file -> found.addAll(file.disruptingCommands()));
+        found.addAll(line.disruptingCommands());
+        return new CommandDisruptions(
+                script.filter(LocalScript::isForShell)
+                        .map(file -> new UserCommand(List.of("sh", "-c", file.text()), input, "", Map.of()))
+                        .orElse(line),
+                script.map(LocalScript::text).orElse(arguments.text()),
+                found,
+                arguments.safety().disrupts());
+    }
+
+    /** Returns these disruptions for a command that runs as a job, which nothing waits for. */
+    CommandDisruptions asJob() {
+        return new CommandDisruptions(
+                command,
+                text,
+                found.stream().map(each -> each.noEarlierThan(Timing.DELAYED)).toList(),
+                declared);
     }
 
     /** Returns the value of {@code disrupts} if it declares an interruption. */
@@ -82,145 +116,238 @@ record CommandDisruptions(List<DisruptingCommand> found, Optional<String> declar
     List<String> units() {
         return Stream.concat(
                         found.stream()
-                                .flatMap(command -> command.systemdUnit().stream())
+                                .flatMap(each -> each.systemdUnit().stream())
                                 .map(UnitName::withType),
                         declaredUnit().stream())
                 .toList();
     }
 
-    /** The interrupted targets, in order. */
+    /** The targets that an Ansible command declares to interrupt, in order. */
     List<Disruption.Target> targets() {
         Stream<Disruption.Target> recognized = found.stream()
-                .filter(DisruptingCommand::interrupts)
-                .filter(command -> declared.isEmpty()
-                        || command.systemdUnit().isPresent()
-                        || command.action() == DisruptingCommand.Action.SHUTDOWN)
-                .map(command -> target(command.systemdUnit()));
+                .filter(each -> each.interrupts() && !addressesProcesses(each))
+                .filter(each ->
+                        declared.isEmpty() || each.systemdUnit().isPresent() || each.action() == Action.SHUTDOWN)
+                .map(each -> target(each.systemdUnit()));
         return Stream.concat(recognized, interrupted(declared).stream().map(_ -> target(declaredUnit())))
                 .distinct()
                 .toList();
+    }
+
+    private static boolean addressesProcesses(DisruptingCommand each) {
+        return each.action() == Action.KILL || each.action() == Action.CONTAINER;
     }
 
     private static Disruption.Target target(Optional<String> unit) {
         return unit.isPresent() ? new Disruption.Unit(UnitName.withType(unit.get())) : new Disruption.WholeHost();
     }
 
-    /** Returns the effects of the command with this text. */
-    List<Effect> effects(String text) {
-        boolean stopsOnly = stopsOnly(text);
-        List<Effect> effects = new ArrayList<>(ownReloads(text));
+    /** Returns the effects of an Ansible command. What it does to units and to the host counts as declared. */
+    List<Effect> ansibleEffects() {
+        boolean stopsOnly = stopsOnly();
+        List<Effect> effects = new ArrayList<>();
         for (Disruption.Target target : targets()) {
             effects.add(new Disruption(target, stopsOnly ? Disruption.Extent.LASTING : Disruption.Extent.UNKNOWN));
             if (stopsOnly && target instanceof Disruption.Unit(String unit)) {
                 effects.add(new PlannedUnitState(unit, false));
             }
         }
-        for (DisruptingCommand command : found) {
-            if (!command.interrupts() && command.unit().isPresent()) {
-                effects.add(new ServiceStart(target(command.unit())));
-                effects.add(
-                        new PlannedUnitState(UnitName.withType(command.unit().get()), true));
+        for (DisruptingCommand each : found) {
+            if (!each.interrupts() && each.unit().isPresent()) {
+                effects.add(new ServiceStart(target(each.unit())));
+                effects.add(new PlannedUnitState(UnitName.withType(each.unit().get()), true));
             }
         }
         if (onlyReloads()) {
             effects.add(new Disruption.Reload());
         }
-        if (mayReboot()) {
-            effects.add(new Disruption.MayReboot());
-        }
-        if (isDetached()) {
+        boolean outlasts = found.stream().anyMatch(each -> !addressesProcesses(each) && cannotBeAwaited(each));
+        if (outlasts || rebootsLater()) {
             effects.add(new Disruption.Detached());
         }
+        effects.addAll(inferred(CommandDisruptions::addressesProcesses));
+        effects.addAll(commonEffects());
         return effects;
     }
 
-    /**
-     * Returns the effects of a native command besides the interruption that it declares. Only what the text names
-     * counts: a guess such as that for {@code kill} would block plays that are safe.
-     */
-    List<Effect> nativeEffects(String text) {
-        Disruption.Extent extent = stopsOnly(text) ? Disruption.Extent.LASTING : Disruption.Extent.UNKNOWN;
-        List<Effect> inferred = found.stream()
-                .flatMap(command -> switch (command.action()) {
-                    case START -> command.unit().<Effect>map(_ -> new ServiceStart(target(command.unit()))).stream();
-                    case STOP, RESTART ->
-                        command.unit().<Effect>map(_ -> new Disruption(target(command.unit()), extent)).stream();
-                    case CONTAINER ->
-                        command
-                                .unit()
-                                .<Effect>map(name -> new Disruption(new Disruption.Container(name), extent))
-                                .stream();
-                    case SHUTDOWN -> Stream.of(new Disruption(new Disruption.WholeHost(), extent));
-                    case RELOAD, KILL -> Stream.<Effect>empty();
-                })
-                .distinct()
-                .toList();
-        List<Effect> effects = new ArrayList<>(ownReloads(text));
-        if (!inferred.isEmpty() && !declared.equals(Optional.of(WHOLE_HOST))) {
-            effects.add(new InferredEffects(inferred, isDetached()));
-        }
+    /** Returns the effects of a native command besides the interruption that it declares. All are inferred. */
+    List<Effect> nativeEffects() {
+        List<Effect> effects = new ArrayList<>(inferred(_ -> true));
         if (onlyReloads()) {
             found.stream()
-                    .flatMap(command -> command.unit().stream())
+                    .flatMap(each -> each.unit().stream())
                     .forEach(unit -> effects.add(new InferredReload(new Disruption.Unit(UnitName.withType(unit)))));
         }
         if (declared.isEmpty()) {
             effects.add(new UndeclaredDisruption());
         }
-        if (mayReboot()) {
-            effects.add(new Disruption.MayReboot());
-        }
+        effects.addAll(commonEffects());
         return effects;
     }
 
-    /** Returns the effects that the start checks read. */
-    List<Effect> outline(List<String> commandLine, String input) {
-        return CommandOutliner.effects(commandLine, input, interrupted(declared).map(_ -> target(declaredUnit())));
+    private List<Effect> commonEffects() {
+        List<Effect> effects = new ArrayList<>(ownReloads());
+        if (mayReboot()) {
+            effects.add(new Disruption.MayReboot());
+        }
+        if (declaresWhatCannotBeAwaited()) {
+            effects.add(new Disruption.Detached());
+        }
+        if (found.stream().anyMatch(each -> each.detached() && each.interrupts() && !addressesProcesses(each))) {
+            effects.add(BackgroundWork.INTERRUPTION);
+        } else if (command.startsDaemon()) {
+            effects.add(BackgroundWork.DAEMON);
+        }
+        effects.addAll(CommandOutliner.effects(
+                command.arguments(), command.input(), interrupted(declared).map(_ -> target(declaredUnit()))));
+        return effects;
     }
 
-    List<Effect> outline(AnsibleCommand command, Optional<LocalScript> script) {
-        return outline(
-                command.style() == AnsibleCommand.Style.COMMAND
-                        ? command.commandLine()
-                        : List.of(
-                                "sh",
-                                "-c",
-                                script.filter(LocalScript::isForShell)
-                                        .map(LocalScript::text)
-                                        .orElse(command.text())),
-                command.streams().stdin());
+    /** Returns the effects of the selected commands, which count only where they take down a member. */
+    private List<Effect> inferred(Predicate<DisruptingCommand> selected) {
+        if (declared.equals(Optional.of(WHOLE_HOST))) {
+            return List.of();
+        }
+        List<Effect> named = new ArrayList<>();
+        List<Effect> effects = new ArrayList<>();
+        for (DisruptingCommand each : found.stream().filter(selected).toList()) {
+            Optional<Effect> effect = namedEffect(each);
+            effect.ifPresent(named::add);
+            if (effect.isPresent() && cannotBeAwaited(each)) {
+                named.add(new Disruption.Detached());
+            }
+            if (declared.isEmpty()) {
+                effects.addAll(suspicions(each));
+            }
+        }
+        if (!named.isEmpty()) {
+            effects.add(new InferredEffects(named.stream().distinct().toList()));
+        }
+        return effects.stream().distinct().toList();
+    }
+
+    private Optional<Effect> namedEffect(DisruptingCommand each) {
+        Disruption.Extent extent = stopsOnly() ? Disruption.Extent.LASTING : Disruption.Extent.UNKNOWN;
+        return switch (each.action()) {
+            case START -> each.unit().map(_ -> new ServiceStart(target(each.unit())));
+            case STOP, RESTART -> each.unit().map(_ -> new Disruption(target(each.unit()), extent));
+            case CONTAINER -> each.unit().map(name -> new Disruption(new Disruption.Container(name), extent));
+            case SHUTDOWN -> Optional.of(new Disruption(new Disruption.WholeHost(), extent));
+            case RELOAD, KILL -> Optional.empty();
+        };
+    }
+
+    /** Returns what only the host can relate to a member. A container's name is not enough for all guards. */
+    private List<SuspectedInterruption> suspicions(DisruptingCommand each) {
+        List<ProcessSelector> selectors = switch (each.action()) {
+            case KILL, CONTAINER -> each.kill().orElseThrow().processes();
+            case RELOAD -> List.of(ProcessSelector.ofUnit(each.unit()));
+            case STOP, RESTART -> each.unit().isEmpty() ? List.of(ProcessSelector.ANY) : List.of();
+            case START, SHUTDOWN -> List.of();
+        };
+        boolean reloads =
+                each.action() == Action.RELOAD || each.kill().map(Kill::manner).equals(Optional.of(Kill.Manner.RELOAD));
+        return selectors.stream()
+                .map(processes -> new SuspectedInterruption(
+                        processes, ProcessQuery.of(processes, text), reloads, cannotBeAwaited(each)))
+                .toList();
+    }
+
+    /** Whether it may interrupt something after the command has returned, at a time that nothing on the host shows. */
+    private static boolean cannotBeAwaited(DisruptingCommand each) {
+        // A reboot is awaited by its boot ID, however late it comes.
+        if (!each.interrupts() || !each.detached() || each.action() == Action.SHUTDOWN) {
+            return false;
+        }
+        if (each.timing() == Timing.DELAYED) {
+            return true;
+        }
+        if (each.kill().isPresent()) {
+            Kill kill = each.kill().get();
+            return !kill.endsProcesses() || !kill.processes().stream().allMatch(ProcessSelector::isExact);
+        }
+        // A reload leaves no trace once its job is gone.
+        return each.unit().isEmpty() || (each.action() == Action.RELOAD && each.timing() == Timing.BACKGROUND);
+    }
+
+    /** Returns the interruptions that the command does not wait for, and that an {@link InterruptionWatch} can. */
+    List<DisruptingCommand> awaited() {
+        return found.stream()
+                .filter(each -> each.interrupts() && each.action() != Action.SHUTDOWN && !cannotBeAwaited(each))
+                .filter(each -> each.detached()
+                        || each.kill()
+                                .map(kill -> kill.manner() != Kill.Manner.AWAITED)
+                                .orElse(false))
+                .toList();
+    }
+
+    /** Returns when the programs run that may cause the declared interruption; none if the text shows its cause. */
+    private List<Timing> timingsOfDeclared() {
+        boolean showsCause = found.stream().anyMatch(this::mayCauseDeclared);
+        return interrupted(declared).isEmpty() || showsCause
+                ? List.of()
+                : DisruptingCommand.timingOfOtherPrograms(command.arguments(), command.input());
+    }
+
+    private boolean mayCauseDeclared(DisruptingCommand each) {
+        Optional<String> unit = each.systemdUnit().map(UnitName::withType);
+        return each.interrupts() && (declaredUnit().isEmpty() || unit.isEmpty() || unit.equals(declaredUnit()));
+    }
+
+    private boolean declaresWhatCannotBeAwaited() {
+        if (declared.equals(Optional.of(WHOLE_HOST)) && found.stream().anyMatch(CommandDisruptions::cannotBeAwaited)) {
+            return true;
+        }
+        List<Timing> timings = timingsOfDeclared();
+        boolean isAllInBackground = !timings.isEmpty() && !timings.contains(Timing.FOREGROUND);
+        // Only a unit shows when a job has interrupted it.
+        return isAllInBackground
+                && (timings.contains(Timing.DELAYED) || declaredUnit().isEmpty());
+    }
+
+    /** Returns the declared unit, if a program in the background may be what interrupts it. */
+    Optional<String> declaredInBackground() {
+        boolean hasJob = timingsOfDeclared().stream().anyMatch(timing -> timing != Timing.FOREGROUND);
+        return hasJob && !declaresWhatCannotBeAwaited() ? declaredUnit() : Optional.empty();
+    }
+
+    /** Whether the text shows an interruption that {@code disrupts: none} does not rule out. */
+    boolean showsInterruption() {
+        return found.stream()
+                .filter(DisruptingCommand::interrupts)
+                .anyMatch(each -> declared.isEmpty() || namedEffect(each).isPresent());
     }
 
     /** Returns the reloads that a rollback must repeat, although they interrupt nothing and name no unit. */
-    private List<Effect> ownReloads(String text) {
+    private List<Effect> ownReloads() {
         return found.isEmpty() && NGINX_RELOAD.matcher(text).find()
                 ? List.of(new InferredReload(new Disruption.Unit("nginx.service")))
                 : List.of();
     }
 
-    private boolean stopsOnly(String text) {
+    private boolean stopsOnly() {
         return interrupted(declared).isEmpty()
                 && UNCONDITIONAL.matcher(text).matches()
                 && found.stream()
-                        .allMatch(command -> command.action() == DisruptingCommand.Action.STOP
-                                && command.unit().isPresent());
+                        .allMatch(each ->
+                                each.action() == Action.STOP && each.unit().isPresent());
     }
 
     private boolean onlyReloads() {
         return interrupted(declared).isEmpty()
                 && !found.isEmpty()
-                && found.stream().allMatch(command -> command.action() == DisruptingCommand.Action.RELOAD);
+                && found.stream().allMatch(each -> each.action() == Action.RELOAD);
     }
 
     private boolean mayReboot() {
         return declared.equals(Optional.of(WHOLE_HOST))
-                || found.stream().anyMatch(command -> command.action() == DisruptingCommand.Action.SHUTDOWN);
+                || found.stream().anyMatch(each -> each.action() == Action.SHUTDOWN);
     }
 
     /** Whether a new boot shows that the command with this text has done all of its work. */
     boolean onlyReboots(String text) {
         return !found.isEmpty()
-                && found.stream().allMatch(command -> command.action() == DisruptingCommand.Action.SHUTDOWN)
+                && found.stream().allMatch(each -> each.action() == Action.SHUTDOWN)
                 && UNCONDITIONAL
                         .matcher(LEADING_SLEEP.matcher(text).replaceFirst(""))
                         .matches();
@@ -237,20 +364,7 @@ record CommandDisruptions(List<DisruptingCommand> found, Optional<String> declar
 
     /** Whether a background job may request a shutdown after the command has returned. */
     boolean rebootsLater() {
-        return found.stream()
-                .anyMatch(command -> command.detached() && command.action() == DisruptingCommand.Action.SHUTDOWN);
-    }
-
-    /**
-     * Whether a unit or the host may go down after the command has returned. A detached {@code kill} does not count:
-     * it is usually the timeout of a process that the script started.
-     */
-    private boolean isDetached() {
-        return found.stream()
-                .anyMatch(command -> command.detached()
-                        && command.interrupts()
-                        && command.action() != DisruptingCommand.Action.KILL
-                        && command.action() != DisruptingCommand.Action.CONTAINER);
+        return found.stream().anyMatch(each -> each.detached() && each.action() == Action.SHUTDOWN);
     }
 
     /** Returns the plan's line about the interruptions, preceded by a line break; empty if there are none. */

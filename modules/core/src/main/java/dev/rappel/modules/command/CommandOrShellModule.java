@@ -1,10 +1,8 @@
 package dev.rappel.modules.command;
 
-import dev.rappel.engine.command.DisruptingCommand;
 import dev.rappel.engine.module.Act;
 import dev.rappel.engine.module.Change;
 import dev.rappel.engine.module.Disruption;
-import dev.rappel.engine.module.Effect;
 import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.module.ModuleCall;
 import dev.rappel.engine.module.ModuleSpec;
@@ -21,7 +19,6 @@ import dev.rappel.modules.command.CommandState.Need;
 import dev.rappel.modules.command.CommandState.Ran;
 import dev.rappel.modules.host.EarlierReboot;
 import dev.rappel.modules.systemd.UnitName;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -48,7 +45,8 @@ public final class CommandOrShellModule<A extends Record & CommandOrShellArgumen
     @Override
     public ObservationMethod<CommandState> observe(ModuleCall<A> call) {
         return call.resumed().isPresent()
-                        && disruptions(call.args()).onlyReboots(call.args().text())
+                        && CommandDisruptions.of(call.args())
+                                .onlyReboots(call.args().text())
                 ? EarlierReboot.observe(
                         call, new CommandState(new Need.RebootBegun(), Optional.empty()), observeCommand(call))
                 : observeCommand(call);
@@ -56,7 +54,7 @@ public final class CommandOrShellModule<A extends Record & CommandOrShellArgumen
 
     private ObservationMethod<CommandState> observeCommand(ModuleCall<A> call) {
         CommandOptions args = call.args().options();
-        if (args.readOnly()) {
+        if (isReadOnly(call.args())) {
             return new ObservationMethod.Direct<>(host -> new CommandState(
                     new Need.Yes(),
                     Optional.of(CommandResultFormat.trimmed(CommandRunner.run(host, CommandScript.run(call))))));
@@ -82,7 +80,7 @@ public final class CommandOrShellModule<A extends Record & CommandOrShellArgumen
     @Override
     public CommandState predict(CommandState observed, ModuleCall<A> call, List<Act> earlier) {
         CommandOptions args = call.args().options();
-        if (args.readOnly() || observed.need() instanceof Need.RebootBegun) {
+        if (isReadOnly(call.args()) || observed.need() instanceof Need.RebootBegun) {
             return observed;
         }
         Need need = observed.need();
@@ -113,18 +111,17 @@ public final class CommandOrShellModule<A extends Record & CommandOrShellArgumen
      */
     @Override
     public boolean seesAnything(ModuleCall<A> call) {
-        return call.args().options().readOnly()
-                || call.args().options().unless().isPresent();
+        return isReadOnly(call.args()) || call.args().options().unless().isPresent();
     }
 
     @Override
     public boolean mayChangeHost(ModuleCall<A> call) {
-        return !call.args().options().readOnly();
+        return !isReadOnly(call.args());
     }
 
     @Override
     public boolean changesAnything(ModuleCall<A> call, List<Act> acts) {
-        return !call.args().options().readOnly();
+        return !isReadOnly(call.args());
     }
 
     @Override
@@ -135,7 +132,7 @@ public final class CommandOrShellModule<A extends Record & CommandOrShellArgumen
     @Override
     public Change<CommandState> diff(CommandState state, ModuleCall<A> call) {
         CommandOptions args = call.args().options();
-        if (args.readOnly()) {
+        if (isReadOnly(call.args())) {
             Ran ran = state.ran().orElseThrow();
             return args.ok().contains(ran.status())
                     ? new Change.None<>()
@@ -176,26 +173,17 @@ public final class CommandOrShellModule<A extends Record & CommandOrShellArgumen
                 }
                 yield new Change.Some<>(
                         List.of(act.withAddedEffects(args.disruption().stream().toList())
-                                .withAddedEffects(textEffects(call.args()))),
+                                .withAddedEffects(
+                                        CommandDisruptions.of(call.args()).nativeEffects())),
                         new CommandState(new Need.No(), state.ran()),
                         RESULT);
             }
         };
     }
 
-    private static List<Effect> textEffects(CommandOrShellArguments command) {
-        CommandDisruptions disruptions = disruptions(command);
-        List<Effect> effects = new ArrayList<>(disruptions.nativeEffects(String.join(" ", command.commandLine())));
-        effects.addAll(disruptions.outline(
-                command.commandLine(), command.options().stdin().orElse("")));
-        return effects;
-    }
-
-    private static CommandDisruptions disruptions(CommandOrShellArguments command) {
-        CommandOptions options = command.options();
-        List<DisruptingCommand> found = DisruptingCommand.inArguments(
-                command.commandLine(), options.stdin().orElse(""));
-        return new CommandDisruptions(found, options.disrupts());
+    /** A command that interrupts something never runs during planning, whatever the task says. */
+    private static boolean isReadOnly(CommandOrShellArguments command) {
+        return command.options().readOnly() && !CommandDisruptions.of(command).showsInterruption();
     }
 
     /**
@@ -259,13 +247,15 @@ public final class CommandOrShellModule<A extends Record & CommandOrShellArgumen
         if (EarlierReboot.isFinishedBy(act)) {
             return CommandResultFormat.write(CommandRunner.finishReboot(host, call, script.deadline(), success));
         }
-        CommandDisruptions disruptions = disruptions(call.args());
+        CommandDisruptions disruptions = CommandDisruptions.of(call.args());
         boolean awaitsReboot = disruptions.awaitsRebootAnywhere()
                 || (host.interruptsMembers() && act.effects().contains(new Disruption.MayReboot()));
+        InterruptionWatch watch = InterruptionWatch.before(host, act, disruptions, script.deadline());
         Ran ran = CommandResultFormat.trimmed(
                 awaitsReboot
                         ? CommandRunner.runAndAwaitReboot(host, script, success, disruptions.rebootsLater())
                         : CommandRunner.run(host, script));
+        watch.await();
         if (!options.ok().contains(ran.status())) {
             throw CommandResultFormat.failure(isSecret(call) ? "the command" : "`" + shown(call) + "`", ran);
         }
@@ -279,7 +269,7 @@ public final class CommandOrShellModule<A extends Record & CommandOrShellArgumen
 
     @Override
     public List<String> startedUnits(ModuleCall<A> call) {
-        return disruptions(call.args()).units();
+        return CommandDisruptions.of(call.args()).units();
     }
 
     @Override

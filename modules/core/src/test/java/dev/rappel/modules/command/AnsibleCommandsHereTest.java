@@ -2,6 +2,7 @@ package dev.rappel.modules.command;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.rappel.engine.command.InferredEffects;
 import dev.rappel.engine.module.Act;
 import dev.rappel.engine.module.Change;
 import dev.rappel.engine.module.CommandOutline;
@@ -146,8 +147,9 @@ class AnsibleCommandsHereTest {
         assertThat(plan(AnsibleCommandModule.SHELL, "{cmd: service a restart, disrupts: none}")
                         .disrupts())
                 .isTrue();
-        assertThat(plan(AnsibleCommandModule.SHELL, "cmd: docker restart a").effects(Disruption.class))
-                .containsExactly(new Disruption(new Disruption.WholeHost(), Disruption.Extent.UNKNOWN));
+        assertThat(plan(AnsibleCommandModule.SHELL, "cmd: docker restart a").effects())
+                .contains(new InferredEffects(
+                        List.of(new Disruption(new Disruption.Container("a"), Disruption.Extent.UNKNOWN))));
     }
 
     @Test
@@ -157,7 +159,7 @@ class AnsibleCommandsHereTest {
                 .containsExactly(
                         new Disruption(new Disruption.Unit("a.service"), Disruption.Extent.LASTING),
                         new Disruption(new Disruption.Unit("b.socket"), Disruption.Extent.LASTING));
-        assertThat(plan(AnsibleCommandModule.RAW, "cmd: test -e x && service a stop; pkill b")
+        assertThat(plan(AnsibleCommandModule.RAW, "cmd: test -e x && service a stop; systemctl stop $b")
                         .effects(Disruption.class))
                 .containsExactly(
                         new Disruption(new Disruption.Unit("a.service"), Disruption.Extent.UNKNOWN),

@@ -57,7 +57,7 @@ final class ManifestCommands {
                 effects.add(new ServiceStart(target));
             }
         }
-        return effects.isEmpty() ? act : act.withAddedEffects(List.of(new InferredEffects(effects, false)));
+        return effects.isEmpty() ? act : act.withAddedEffects(List.of(new InferredEffects(effects)));
     }
 
     private static void collect(String statement, Files files) {

@@ -31,6 +31,7 @@ import dev.rappel.modules.etcd.access.survey.QuorumRules;
 import dev.rappel.modules.etcd.change.leadership.LeadershipTransfer;
 import dev.rappel.modules.etcd.change.restart.CrashLoopWatch;
 import dev.rappel.modules.etcd.cluster.diagnosis.SplitCheck;
+import dev.rappel.modules.etcd.guard.UnqueriedClusterRules.Cause;
 import dev.rappel.modules.etcd.member.peer.PeerConnections;
 import java.time.Duration;
 import java.util.EnumSet;
@@ -349,8 +350,7 @@ record GuardedMember(
             return evaluateUnqueried(
                     PeerCensus.take(host, connections, state),
                     situation,
-                    refusal.get(),
-                    UnqueriedClusterRules.remedy(MemberReason.LOGIN_NEEDED));
+                    new Cause(refusal.get(), UnqueriedClusterRules.remedy(MemberReason.LOGIN_NEEDED), false));
         }
         if (state.listed().isEmpty()) {
             Problem problem = Problem.of(state, host);
@@ -362,7 +362,9 @@ record GuardedMember(
                         ModuleCall.nothing());
             }
             return evaluateUnqueried(
-                    PeerCensus.take(host, connections, state), situation, problem.text(), problem.remedy());
+                    PeerCensus.take(host, connections, state),
+                    situation,
+                    new Cause(problem.text(), problem.remedy(), isOutage(host, state, problem)));
         }
         Set<Long> stopped = situation.stopped().stream()
                 .flatMap(other -> other instanceof GuardedMember member ? member.status().stream() : Stream.empty())
@@ -386,17 +388,36 @@ record GuardedMember(
                 return evaluateUnqueried(
                         hidden.get(),
                         situation,
-                        "some members accept clients only on their own hosts",
-                        "include their hosts in the play");
+                        new Cause(
+                                "some members accept clients only on their own hosts",
+                                "include their hosts in the play",
+                                false));
             }
         }
         return new GuardVerdict.Denied(
                 denied.reason(), denied.why(), denied.help() + "; " + UnqueriedClusterRules.OVERRIDE, denied.seen());
     }
 
-    private GuardVerdict evaluateUnqueried(PeerCensus peers, Situation situation, String cause, String remedy) {
-        return owner.map(distribution -> UnqueriedClusterRules.unguarded(distribution, cause, remedy))
-                .orElseGet(() -> UnqueriedClusterRules.evaluate(peers, situation, cause, remedy));
+    /** Whether there is evidence that a member which has not answered serves no client either. */
+    private boolean isOutage(HostAccess host, ClusterState state, Problem problem) throws Failure {
+        if (problem.reason() == MemberReason.NOT_RUNNING || problem.reason() == MemberReason.NO_LEADER) {
+            return true;
+        }
+        if (!NOT_SERVING.contains(problem.reason())) {
+            return false;
+        }
+        boolean peersHaveNoLeader = !state.answered().isEmpty()
+                && state.answered().stream().allMatch(peer -> peer.status().leader() == 0);
+        // An endpoint that the operator has set may be wrong, but not one from the member's own options.
+        boolean hangs = problem.reason() == MemberReason.TIMEOUT
+                && connections.of(host).endpoint().isEmpty();
+        return peersHaveNoLeader || hangs;
+    }
+
+    private GuardVerdict evaluateUnqueried(PeerCensus peers, Situation situation, Cause cause) {
+        return owner.isPresent()
+                ? UnqueriedClusterRules.evaluateOwned(owner.get(), peers, situation, cause)
+                : UnqueriedClusterRules.evaluate(peers, situation, cause);
     }
 
     /**

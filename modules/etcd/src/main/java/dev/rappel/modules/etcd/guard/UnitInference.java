@@ -3,6 +3,9 @@ package dev.rappel.modules.etcd.guard;
 import dev.rappel.engine.module.GuardSettings;
 import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.module.InferredVariables;
+import dev.rappel.engine.module.Note;
+import dev.rappel.engine.module.NoteKind;
+import dev.rappel.engine.module.Notices;
 import dev.rappel.engine.module.Parallel;
 import dev.rappel.engine.module.ScriptResult;
 import dev.rappel.engine.text.Failure;
@@ -41,6 +44,7 @@ import java.util.stream.Stream;
 record UnitInference(List<HostAccess> hosts, GuardSettings settings) {
     private static final String DEFAULT_UNIT = MemberAccess.DEFAULTS.unit();
     private static final String OTHER_DATA = ScriptFactory.text(UnitInference.class, "other-data.sh");
+    private static final NoteKind UNNAMED_MEMBERS = new NoteKind("etcd-unnamed-members");
     private static final int MAX_CONCURRENT_HOSTS = 50;
 
     /** These create, remove or replace a member's data, which must be the one that the operator has named. */
@@ -73,12 +77,12 @@ record UnitInference(List<HostAccess> hosts, GuardSettings settings) {
         } catch (Failure unknown) {
             return InferredVariables.NONE;
         }
-        List<String> warnings = new ArrayList<>();
+        List<Note> notes = new ArrayList<>();
         for (Look look : looks) {
-            unnamedMembers(look).ifPresent(warnings::add);
+            unnamedMembers(look).map(UNNAMED_MEMBERS::of).ifPresent(notes::add);
         }
         boolean mayInfer = looks.size() == hosts.size() && Collections.disjoint(modules, NEVER_INFERRED);
-        return new InferredVariables(mayInfer ? units(looks) : Map.of(), warnings);
+        return new InferredVariables(mayInfer ? units(looks) : Map.of(), Notices.of(notes));
     }
 
     /** Returns the connections with the inferred units. */

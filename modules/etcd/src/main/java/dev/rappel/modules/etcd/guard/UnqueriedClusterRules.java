@@ -1,10 +1,15 @@
 package dev.rappel.modules.etcd.guard;
 
+import dev.rappel.engine.module.GuardHazards;
 import dev.rappel.engine.module.GuardVerdict;
+import dev.rappel.engine.module.NoteKind;
+import dev.rappel.engine.module.Notice;
+import dev.rappel.engine.module.Notices;
 import dev.rappel.engine.module.ServiceMember;
 import dev.rappel.engine.value.Value;
 import dev.rappel.modules.ResultBuilder;
 import dev.rappel.modules.etcd.access.survey.MemberReason;
+import dev.rappel.modules.etcd.access.survey.QuorumRules;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -12,21 +17,29 @@ import java.util.stream.Stream;
 final class UnqueriedClusterRules {
     static final String OVERRIDE = "to accept an outage, set `allow_outage: true` on the play";
 
+    private static final NoteKind NOT_SERVING = new NoteKind("etcd-not-serving");
+
+    /**
+     * Why the query failed.
+     *
+     * @param remedy how to let the guard query the cluster
+     * @param isOutage whether it shows that the member does not serve, rather than that the guard lacks access
+     */
+    record Cause(String text, String remedy, boolean isOutage) {}
+
     private UnqueriedClusterRules() {}
 
     /**
-     * Returns the verdict for a cluster that cannot be queried. Allows one host at a time, and only while all peers
-     * are running.
-     *
-     * @param cause why the query failed
-     * @param remedy how to let the guard query the cluster
+     * Returns the verdict for a cluster that cannot be queried. It is denied unless all peers are running, and even then
+     * it is a hazard, except for a repair.
      */
-    static GuardVerdict evaluate(PeerCensus peers, ServiceMember.Situation situation, String cause, String remedy) {
+    static GuardVerdict evaluate(PeerCensus peers, ServiceMember.Situation situation, Cause cause) {
+        String remedy = cause.remedy();
         Value.MapValue seen = new ResultBuilder()
                 .put("queried", false)
                 .put("active_peers", peers.active())
                 .fields();
-        String cannotQuery = "the guard cannot query etcd (" + cause + ")";
+        String cannotQuery = "the guard cannot query etcd (" + cause.text() + ")";
         List<String> missing = Stream.concat(peers.stopped().stream(), peers.unknown().stream())
                 .toList();
         String help = remedy + "; " + OVERRIDE;
@@ -34,15 +47,15 @@ final class UnqueriedClusterRules {
             return new GuardVerdict.Denied(
                     GuardVerdict.Reason.UNKNOWN_STATE,
                     cannotQuery + ", and cannot identify the other members",
-                    remedy + ", or include the hosts of all members in the play; " + OVERRIDE,
+                    remedy + ", or include the hosts of all members in the play",
                     seen);
         }
         if (peers.size() == 1) {
             return new GuardVerdict.Allowed(
                     seen,
                     true,
-                    List.of(cannotQuery + ": the member has no peers, so the cluster is unavailable while it is down; "
-                            + remedy));
+                    Notices.of(QuorumRules.ONLY_VOTER.of(cannotQuery
+                            + ": the member has no peers, so the cluster is unavailable while it is down; " + remedy)));
         }
         if (missing.size() > situation.started().size()) {
             return new GuardVerdict.Denied(
@@ -62,33 +75,33 @@ final class UnqueriedClusterRules {
                     help,
                     seen);
         }
-        if (!situation.serial() && situation.purpose() != ServiceMember.Purpose.ROLLBACK) {
-            return new GuardVerdict.Denied(
-                    GuardVerdict.Reason.UNKNOWN_STATE,
-                    cannotQuery + ", so it cannot protect the quorum",
-                    remedy + ", or set `serial: 1` on the play; " + OVERRIDE,
-                    seen);
-        }
-        return new GuardVerdict.Allowed(
+        return allow(
                 seen,
-                true,
-                List.of(cannotQuery
-                        + ": it only checks that the other members are running, and does not transfer leadership; "
-                        + remedy));
+                cannotQuery + ": it only checks that the other members are running, and does not transfer leadership",
+                cause);
     }
 
     /**
-     * Returns the verdict for the member of a Kubernetes distribution, whose peers cannot be identified without a
-     * query.
+     * Returns the verdict for the member of a Kubernetes distribution, whose peers cannot be checked without a query.
      *
      * @param owner the distribution's unit
      */
-    static GuardVerdict unguarded(String owner, String cause, String remedy) {
-        return new GuardVerdict.Allowed(
+    static GuardVerdict evaluateOwned(String owner, PeerCensus peers, ServiceMember.Situation situation, Cause cause) {
+        if (peers.identified() && peers.size() == 1) {
+            return evaluate(peers, situation, cause);
+        }
+        return allow(
                 new ResultBuilder().put("queried", false).fields(),
-                true,
-                List.of("the guard cannot query the etcd of " + owner + " (" + cause
-                        + "): its hosts go one at a time, but the quorum is not guarded; " + remedy));
+                "the guard cannot query the etcd of " + owner + " (" + cause.text()
+                        + "): its hosts go one at a time, but the quorum is not guarded",
+                cause);
+    }
+
+    private static GuardVerdict allow(Value.MapValue seen, String text, Cause cause) {
+        Notice notice = cause.isOutage()
+                ? NOT_SERVING.of(text)
+                : GuardHazards.CANNOT_ANSWER.of(text).about("etcd").withRemedy(cause.remedy());
+        return new GuardVerdict.Allowed(seen, true, Notices.of(notice));
     }
 
     /** Returns a help line that names the missing variable or keyword. */

@@ -109,48 +109,49 @@ final class PeerCensusTest {
         });
     }
 
-    private GuardVerdict verdict(boolean serial) throws Exception {
+    private GuardVerdict verdict() throws Exception {
         return UnqueriedClusterRules.evaluate(
                 PeerCensus.take(host, MemberAccess.DEFAULTS, new ClusterState(List.of(), Map.of())),
-                new ServiceMember.Situation(ServiceMember.Purpose.ACT, serial, List.of(), List.of()),
-                "",
-                "");
+                new ServiceMember.Situation(ServiceMember.Purpose.ACT, true, List.of(), List.of()),
+                new UnqueriedClusterRules.Cause("", "", false));
     }
 
     @Test
     void a_stopped_peer_is_found_through_the_peer_port() throws Exception {
         peerPortLists(running, running, stopped);
-        assertThat(verdict(true))
+        assertThat(verdict())
                 .isInstanceOfSatisfying(
                         GuardVerdict.Denied.class,
                         denied -> assertThat(denied.why()).endsWith("not running: m2"));
     }
 
     @Test
-    void running_peers_allow_a_serial_restart() throws Exception {
+    void running_peers_leave_only_the_hazard() throws Exception {
         peerPortLists(running, running, running);
-        assertThat(verdict(true)).isInstanceOf(GuardVerdict.Allowed.class);
-        assertThat(verdict(false)).isInstanceOf(GuardVerdict.Denied.class);
+        assertThat(verdict())
+                .isInstanceOfSatisfying(
+                        GuardVerdict.Allowed.class,
+                        allowed -> assertThat(allowed.notices().hazards()).hasSize(1));
     }
 
     @Test
     void the_only_listed_member_may_be_restarted() throws Exception {
         peerPortLists(running);
-        assertThat(verdict(false)).isInstanceOf(GuardVerdict.Allowed.class);
+        assertThat(verdict()).isInstanceOf(GuardVerdict.Allowed.class);
     }
 
     @Test
     @Tag("shell")
     void without_a_list_only_a_member_that_has_dialed_no_peer_may_be_restarted() throws Exception {
-        assertThat(verdict(true)).as("sockets not visible").isInstanceOf(GuardVerdict.Denied.class);
+        assertThat(verdict()).as("sockets not visible").isInstanceOf(GuardVerdict.Denied.class);
 
         host.socket(PID, 2379, 0);
         host.socket(PID, 2379, 40_001); // a client
         host.socket(PID, 40_002, 2379); // both ends of the gRPC gateway's connection
         host.socket(PID, 2379, 40_002);
-        assertThat(verdict(true)).isInstanceOf(GuardVerdict.Allowed.class);
+        assertThat(verdict()).isInstanceOf(GuardVerdict.Allowed.class);
 
         host.socket(PID, 40_003, 2380);
-        assertThat(verdict(true)).isInstanceOf(GuardVerdict.Denied.class);
+        assertThat(verdict()).isInstanceOf(GuardVerdict.Denied.class);
     }
 }

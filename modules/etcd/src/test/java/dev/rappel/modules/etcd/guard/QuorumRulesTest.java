@@ -23,9 +23,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 final class QuorumRulesTest {
-    private static final ServiceMember.Situation SERIAL =
-            new ServiceMember.Situation(ServiceMember.Purpose.ACT, true, List.of(), List.of());
-    private static final ServiceMember.Situation PARALLEL =
+    private static final ServiceMember.Situation NOW =
             new ServiceMember.Situation(ServiceMember.Purpose.ACT, false, List.of(), List.of());
 
     /** Voters h1, h2, … with ids 1, 2, …, of which the first {@code healthy} answer; h2 leads. */
@@ -52,14 +50,17 @@ final class QuorumRulesTest {
 
     private static String outcome(GuardVerdict verdict) {
         return switch (verdict) {
-            case GuardVerdict.Allowed allowed -> allowed.warnings().isEmpty() ? "allowed" : "warned";
+            case GuardVerdict.Allowed allowed ->
+                allowed.notices().isEmpty()
+                        ? "allowed"
+                        : allowed.notices().all().getFirst().name();
             case GuardVerdict.Denied denied -> denied.reason().name();
         };
     }
 
     @ParameterizedTest
     @CsvSource({
-        "1, 1, 0, 0, warned",
+        "1, 1, 0, 0, etcd-only-voter",
         "2, 2, 0, 0, TOO_FEW_MEMBERS",
         "3, 3, 0, 0, allowed",
         "3, 2, 0, 0, PEERS_UNHEALTHY",
@@ -109,20 +110,25 @@ final class QuorumRulesTest {
                 .isEqualTo("allowed");
     }
 
-    @Test
-    void without_a_query_only_a_serial_play_beside_running_peers_goes_ahead() {
-        PeerCensus running = new PeerCensus(List.of("h2", "h3"), List.of(), List.of());
+    @ParameterizedTest
+    @CsvSource({
+        "2, 0, false, guard-cannot-answer, guard-cannot-answer",
+        "2, 0, true, etcd-not-serving, etcd-not-serving",
+        "1, 1, false, PEERS_UNHEALTHY, guard-cannot-answer",
+        "1, 0, false, TOO_FEW_MEMBERS, guard-cannot-answer",
+        "0, 0, false, etcd-only-voter, etcd-only-voter"
+    })
+    void without_a_query_only_a_repair_or_a_single_member_needs_no_acceptance(
+            int running, int unknown, boolean isOutage, String expected, String expectedOfK3s) {
+        PeerCensus peers = new PeerCensus(
+                List.of("h2", "h3").subList(0, running),
+                List.of(),
+                List.of("h4").subList(0, unknown));
+        UnqueriedClusterRules.Cause cause = new UnqueriedClusterRules.Cause("", "", isOutage);
 
-        assertThat(outcome(UnqueriedClusterRules.evaluate(running, SERIAL, "", "")))
-                .isEqualTo("warned");
-        assertThat(outcome(UnqueriedClusterRules.evaluate(running, PARALLEL, "", "")))
-                .isEqualTo("UNKNOWN_STATE");
-        assertThat(outcome(UnqueriedClusterRules.evaluate(
-                        new PeerCensus(List.of("h2"), List.of(), List.of("h3")), SERIAL, "", "")))
-                .isEqualTo("PEERS_UNHEALTHY");
-        assertThat(outcome(UnqueriedClusterRules.evaluate(
-                        new PeerCensus(List.of("h2"), List.of(), List.of()), SERIAL, "", "")))
-                .isEqualTo("TOO_FEW_MEMBERS");
+        assertThat(outcome(UnqueriedClusterRules.evaluate(peers, NOW, cause))).isEqualTo(expected);
+        assertThat(outcome(UnqueriedClusterRules.evaluateOwned("k3s", peers, NOW, cause)))
+                .isEqualTo(expectedOfK3s);
     }
 
     @Test

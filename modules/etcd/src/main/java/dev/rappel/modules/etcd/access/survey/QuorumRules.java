@@ -1,6 +1,8 @@
 package dev.rappel.modules.etcd.access.survey;
 
 import dev.rappel.engine.module.GuardVerdict;
+import dev.rappel.engine.module.NoteKind;
+import dev.rappel.engine.module.Notices;
 import dev.rappel.engine.value.Value;
 import dev.rappel.modules.ResultBuilder;
 import dev.rappel.modules.etcd.access.rpc.ListedMember;
@@ -15,6 +17,8 @@ import java.util.Set;
  * transfers leadership first. A member with a CORRUPT alarm is not healthy. Performs no I/O.
  */
 public final class QuorumRules {
+    public static final NoteKind ONLY_VOTER = new NoteKind("etcd-only-voter");
+
     private QuorumRules() {}
 
     /**
@@ -42,7 +46,10 @@ public final class QuorumRules {
         }
         if (voters.size() == 1) {
             return new GuardVerdict.Allowed(
-                    seen, true, List.of(host + " is the only voter: the cluster is unavailable while it is down"));
+                    seen,
+                    true,
+                    Notices.of(
+                            ONLY_VOTER.of(host + " is the only voter: the cluster is unavailable while it is down")));
         }
         int left = peers.healthy().size() + Math.min(started, peers.unhealthy().size());
         if (left < needed) {
