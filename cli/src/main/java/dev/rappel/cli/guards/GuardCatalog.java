@@ -63,7 +63,7 @@ final class GuardCatalog {
                 bundled.keySet().stream().mapToInt(String::length).max().orElse(0));
         List<String> lines = new ArrayList<>(List.of("Always enabled:"));
         active.forEach(guard -> lines.addAll(row(guard.service(), width, origin(guard))));
-        lines.addAll(List.of("", "Bundled files, enabled by name:"));
+        lines.addAll(List.of("", "Bundled files, which apply wherever they detect a cluster:"));
         bundled.forEach((name, guards) -> lines.addAll(row(
                 name,
                 width,
@@ -73,8 +73,8 @@ final class GuardCatalog {
                         .collect(Collectors.joining("; ")))));
         lines.addAll(List.of(
                 "",
-                "To enable a bundled file or your own, set this in an inventory, a play or -e:",
-                "  rappel_guards: [NAME, guards/mine.yml]",
+                "To add a file of your own, set this in an inventory, a play or -e:",
+                "  rappel_guards: [guards/mine.yml]",
                 "To see the clusters as a guard file sees them:",
                 "  rappel guards NAME|PATH -i INVENTORY"));
         output.text(lines);
@@ -116,7 +116,10 @@ final class GuardCatalog {
             lines.add("");
         }
         String command = "rappel guards " + ShellWords.join(List.of(name));
-        lines.add(style.line("Enable it:       rappel_guards: [" + name + "]"));
+        lines.add(
+                bundled
+                        ? "It applies wherever it detects a cluster."
+                        : style.line("Enable it:       rappel_guards: [" + name + "]"));
         lines.add(style.line("Query its hosts: " + command + " -i INVENTORY"));
         if (bundled) {
             lines.add("Print the file:  " + command + " --print");

@@ -43,7 +43,7 @@ import picocli.CommandLine.Spec;
         description = {
             "Lists the guards, or checks the health of a service with one.",
             "With an inventory, it queries every host as root, changes nothing, and prints the members of each cluster."
-                    + " The guard need not be enabled. Without one, it checks and describes the guard's file."
+                    + " Without one, it checks and describes the guard's file."
         },
         exitCodeList = {
             "0:success; all members are healthy",

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.rappel.engine.journal.EventJson;
 import dev.rappel.engine.json.ValueJson;
 import dev.rappel.engine.module.GuardVerdict;
+import dev.rappel.engine.module.Notice;
 import dev.rappel.engine.registry.GuardReport;
 import dev.rappel.engine.secret.KnownSecrets;
 import dev.rappel.engine.text.Failure;
@@ -75,7 +76,10 @@ final class InspectionJson {
         switch (state.verdict()) {
             case GuardVerdict.Denied denied -> line.put("why", secrets.mask(denied.why()));
             case GuardVerdict.Allowed allowed ->
-                allowed.warnings().stream().map(secrets::mask).forEach(line.putArray("warnings")::add);
+                allowed.notices().all().stream()
+                        .map(Notice::line)
+                        .map(secrets::mask)
+                        .forEach(line.putArray("warnings")::add);
         }
         ArrayNode rules = line.putArray("rules");
         state.rules()

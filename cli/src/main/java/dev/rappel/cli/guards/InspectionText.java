@@ -4,6 +4,10 @@ import dev.rappel.cli.guards.ClusterStatus.MemberStatus;
 import dev.rappel.cli.guards.ClusterStatus.Opinion;
 import dev.rappel.engine.json.ValueJson;
 import dev.rappel.engine.module.GuardVerdict;
+import dev.rappel.engine.module.Hazard;
+import dev.rappel.engine.module.Note;
+import dev.rappel.engine.module.Notice;
+import dev.rappel.engine.module.Notices;
 import dev.rappel.engine.registry.GuardReport;
 import dev.rappel.engine.report.FailureText;
 import dev.rappel.engine.report.HostNameRanges;
@@ -109,7 +113,7 @@ final class InspectionText {
             notes.addAll(disagreement(member));
             if (member.hosts().size() > 1) {
                 notes.addAll(wrap(
-                        "warning: ",
+                        Note.LABEL,
                         String.join(", ", member.hosts()) + " each claim to be " + member.name()
                                 + "; separate clusters need different ids"));
             }
@@ -236,14 +240,15 @@ final class InspectionText {
         };
     }
 
-    /** Returns the refusals and warnings, each once with all the members that it applies to. */
+    /** Returns the refusals and notices, each once with all the members that it applies to. */
     private List<String> verdicts(List<MemberStatus> members) {
         SequencedMap<String, List<String>> refusals = new LinkedHashMap<>();
-        List<String> warnings = new ArrayList<>();
+        List<Notice> notices = new ArrayList<>();
         for (MemberStatus member : members) {
             for (ClusterStatus.View view : member.own()) {
                 switch (view.state().verdict()) {
-                    case GuardVerdict.Allowed allowed -> warnings.addAll(allowed.warnings());
+                    case GuardVerdict.Allowed allowed ->
+                        notices.addAll(allowed.notices().all());
                     case GuardVerdict.Denied denied -> {
                         if (Sparing.of(denied) == Sparing.NO) {
                             refusals.computeIfAbsent(denied.why(), _ -> new ArrayList<>())
@@ -255,7 +260,9 @@ final class InspectionText {
         }
         List<String> notes = new ArrayList<>();
         refusals.forEach((why, names) -> notes.addAll(wrap("cannot spare ", String.join(", ", names) + ": " + why)));
-        warnings.stream().distinct().forEach(warning -> notes.addAll(wrap("warning: ", warning)));
+        for (Notice notice : Notices.of(notices).all()) {
+            notes.addAll(wrap(notice instanceof Hazard ? "hazard " + notice.name() + ": " : Note.LABEL, notice.line()));
+        }
         return notes;
     }
 

@@ -225,9 +225,10 @@ final class GaleraIT extends GuardScenario {
             lab.exec(host, "systemctl restart mariadb");
 
             assertThat(rappel(0, "plan", play(value), "-l", host.name(), "-e", "{rappel_guards: []}"))
-                    .doesNotContain("not guarded");
-            assertThat(rappel(0, "run", play(value), "--yes", "-l", host.name()))
+                    .doesNotContain("guard-off");
+            assertThat(rappel(0, "plan", play(value), "-l", host.name(), "-e", "rappel_guards=galera"))
                     .contains("the guard galera finds no member");
+            rappel(0, "run", play(value), "--yes", "-l", host.name());
 
             assertThat(liveValue(host)).isEqualTo(value);
         } finally {

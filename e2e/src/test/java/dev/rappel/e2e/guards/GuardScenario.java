@@ -135,7 +135,6 @@ abstract class GuardScenario {
         transcript.setLength(0);
         variables.clear();
         variables.putAll(credentials());
-        variables.put("rappel_guards", List.of(service.guard()));
     }
 
     @AfterEach
@@ -178,10 +177,13 @@ abstract class GuardScenario {
     @Test
     @Tag("slow")
     @Order(2)
-    void without_rappel_guards_the_plan_warns() throws Exception {
-        variables.remove("rappel_guards");
-
-        assertThat(rappel(0, "plan", play(nextValue()))).contains("rappel_guards: [" + service.guard() + "]");
+    void the_guard_can_be_named_or_turned_off() throws Exception {
+        List<String> play = play(nextValue());
+        assertThat(rappel(0, "plan", play, "-e", "rappel_guards="))
+                .contains("guard-off")
+                .doesNotContain("guard: " + service.guard());
+        assertThat(rappel(0, "plan", play, "-e", "rappel_guards=" + service.guard()))
+                .contains("guard: " + service.guard());
         assertThat(rappel(0, "guards", inventory(), service.guard(), "-v")).contains(" is healthy: 3 members");
     }
 
@@ -222,7 +224,7 @@ abstract class GuardScenario {
     void wrong_credentials_block_the_plan() throws Exception {
         variables.putAll(wrongCredentials());
 
-        assertThat(assertRefused(play(nextValue()), "-v")).contains("cannot query");
+        assertThat(assertRefused(play(nextValue()), "-v")).contains("cannot query", "--accept guard-cannot-answer");
     }
 
     @Test

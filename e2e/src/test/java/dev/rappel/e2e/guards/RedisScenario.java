@@ -475,7 +475,7 @@ abstract class RedisScenario extends GuardScenario {
     @Test
     @Tag("slow")
     void without_sentinel_only_a_standalone_server_may_restart() throws Exception {
-        variables.keySet().retainAll(List.of("rappel_guards"));
+        variables.clear();
         List<String> restart = playbook(RESTART_OTHER);
         lab.execEverywhere(forProduct(START_OTHER));
         rappel(0, "run", restart, "--yes");
@@ -487,7 +487,12 @@ abstract class RedisScenario extends GuardScenario {
                 () -> lab.exec(replica, forProduct("redis-cli -p 7400 role")).contains("connected"));
         assertThat(rappel(REFUSED, "plan", restart, "-l", "host1")).contains("replication without Sentinel");
 
+        rappel(0, "run", restart, "--yes", "-l", "host1", "--accept", "guard-cannot-answer");
+
         lab.exec(replica, forProduct(START_OTHER), "--cluster-enabled yes --dbfilename cluster.rdb");
+        rappel(0, "plan", restart, "-l", replica.name());
+        lab.exec(lab.hosts().getFirst(), forProduct(START_OTHER), "--cluster-enabled yes --dbfilename cluster.rdb");
+        lab.exec(replica, forProduct("redis-cli -e -p 7400 cluster meet $HOST1 7400"));
         assertThat(rappel(REFUSED, "plan", restart, "-l", replica.name())).contains("Redis Cluster is not supported");
     }
 

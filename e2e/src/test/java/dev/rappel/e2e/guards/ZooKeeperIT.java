@@ -173,7 +173,7 @@ final class ZooKeeperIT extends GuardScenario {
     /** Shows that the scenario can fail. */
     @Test
     void without_the_guard_the_play_takes_members_down_together() throws Exception {
-        variables.remove("rappel_guards");
+        variables.put("rappel_guards", List.of());
 
         try (OutageWatch watch = watch()) {
             rappel(0, "run", play(nextValue()), "--yes");

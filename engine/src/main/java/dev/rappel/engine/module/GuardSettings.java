@@ -39,4 +39,12 @@ public interface GuardSettings {
     default List<List<String>> likelyPeers(String host, Set<String> names) {
         return List.of();
     }
+
+    /**
+     * Whether a systemd service is known not to have been running before the first change to its host. That change may
+     * belong to a run that this one resumes or reverts.
+     */
+    default boolean wasStoppedAtFirst(String host, String unit) {
+        return false;
+    }
 }

@@ -8,7 +8,7 @@ import dev.rappel.engine.module.ServiceGuard;
 import dev.rappel.engine.text.Failure;
 import java.util.List;
 
-/** A service guard that a guard file declares. It applies only to the hosts that enable it. */
+/** A service guard that a guard file declares. A user's file applies only to the hosts that name it. */
 public interface DeclaredGuard extends ServiceGuard {
 
     /** Returns one line about what it guards; may be empty. */

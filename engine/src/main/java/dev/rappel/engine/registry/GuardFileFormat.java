@@ -1,8 +1,5 @@
 package dev.rappel.engine.registry;
 
-import dev.rappel.engine.module.Disruption;
-import dev.rappel.engine.module.Script;
-import dev.rappel.engine.module.ScriptResult;
 import dev.rappel.engine.text.DiagnosticCollector;
 import dev.rappel.engine.text.SourceText;
 import java.util.List;
@@ -19,9 +16,11 @@ public interface GuardFileFormat {
     /** Returns one guard for each YAML document of a file, or none if an error was reported. */
     List<DeclaredGuard> read(SourceText file, DiagnosticCollector problems);
 
-    /** Returns a read-only script that looks for the processes of these bundled files. It runs no probe. */
-    Script bundledDetection(List<String> names, List<Disruption.Target> targets);
-
-    /** Returns the bundled files whose processes go down with the targets, given the result of that script. */
-    List<String> affectedBundled(List<Disruption.Target> targets, ScriptResult detected);
+    /**
+     * Returns the bundled guards in the form that applies without being named. They pass a server that nothing shows to be
+     * clustered, and share one {@link ServiceGuard#detection}. Called for each act, so it must read no file.
+     *
+     * @param named the guards that the host's variable names. Their servers are left to them
+     */
+    List<DeclaredGuard> detecting(List<DeclaredGuard> named);
 }

@@ -190,7 +190,18 @@ public final class Modules {
         return guardFiles;
     }
 
-    /** Returns the guards that apply to every host without being enabled. */
+    /** Returns the bundled guards that apply beside these named ones. A guard of the same service replaces one. */
+    public List<DeclaredGuard> detectingGuards(List<DeclaredGuard> named) {
+        List<String> replaced = Stream.<ServiceGuard>concat(guards().stream(), named.stream())
+                .map(ServiceGuard::service)
+                .toList();
+        return guardFiles.format().stream()
+                .flatMap(format -> format.detecting(named).stream())
+                .filter(guard -> !replaced.contains(guard.service()))
+                .toList();
+    }
+
+    /** Returns the guards that are written in Java, and apply to every host. */
     public List<ServiceGuard> guards() {
         return guards.get();
     }

@@ -2,6 +2,7 @@ package dev.rappel.engine.undo;
 
 import dev.rappel.engine.ledger.Entry;
 import dev.rappel.engine.ledger.HostRecord;
+import dev.rappel.engine.ledger.InitialServices;
 import dev.rappel.engine.ledger.Subject;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -19,7 +20,7 @@ public final class States {
         /** Has the ActiveState of each unit that is not inactive. */
         UNITS("units"),
         /** Has the beginning of each running service's InvocationID. */
-        INVOCATIONS("invocations"),
+        INVOCATIONS(InitialServices.RUNNING),
         /** Has the paths that the command line of each running service names, and its environment files. */
         NAMED_PATHS("named paths"),
         /** Has the user who is to start, restart or reload each unit; an empty string for the login user. From the plan. */

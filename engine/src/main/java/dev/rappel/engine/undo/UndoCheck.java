@@ -149,7 +149,7 @@ record UndoCheck(List<Play> plays, Inventory inventory, CallResolver calls, Host
         return new ReversalPlanner(
                 (on, user) -> HostAccessWithPeers.alone(hosts.to(on, user), hosts, user),
                 this::call,
-                entry -> finder(entry).mayRewriteConfig(entry.on()),
+                entry -> finder(entry).mayRewriteConfig(entry),
                 (entry, reverted) -> finder(entry)
                         .restartsAfterRevert(
                                 entry.intent().checkpoint().orElseThrow(), reverted, access(entry), settings(entry)),

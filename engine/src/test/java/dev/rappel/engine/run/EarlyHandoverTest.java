@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.rappel.engine.event.Event;
 import dev.rappel.engine.journal.JournalReader;
 import dev.rappel.engine.journal.RecordedRun;
+import dev.rappel.engine.module.Hazard;
+import dev.rappel.engine.plan.Acceptances;
 import dev.rappel.engine.plan.PlannedOutcome;
 import dev.rappel.engine.plan.PlayPlan;
 import dev.rappel.engine.plan.RewritingMember;
@@ -318,10 +320,25 @@ final class EarlyHandoverTest {
         String playbook = PlayYaml.play("", "line: {text: size=2}", between) + PlayYaml.play("", RESTART);
 
         assertThat(run(playbook).orElseThrow().getMessage()).contains("conf on h1 has lost the edit");
-        assertThat(plan().warnings()).singleElement().asString().contains("reverts what earlier plays write", "on h1");
+        assertThat(plan().warnings())
+                .singleElement()
+                .asString()
+                .contains("h1: the handover reverts what earlier plays write");
 
         assertThat(resume(playbook)).isEmpty();
         assertLive("size=2", HOSTS);
+    }
+
+    @Test
+    void an_earlier_play_that_edits_a_file_of_the_service_is_a_hazard() throws Exception {
+        String playbook = PlayYaml.play("", "line: {text: size=2, path: /etc/db/db.conf}") + PlayYaml.play("", RESTART);
+
+        assertThat(trial.kindOf(playbook)).isEqualTo(Failure.Kind.REFUSED);
+        assertThat(plan().notices().hazards()).extracting(Hazard::name).containsExactly("handover-reverts-edit");
+        assertThat(service.history).isEmpty();
+
+        trial.accepted = Acceptances.of(List.of("handover-reverts-edit"));
+        assertThat(run(playbook).orElseThrow().getMessage()).contains("has lost the edit");
     }
 
     @Test

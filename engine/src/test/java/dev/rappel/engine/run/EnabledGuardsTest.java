@@ -6,8 +6,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.rappel.engine.event.Event;
 import dev.rappel.engine.journal.RecordedRun;
 import dev.rappel.engine.module.GuardSettings;
+import dev.rappel.engine.module.Notices;
 import dev.rappel.engine.plan.GuardedCluster;
 import dev.rappel.engine.plan.PlayPlan;
+import dev.rappel.engine.plan.disruption.GuardUseHazards;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.value.Value;
 import java.nio.file.Files;
@@ -27,6 +29,10 @@ final class EnabledGuardsTest {
     private static final String FAIL = "  - keep: {key: last, value: x, mode: fails}\n";
     private static final String ENABLED = "  vars: {rappel_guards: [db]}\n";
 
+    private static final String[] ROLL = {
+        "h2 ACT", "h2 back", "h3 ACT", "h3 back", "h1 ACT", "h1 transfer", "h1 ACT", "h1 back"
+    };
+
     private final Path directory;
     private final Trial trial;
     private final MemoryGuard guard;
@@ -37,6 +43,7 @@ final class EnabledGuardsTest {
         trial = new Trial(directory);
         guard = new MemoryGuard(trial.hosts);
         format = new MemoryGuardFormat(guard);
+
         trial.modules = KeepModule.ALL.with(format);
         trial.putEverywhere("member", "a");
         trial.hosts.of("h1").put("leader", "yes");
@@ -58,18 +65,67 @@ final class EnabledGuardsTest {
 
         assertThat(trial.run(play("all", vars, RESTART)).failure()).isEmpty();
 
-        assertThat(guard.calls)
-                .containsExactly(
-                        "h2 ACT", "h2 back", "h3 ACT", "h3 back", "h1 ACT", "h1 transfer", "h1 ACT", "h1 back");
+        assertThat(guard.calls).containsExactly(ROLL);
         assertThat(plan().warnings()).isEmpty();
     }
 
     @Test
-    void no_file_is_read_without_the_variable() throws Exception {
+    void a_bundled_guard_applies_without_the_variable_and_no_file_is_read() throws Exception {
+        format.detects = true;
+
         assertThat(trial.run(play("all", "", RESTART)).failure()).isEmpty();
 
         assertThat(format.reads).hasValue(0);
+        assertThat(guard.calls).containsExactly(ROLL);
+        assertThat(plan().notices()).isEqualTo(Notices.NONE);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"[empty]", "[db]", "null"})
+    void naming_a_file_neither_turns_a_bundled_guard_off_nor_doubles_it(String value) throws Exception {
+        format.detects = true;
+
+        trial.run(play("all", "  vars: {rappel_guards: " + value + "}\n", RESTART));
+
+        assertThat(guard.calls).containsExactly(ROLL);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"[]", "''"})
+    void an_empty_list_turns_the_bundled_guards_off_and_accepts_that_hazard(String value) throws Exception {
+        format.detects = true;
+
+        assertThat(trial.run(play("all", "  vars: {rappel_guards: " + value + "}\n", RESTART))
+                        .failure())
+                .isEmpty();
+
         assertThat(guard.calls).isEmpty();
+        assertThat(plan().notices().hazards()).singleElement().satisfies(hazard -> {
+            assertThat(hazard.name()).isEqualTo(GuardUseHazards.GUARD_OFF.name());
+            assertThat(hazard.hosts()).containsExactly("h1", "h2", "h3");
+            assertThat(hazard.acceptance()).contains("rappel_guards");
+        });
+    }
+
+    @Test
+    void an_empty_list_is_no_hazard_where_no_member_is_interrupted() throws Exception {
+        format.detects = true;
+
+        List.of("h1", "h2", "h3").forEach(host -> trial.hosts.of(host).remove("member"));
+
+        trial.run(play("all", "  vars: {rappel_guards: []}\n", RESTART));
+
+        assertThat(plan().notices().hazards()).isEmpty();
+    }
+
+    @Test
+    void a_delegate_keeps_its_bundled_guards_if_only_the_other_host_opts_out() throws Exception {
+        format.detects = true;
+        trial.inventoryText = "h1\nh2 rappel_guards=''\nh3\n";
+
+        trial.run(play("h2", "", RESTART + "    delegate_to: h3\n"));
+
+        assertThat(guard.calls).containsExactly("h3 ACT", "h3 back");
     }
 
     @Test
@@ -170,31 +226,8 @@ final class EnabledGuardsTest {
         assertThat(trial.secrets.mask("open-sesame")).doesNotContain("sesame");
     }
 
-    @ParameterizedTest
-    @ValueSource(strings = {"", "  serial: 1\n"})
-    void a_plan_warns_once_about_a_bundled_guard_that_is_not_enabled(String strategy) throws Exception {
-        trial.inventoryText = "h1 rappel_guards=empty\nh2 rappel_guards=empty\nh3 rappel_guards=db\n";
-
-        trial.run(play("all", strategy, RESTART));
-
-        assertThat(plan().warnings())
-                .containsExactly(
-                        "not guarded: the play interrupts db on h1, h2; to enable the bundled guard, set `rappel_guards: [empty, db]`");
-        assertThat(format.detections)
-                .as("one for each host, and none during the run")
-                .hasValue(3);
-    }
-
     @Test
-    void it_does_not_look_for_bundled_guards_if_an_outage_is_allowed() throws Exception {
-        trial.run(play("all", "  allow_outage: true\n", RESTART));
-
-        assertThat(plan().warnings()).isEmpty();
-        assertThat(format.detections).hasValue(0);
-    }
-
-    @Test
-    void a_unit_that_no_file_knows_gets_the_general_warning() throws Exception {
+    void a_unit_that_no_file_knows_gets_the_general_note() throws Exception {
         trial.run(play("all", "", "  - keep: {key: pid, value: new, mode: restarts web}\n"));
 
         assertThat(plan().warnings()).singleElement().asString().contains("web may be down on 3 hosts");
@@ -211,16 +244,6 @@ final class EnabledGuardsTest {
                 .satisfiesExactly(
                         warning -> assertThat(warning).contains("the guard db finds no member on h1, h2, h3"),
                         warning -> assertThat(warning).contains(unit + " may be down on 3 hosts"));
-    }
-
-    @Test
-    void a_standalone_server_beside_a_cluster_is_named() throws Exception {
-        trial.hosts.of("h3").remove("member");
-
-        trial.run(play("all", ENABLED + "  serial: 1\n", RESTART));
-
-        assertThat(plan().warnings())
-                .containsExactly("not guarded: the play interrupts db on h3, where its guard finds no cluster");
     }
 
     @Test

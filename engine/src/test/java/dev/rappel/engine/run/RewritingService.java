@@ -200,7 +200,10 @@ final class RewritingService implements ServiceGuard {
 
     /** Sets one line of the file. With {@code command}, it is a command that cannot be observed or rolled back. */
     static final class LineModule implements Module<LineModule.Line, String> {
-        record Line(String text, @DefaultValue("false") boolean command) {}
+        record Line(
+                String text,
+                @DefaultValue("false") boolean command,
+                @DefaultValue("conf") String path) {}
 
         @Override
         public ModuleSpec<Line> spec() {
@@ -231,8 +234,13 @@ final class RewritingService implements ServiceGuard {
                         : new Change.Some<>(List.of(Act.quiet(Act.Kind.CHANGE, "sed", "runs")), file, Set.of("edited"));
             }
             Act.Difference difference = new Act.Difference(new Value.Text(file), new Value.Text(edited));
-            Act act =
-                    new Act(Act.Kind.CHANGE, "conf", "", Optional.of(difference), false, List.of(put("conf", edited)));
+            Act act = new Act(
+                    Act.Kind.CHANGE,
+                    call.args().path(),
+                    "",
+                    Optional.of(difference),
+                    false,
+                    List.of(put("conf", edited)));
             return edited.equals(file) ? new Change.None<>() : new Change.Some<>(List.of(act), edited, Set.of());
         }
 

@@ -18,7 +18,6 @@ import dev.rappel.engine.plan.PlayPlan;
 import dev.rappel.engine.plan.observe.AffectedMember;
 import dev.rappel.engine.plan.observe.CommandRules;
 import dev.rappel.engine.plan.observe.HostObserver;
-import dev.rappel.engine.plan.observe.InterruptedServices;
 import dev.rappel.engine.plan.observe.MemberFinder;
 import dev.rappel.engine.plan.observe.SuspectedTargets;
 import dev.rappel.engine.plan.resolve.CallResolution;
@@ -36,33 +35,14 @@ import java.util.function.Predicate;
  *
  * @param plan the play's plan, after the guards have been consulted
  */
-record DowntimeFinder(
-        PlayPlan plan,
-        CallResolver calls,
-        MemberFinder finder,
-        InterruptedServices interrupted,
-        DisruptionPlanner.Access access) {
+record DowntimeFinder(PlayPlan plan, CallResolver calls, MemberFinder finder, DisruptionPlanner.Access access) {
+
     /** @param steps the steps that change one host, in order */
     List<Downtime> find(List<PlannedStep> steps) throws Failure, InterruptedException {
         List<Downtime> downtimes = new ArrayList<>();
-        forEachAct(steps, step -> step.call().isEmpty(), (step, act, tentative) -> {
-            add(step, act, tentative, downtimes);
-            examine(step, act);
-        });
+        forEachAct(
+                steps, step -> step.call().isEmpty(), (step, act, tentative) -> add(step, act, tentative, downtimes));
         return downtimes;
-    }
-
-    /** Only records what the steps of a host interrupt, for a batch in which no downtimes can coincide. */
-    boolean examine(List<PlannedStep> steps) throws Failure, InterruptedException {
-        forEachAct(steps, step -> step.call().isEmpty(), (step, act, _) -> examine(step, act));
-        return true;
-    }
-
-    private void examine(PlannedStep step, Act act) throws Failure, InterruptedException {
-        List<Disruption.Target> targets = MemberFinder.guardedTargets(act);
-        if (!targets.isEmpty() && !act.reloadsService()) {
-            interrupted.examine(access.to(step.on(), privileges(step)), targets, finder.settings(step.task()));
-        }
     }
 
     interface ActVisitor {
@@ -126,7 +106,7 @@ record DowntimeFinder(
                 && plan.turns().stream().anyMatch(turns -> turns.hosts().contains(step.on()));
     }
 
-    private RunAs privileges(PlannedStep step) {
+    RunAs privileges(PlannedStep step) {
         return step.call()
                 .map(CallResolution.Ready::privileges)
                 .orElseGet(() -> calls.elevatedPrivileges(
@@ -139,18 +119,32 @@ record DowntimeFinder(
     }
 
     List<AffectedMember> members(PlannedStep step, Act act) throws Failure, InterruptedException {
-        Task task = step.task();
         RunAs privileges = privileges(step);
-        GuardSettings settings =
-                step.call().map(ready -> finder.settings(task, ready)).orElseGet(() -> finder.settings(task));
-        return finder.affectedBy(act, access.to(step.on(), privileges), privileges, settings);
+        return finder.affectedBy(act, access.to(step.on(), privileges), privileges, settings(step));
+    }
+
+    /** See {@link MemberFinder#unguardedBy}. */
+    List<AffectedMember> unguardedMembers(PlannedStep step, Act act) throws Failure, InterruptedException {
+        RunAs privileges = privileges(step);
+        return finder.unguardedBy(act, access.to(step.on(), privileges), privileges, settings(step));
+    }
+
+    private GuardSettings settings(PlannedStep step) {
+        Task task = step.task();
+        return step.call().map(ready -> finder.settings(task, ready)).orElseGet(() -> finder.settings(task));
+    }
+
+    /** Whether a step's task may interrupt a unit, whatever acts the plan has for it. */
+    boolean mayInterruptUnit(PlannedStep step) {
+        Module<?, ?> module = calls.module(step.task());
+        return module instanceof UnitController<?, ?>
+                && module.mayDisrupt(step.task().argumentSources());
     }
 
     /** Returns a step that is known later with the acts that it would have if it ran and controls a unit. */
     private PlannedStep withTentativeActs(PlannedStep planned, List<Act> earlier) throws Failure, InterruptedException {
         Task task = planned.task();
-        Module<?, ?> module = calls.module(task);
-        if (!(module instanceof UnitController<?, ?>) || !module.mayDisrupt(task.argumentSources())) {
+        if (!mayInterruptUnit(planned)) {
             return planned;
         }
         PlannedStep step = planned.ignoringConditions(calls);

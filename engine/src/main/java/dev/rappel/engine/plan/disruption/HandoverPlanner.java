@@ -1,8 +1,15 @@
 package dev.rappel.engine.plan.disruption;
 
+import dev.rappel.engine.host.RunAs;
 import dev.rappel.engine.ledger.Interruption;
 import dev.rappel.engine.ledger.Place;
+import dev.rappel.engine.module.Act;
+import dev.rappel.engine.module.NoteKind;
+import dev.rappel.engine.module.Notices;
+import dev.rappel.engine.plan.CommandTurns;
+import dev.rappel.engine.plan.GuardedCluster;
 import dev.rappel.engine.plan.PlannedOutcome;
+import dev.rappel.engine.plan.PlayPlan;
 import dev.rappel.engine.plan.RewritingMember;
 import dev.rappel.engine.plan.allowance.Operation;
 import dev.rappel.engine.plan.observe.AffectedMember;
@@ -19,12 +26,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Finds the {@link RewritingMember}s of a play, and blocks the interruptions before which no host can hand over.
  */
 record HandoverPlanner(
         CallResolver calls, MemberFinder finder, DowntimeFinder downtimes, DisruptionPlanner.Access access) {
+
+    private static final NoteKind EARLIER_EDIT = new NoteKind("edit-before-handover");
 
     record Result(List<RewritingMember> members, Map<Place, PlannedOutcome> blocks) {}
 
@@ -88,7 +98,7 @@ record HandoverPlanner(
     }
 
     private List<Interrupted> interruptions(List<PlannedStep> steps) throws Failure, InterruptedException {
-        if (!finder.mayRewriteConfig(steps.getFirst().on())) {
+        if (!mayHaveRewritingMember(steps)) {
             return List.of();
         }
         List<Interrupted> found = new ArrayList<>();
@@ -101,24 +111,78 @@ record HandoverPlanner(
         return Collections.unmodifiableList(found);
     }
 
-    /** Warns of the steps of earlier plays that may have edited a file, since the handover comes after them. */
-    static Optional<String> warning(RewritingMember leader, List<PlannedStep> earlier) {
-        List<String> titles = earlier.stream()
-                .filter(HandoverPlanner::mayEdit)
-                .map(PlannedStep::title)
-                .distinct()
+    /** Queries the host only if a step that is known later may interrupt a member that the plan has not seen. */
+    private boolean mayHaveRewritingMember(List<PlannedStep> steps) throws Failure, InterruptedException {
+        String host = steps.getFirst().on();
+        PlayPlan plan = downtimes.plan();
+        Stream<String> interrupted = plan.clusters().stream()
+                .filter(cluster -> cluster.hosts().contains(host))
+                .map(GuardedCluster::service);
+        Stream<String> takingTurns = plan.turns().stream()
+                .filter(cluster -> cluster.hosts().contains(host))
+                .map(CommandTurns::service);
+        if (Stream.concat(interrupted, takingTurns)
+                .anyMatch(service -> finder.rewritingServices(host).contains(service))) {
+            return true;
+        }
+        Optional<PlannedStep> later = steps.stream()
+                .filter(step -> step.acts().isEmpty() && downtimes.mayInterruptUnit(step))
+                .findFirst();
+        if (later.isEmpty() || finder.rewritingServices(host).isEmpty()) {
+            return false;
+        }
+        RunAs user = downtimes.privileges(later.get());
+        try {
+            return !finder.allOn(access.to(host, user), user, finder.rewritingServices(host)::contains)
+                    .isEmpty();
+        } catch (Failure failure) {
+            if (failure.kind() == Failure.Kind.UNREACHABLE) {
+                throw failure;
+            }
+            return true; // The variables of a task may repair what those of the play lack.
+        }
+    }
+
+    /**
+     * Reports the steps of earlier plays that may have edited a file of the service, since the handover comes after them.
+     * Only a file whose path names the service is evidence of that.
+     */
+    static Notices earlierEdits(RewritingMember leader, List<PlannedStep> earlier) {
+        List<PlannedStep> edits =
+                earlier.stream().filter(HandoverPlanner::mayEdit).toList();
+        List<PlannedStep> certain = edits.stream()
+                .filter(step -> editsFileOf(leader.member(), step))
                 .toList();
-        return titles.stream()
-                .findFirst()
-                .map(first ->
-                        "the handover reverts what earlier plays write to the configuration of %s on %s (see \"%s\"%s); make such edits in the play that restarts it"
-                                .formatted(
-                                        leader.member().service(),
-                                        leader.host(),
-                                        first,
-                                        titles.size() == 1
-                                                ? ""
-                                                : " and " + QuantityText.count(titles.size() - 1, "more task")));
+        if (!certain.isEmpty()) {
+            return Notices.of(GuardUseHazards.EDIT_REVERTED
+                    .of(describe(leader, certain))
+                    .on(leader.host())
+                    .about(leader.member().service()));
+        }
+        return edits.isEmpty()
+                ? Notices.NONE
+                : Notices.of(EARLIER_EDIT
+                        .of(describe(leader, edits) + "; make such edits in the play that restarts it")
+                        .on(leader.host()));
+    }
+
+    private static boolean editsFileOf(Interruption.Member member, PlannedStep step) {
+        // A unit such as valkey-server.service has its files in /etc/valkey.
+        String product = member.unit().split("[-_@.]", 2)[0];
+        return step.acts().stream()
+                .filter(act -> Operation.of(act) == Operation.OVERWRITE)
+                .map(Act::subject)
+                .filter(path -> path.endsWith(".conf") && !path.contains("/systemd/") && !path.contains(".d/"))
+                .anyMatch(path -> path.contains(member.service()) || path.contains(product));
+    }
+
+    private static String describe(RewritingMember leader, List<PlannedStep> edits) {
+        List<String> titles = edits.stream().map(PlannedStep::title).distinct().toList();
+        return "the handover reverts what earlier plays write to the configuration of %s (see \"%s\"%s)"
+                .formatted(
+                        leader.member().service(),
+                        titles.getFirst(),
+                        titles.size() == 1 ? "" : " and " + QuantityText.count(titles.size() - 1, "more task"));
     }
 
     private static boolean mayEdit(PlannedStep step) {

@@ -154,8 +154,7 @@ public final class InterruptionForecast implements PlayReview {
     /** Returns the current play with its interruptions, and begins the next one. Follows {@link DisruptionPlanner#guard}. */
     @Override
     public PlayPlan review(PlayPlan plan, PlannedPlay planned) throws InterruptedException {
-        // What a command is only expected to interrupt must not be noted as interrupted.
-        MemberFinder finder = new MemberFinder(calls, planned.play(), planned.values());
+        MemberFinder finder = planned.finder();
         Map<HostTask, List<ExpectedInterruption>> found = new ConcurrentHashMap<>();
         var _ = parallel.each(List.copyOf(entries.values()), own -> {
             for (Entry entry : own) {

@@ -1,6 +1,7 @@
 package dev.rappel.engine.plan.disruption;
 
 import dev.rappel.engine.ledger.Place;
+import dev.rappel.engine.module.Notices;
 import dev.rappel.engine.module.Parallel;
 import dev.rappel.engine.plan.PlannedOutcome;
 import dev.rappel.engine.plan.PlayPlan;
@@ -20,7 +21,7 @@ import java.util.stream.Collectors;
 
 /**
  * Reviews what a play takes down on several hosts at once if it runs as written. Where no guard knows the service, that
- * happens, and {@link UnguardedInterruptions} warns. Where one does, it does not happen, and {@link RolledOutageCheck}
+ * happens, and {@link UnguardedInterruptions} notes it. Where one does, it does not happen, and {@link RolledOutageCheck}
  * decides whether the play still makes sense. {@link HandoverPlanner} finds the leaders that must leave the lockstep.
  */
 public final class LockstepReview implements PlayReview {
@@ -38,7 +39,7 @@ public final class LockstepReview implements PlayReview {
         this.parallel = parallel;
     }
 
-    /** Returns the plan of the current play with its warnings and blocks, and begins the next play. */
+    /** Returns the plan of the current play with its notices and blocks, and begins the next play. */
     @Override
     public PlayPlan review(PlayPlan plan, PlannedPlay planned) throws Failure, InterruptedException {
         List<PlannedStep> steps = planned.steps().stream()
@@ -53,16 +54,15 @@ public final class LockstepReview implements PlayReview {
         }
         Map<String, List<PlannedStep>> byTarget = byTarget(steps);
         Map<String, List<PlannedStep>> byHost = steps.stream().collect(Collectors.groupingBy(PlannedStep::host));
-        DowntimeFinder downtimes =
-                new DowntimeFinder(plan, calls, planned.finder(), planned.interrupted(), planned.access());
-        UnguardedInterruptions unguarded = new UnguardedInterruptions(calls, planned.finder(), planned.interrupted());
+        DowntimeFinder downtimes = new DowntimeFinder(plan, calls, planned.finder(), planned.access());
+        UnguardedInterruptions unguarded = new UnguardedInterruptions(calls);
         RolledOutageCheck rolled = new RolledOutageCheck(
                 calls,
                 planned.finder(),
                 planned.access(),
                 host -> byTarget.getOrDefault(host, List.of()),
                 host -> pending.getOrDefault(host, List.of()));
-        List<List<PlannedStep>> alone = new ArrayList<>();
+
         for (List<String> batch : batches(plan, planned.finder().play().strategy(), planned.partitions())) {
             Map<String, List<PlannedStep>> own = byTarget(batch.stream()
                     .flatMap(host -> byHost.getOrDefault(host, List.of()).stream())
@@ -74,22 +74,19 @@ public final class LockstepReview implements PlayReview {
                         .toList();
                 unguarded.add(found);
                 rolled.add(found);
-            } else {
-                alone.addAll(own.values());
             }
         }
-        var _ = parallel.map(alone, downtimes::examine);
+
         steps.forEach(this::carryOver);
         List<HandoverPlanner.Result> handovers = parallel.map(
                 List.copyOf(byTarget.values()),
                 new HandoverPlanner(calls, planned.finder(), downtimes, planned.access())::plan);
         List<RewritingMember> members =
                 handovers.stream().flatMap(host -> host.members().stream()).toList();
-        List<String> earlierEdits = members.stream()
+        Notices earlierEdits = members.stream()
                 .filter(RewritingMember::leads)
-                .flatMap(leader ->
-                        HandoverPlanner.warning(leader, unloaded.getOrDefault(leader.host(), List.of())).stream())
-                .toList();
+                .map(leader -> HandoverPlanner.earlierEdits(leader, unloaded.getOrDefault(leader.host(), List.of())))
+                .reduce(Notices.NONE, Notices::and);
         steps.forEach(step ->
                 unloaded.computeIfAbsent(step.on(), _ -> new ArrayList<>()).add(step));
         members.forEach(member -> unloaded.remove(member.host()));
@@ -98,9 +95,10 @@ public final class LockstepReview implements PlayReview {
         blocks.putAll(rolled.blocks());
         return plan.withOutcomes(blocks)
                 .withRewritingMembers(members)
-                .withAddedWarnings(earlierEdits)
+                .withAdded(earlierEdits)
                 .withAdded(rolled.notices())
-                .withAddedWarnings(unguarded.warnings(plan, planned.access(), parallel));
+                .withAdded(new GuardVariableReview(downtimes, parallel).notices(byTarget))
+                .withAdded(unguarded.note());
     }
 
     private void carryOver(PlannedStep step) {

@@ -1,7 +1,6 @@
 package dev.rappel.engine.plan.disruption;
 
 import dev.rappel.engine.plan.PlayPlan;
-import dev.rappel.engine.plan.observe.InterruptedServices;
 import dev.rappel.engine.plan.observe.MemberFinder;
 import dev.rappel.engine.plan.order.HostPartitions;
 import dev.rappel.engine.plan.resolve.LearnedValues;
@@ -18,7 +17,6 @@ public interface PlayReview {
      * What the planning of a play has found, and how a review reaches its hosts.
      *
      * @param steps in the order of the tasks
-     * @param finder notes the services that it finds in {@code interrupted}
      */
     record PlannedPlay(
             Play play,
@@ -26,7 +24,7 @@ public interface PlayReview {
             List<PlannedStep> steps,
             LearnedValues values,
             MemberFinder finder,
-            InterruptedServices interrupted,
+
             DisruptionPlanner.Access access,
             DisruptionPlanner.Order order) {}
 }

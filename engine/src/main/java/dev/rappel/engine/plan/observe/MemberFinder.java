@@ -3,7 +3,9 @@ package dev.rappel.engine.plan.observe;
 import dev.rappel.engine.host.HostClaim;
 import dev.rappel.engine.host.RunAs;
 import dev.rappel.engine.ledger.Entry;
+import dev.rappel.engine.ledger.InitialServices;
 import dev.rappel.engine.ledger.Interruption;
+import dev.rappel.engine.ledger.Ledger;
 import dev.rappel.engine.ledger.Place;
 import dev.rappel.engine.module.Act;
 import dev.rappel.engine.module.Disruption;
@@ -40,6 +42,8 @@ import java.util.SequencedMap;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Queries every service guard for the members that a disruption in a play takes down. */
@@ -47,19 +51,18 @@ public final class MemberFinder {
     private final CallResolver calls;
     private final Play play;
     private final LearnedValues values;
-    private final Optional<InterruptedServices> interrupted;
+    private final Supplier<Ledger> ledger;
 
-    /** @param interrupted present during planning; its detection shares the guards' round trip */
-    public MemberFinder(
-            CallResolver calls, Play play, LearnedValues values, Optional<InterruptedServices> interrupted) {
+    /** @param ledger supplies what the job has done so far */
+    public MemberFinder(CallResolver calls, Play play, LearnedValues values, Supplier<Ledger> ledger) {
         this.calls = calls;
         this.play = play;
         this.values = values;
-        this.interrupted = interrupted;
+        this.ledger = ledger;
     }
 
     public MemberFinder(CallResolver calls, Play play, LearnedValues values) {
-        this(calls, play, values, Optional.empty());
+        this(calls, play, values, calls::ledger);
     }
 
     public Play play() {
@@ -147,14 +150,40 @@ public final class MemberFinder {
         return calls.guards(play, host);
     }
 
-    /** Whether a service that is guarded on a host may rewrite its configuration when its leader changes. */
-    public boolean mayRewriteConfig(String host) {
-        return guardsOn(host).stream().anyMatch(ServiceGuard::mayRewriteConfig);
+    /** Returns the services that are guarded on a host, and may rewrite their configuration when their leader changes. */
+    public Set<String> rewritingServices(String host) {
+        return guardsOn(host).stream()
+                .filter(ServiceGuard::mayRewriteConfig)
+                .map(ServiceGuard::service)
+                .collect(Collectors.toSet());
     }
 
-    /** Returns the services that are guarded on any host of the play. */
+    /** Whether the host of a change may run such a service. A guard that merely detects one must have found it there. */
+    public boolean mayRewriteConfig(Entry change) {
+        boolean isNamed = Stream.<ServiceGuard>concat(
+                        calls.modules().guards().stream(), play.guards().on(change.on()).stream())
+                .anyMatch(ServiceGuard::mayRewriteConfig);
+        return isNamed
+                || change.interruptions().stream()
+                        .anyMatch(interruption -> rewritingServices(change.on())
+                                .contains(interruption.member().service()));
+    }
+
+    /** Returns the members that an act takes down on a host that has turned the bundled guards off. */
+    public List<AffectedMember> unguardedBy(Act act, HostAccess host, RunAs privileges, GuardSettings settings)
+            throws Failure, InterruptedException {
+        List<ServiceGuard> guards =
+                List.copyOf(calls.modules().detectingGuards(play.guards().on(host.name())));
+        return find(guards, targetsOf(act), host, privileges, settings);
+    }
+
+    /** Returns the services that may be guarded on any host of the play. */
     public List<String> services() {
-        return Stream.concat(calls.modules().guards().stream(), play.guards().all().stream())
+        return Stream.of(
+                        calls.modules().guards(),
+                        play.guards().all(),
+                        calls.modules().detectingGuards(List.of()))
+                .<ServiceGuard>flatMap(List::stream)
                 .map(ServiceGuard::service)
                 .distinct()
                 .toList();
@@ -226,10 +255,7 @@ public final class MemberFinder {
         List<ServiceGuard> guards = guardsOn(host.name()).stream()
                 .filter(guard -> !(reload && guard.survivesReload()))
                 .toList();
-        InterruptedServices.Detection extra = reload || targets.isEmpty() || play.allowOutage() || interrupted.isEmpty()
-                ? InterruptedServices.Detection.NONE
-                : interrupted.get().detection(host, targets, settings);
-        return search(guards, targets, privileges, settings).find(host, extra, waits);
+        return search(guards, targets, privileges, settings).find(host, waits);
     }
 
     /** Finds a member that an earlier run has interrupted; empty if it is down and its guard cannot wait for it. */
@@ -376,9 +402,7 @@ public final class MemberFinder {
             RunAs privileges,
             GuardSettings settings)
             throws Failure, InterruptedException {
-        return search(guards, targets, privileges, settings)
-                .find(host, InterruptedServices.Detection.NONE, false)
-                .guarded();
+        return search(guards, targets, privileges, settings).find(host, false).guarded();
     }
 
     private MemberSearch search(
@@ -442,6 +466,11 @@ public final class MemberFinder {
                             stage.stream().filter(peer -> !peer.equals(host)).toList())
                     .filter(stage -> !stage.isEmpty())
                     .toList();
+        }
+
+        @Override
+        public boolean wasStoppedAtFirst(String host, String unit) {
+            return InitialServices.wasStopped(ledger.get(), host, unit);
         }
 
         private NameBindings bindings(TaskScope in, String host) {

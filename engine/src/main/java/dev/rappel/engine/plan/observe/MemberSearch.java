@@ -25,11 +25,9 @@ record MemberSearch(
     }
 
     /** @param waits see {@link ServiceGuard#awaitAffectedMembers} */
-    DisruptedMembers find(HostAccess host, InterruptedServices.Detection extra, boolean waits)
-            throws Failure, InterruptedException {
+    DisruptedMembers find(HostAccess host, boolean waits) throws Failure, InterruptedException {
         return find(
                 host,
-                extra,
                 (guard, detected) -> waits
                         ? guard.awaitAffectedMembers(host, targets, settings, detected)
                         : guard.affectedMembers(host, targets, settings, detected));
@@ -37,14 +35,11 @@ record MemberSearch(
 
     /** See {@link ServiceGuard#affectedMembersNow}. */
     DisruptedMembers findNow(HostAccess host) throws Failure, InterruptedException {
-        return find(
-                host,
-                InterruptedServices.Detection.NONE,
-                (guard, detected) -> guard.affectedMembersNow(host, targets, settings, detected));
+        return find(host, (guard, detected) -> guard.affectedMembersNow(host, targets, settings, detected));
     }
 
     DisruptedMembers repeat(HostAccess host, DisruptedMembers earlier) throws Failure, InterruptedException {
-        return find(host, InterruptedServices.Detection.NONE, (guard, detected) -> {
+        return find(host, (guard, detected) -> {
             List<AffectedMember> known = earlier.guardedOf(guard.service());
             if (earlier.stillHolds(guard.service(), detected)) {
                 return known.stream().map(AffectedMember::member).toList();
@@ -58,17 +53,16 @@ record MemberSearch(
         });
     }
 
-    private DisruptedMembers find(HostAccess host, InterruptedServices.Detection extra, Query query)
-            throws Failure, InterruptedException {
+    private DisruptedMembers find(HostAccess host, Query query) throws Failure, InterruptedException {
         if (targets.isEmpty()) {
             return DisruptedMembers.of(List.of());
         }
-        List<Script> scripts = new ArrayList<>(extra.scripts());
+        List<Script> scripts = new ArrayList<>();
         for (ServiceGuard guard : guards) {
             scripts.add(guard.detection(host.name(), targets, settings));
         }
         ObservationBatch batch = new ObservationBatch(host, scripts, System::nanoTime);
-        extra.reader().read(batch);
+
         Map<String, ScriptResult> detections = new HashMap<>();
         List<AffectedMember> guarded = new ArrayList<>();
         List<DownMember> down = new ArrayList<>();

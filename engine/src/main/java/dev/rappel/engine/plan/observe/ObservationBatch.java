@@ -7,11 +7,14 @@ import dev.rappel.engine.text.Failure;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.function.LongSupplier;
 
 /**
- * Runs read-only scripts in one round trip, and returns their results in order. If the caller takes long over one
+ * Runs read-only scripts in one round trip, and returns their results in order. Equal scripts run once. If the caller takes long over one
  * result, as a guard does that waits for an election, the remaining scripts run again.
  */
 final class ObservationBatch {
@@ -20,7 +23,7 @@ final class ObservationBatch {
     private final HostAccess host;
     private final Deque<Script> remaining;
     private final LongSupplier nanoTime;
-    private final Deque<ScriptResult> results = new ArrayDeque<>();
+    private final Map<Script, ScriptResult> results = new HashMap<>();
     private long receivedAt;
 
     ObservationBatch(HostAccess host, List<Script> scripts, LongSupplier nanoTime) {
@@ -33,10 +36,10 @@ final class ObservationBatch {
     ScriptResult next() throws Failure, InterruptedException {
         if (results.isEmpty() || nanoTime.getAsLong() - receivedAt > MAX_RESULT_AGE.toNanos()) {
             results.clear();
-            host.observeAll(List.copyOf(remaining), results::add);
+            List<Script> distinct = remaining.stream().distinct().toList();
+            host.observeAll(distinct, result -> results.put(distinct.get(results.size()), result));
             receivedAt = nanoTime.getAsLong();
         }
-        remaining.removeFirst();
-        return results.removeFirst();
+        return Objects.requireNonNull(results.get(remaining.removeFirst()));
     }
 }

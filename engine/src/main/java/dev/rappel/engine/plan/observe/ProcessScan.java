@@ -11,6 +11,7 @@ import dev.rappel.engine.plan.resolve.CallResolver;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.value.Value;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -24,7 +25,9 @@ public final class ProcessScan {
 
     /** Has the scan sent with the planner's first request to each host, so that it costs no round trip. */
     public static void anticipate(Hosts hosts, CallResolver calls) {
-        hosts.observations().anticipate(script(calls.modules().guards()));
+        List<ServiceGuard> guards = new ArrayList<>(calls.modules().guards());
+        guards.addAll(calls.modules().detectingGuards(List.of()));
+        hosts.observations().anticipate(script(guards));
     }
 
     private static Script script(List<? extends ServiceGuard> guards) {

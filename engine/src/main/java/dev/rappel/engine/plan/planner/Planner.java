@@ -34,7 +34,6 @@ import dev.rappel.engine.plan.disruption.StartPlanner;
 import dev.rappel.engine.plan.disruption.TurnPlanner;
 import dev.rappel.engine.plan.observe.HostAccessWithPeers;
 import dev.rappel.engine.plan.observe.HostObserver;
-import dev.rappel.engine.plan.observe.InterruptedServices;
 import dev.rappel.engine.plan.observe.MemberFinder;
 import dev.rappel.engine.plan.observe.ReservationOutlook;
 import dev.rappel.engine.plan.order.HostOrder;
@@ -270,19 +269,11 @@ public final class Planner {
         }
         failing.stream().map(FAILS_IF_REACHED::of).forEach(notices::add);
         notices.addAll(files.finishPlay());
-        InterruptedServices interrupted = new InterruptedServices(calls, play);
-        MemberFinder finder = new MemberFinder(calls, play, values, Optional.of(interrupted));
+        MemberFinder finder = new MemberFinder(calls, play, values);
         DisruptionPlanner.Access access = (host, user) ->
                 access(PrefetchedHost.empty(inventory.host(host).orElseThrow()), host, user, partitions);
         PlayReview.PlannedPlay reviewed = new PlayReview.PlannedPlay(
-                play,
-                partitions,
-                List.copyOf(steps),
-                values,
-                finder,
-                interrupted,
-                access,
-                partition -> tiers(play, partition));
+                play, partitions, List.copyOf(steps), values, finder, access, partition -> tiers(play, partition));
         PlayPlan plan = new PlayPlan(
                         number,
                         play.title(),

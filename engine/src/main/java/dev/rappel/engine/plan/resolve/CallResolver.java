@@ -22,6 +22,7 @@ import dev.rappel.engine.playbook.model.Playbook;
 import dev.rappel.engine.playbook.model.Task;
 import dev.rappel.engine.playbook.model.TemplatedValue;
 import dev.rappel.engine.playbook.model.TemplatedValueEvaluator;
+import dev.rappel.engine.registry.DeclaredGuard;
 import dev.rappel.engine.registry.Modules;
 import dev.rappel.engine.secret.KnownSecrets;
 import dev.rappel.engine.text.Failure;
@@ -30,7 +31,9 @@ import dev.rappel.engine.value.EvaluationResult;
 import dev.rappel.engine.value.NameBindings;
 import dev.rappel.engine.value.NamedSecrets;
 import dev.rappel.engine.value.Value;
+import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -47,7 +50,6 @@ import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
 /** Resolves tasks into module calls without contacting any host. Thread-safe. */
 public final class CallResolver {
@@ -279,10 +281,15 @@ public final class CallResolver {
         return modules;
     }
 
-    /** Returns the guards that apply to a host in a play: those that always do, and the enabled files. */
+    /** Returns the guards that apply to a host in a play: those in Java, the named files, and the other bundled ones. */
     public List<ServiceGuard> guards(Play play, String host) {
-        return Stream.<ServiceGuard>concat(modules.guards().stream(), play.guards().on(host).stream())
-                .toList();
+        List<DeclaredGuard> named = play.guards().on(host);
+        List<ServiceGuard> guards = new ArrayList<>(modules.guards());
+        guards.addAll(named);
+        if (!play.guards().optedOut().contains(host)) {
+            guards.addAll(modules.detectingGuards(named));
+        }
+        return Collections.unmodifiableList(guards);
     }
 
     /** The registry of values to mask. */

@@ -10,21 +10,24 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /**
- * The guard files that apply to the hosts of a play and to its delegates. They are fixed when the playbook is read.
+ * What {@link #VARIABLE} says about the hosts of a play and its delegates. It is fixed when the playbook is read.
  *
- * @param byHost has only the hosts to which a file applies
+ * @param byHost the named files; has only the hosts that name one
+ * @param optedOut the hosts with an empty list. On all others, the bundled guards apply also without being named
  */
-public record EnabledGuards(Map<String, List<Entry>> byHost) {
+public record EnabledGuards(Map<String, List<Entry>> byHost, Set<String> optedOut) {
     public static final String VARIABLE = "rappel_guards";
-    public static final EnabledGuards NONE = new EnabledGuards(Map.of());
+    public static final EnabledGuards NONE = new EnabledGuards(Map.of(), Set.of());
 
     /** An element of the variable as the user wrote it, and the file that it names. */
     public record Entry(String written, LoadedGuardFile file) {}
 
     public EnabledGuards {
         byHost = Map.copyOf(byHost);
+        optedOut = Set.copyOf(optedOut);
     }
 
     public List<Entry> entriesOn(String host) {
@@ -37,7 +40,7 @@ public record EnabledGuards(Map<String, List<Entry>> byHost) {
                 .toList();
     }
 
-    /** Returns the files that apply to any host, sorted by name. */
+    /** Returns the files that any host names, sorted by name. */
     public List<LoadedGuardFile> files() {
         return byHost.values().stream()
                 .flatMap(List::stream)
@@ -47,7 +50,7 @@ public record EnabledGuards(Map<String, List<Entry>> byHost) {
                 .toList();
     }
 
-    /** Returns the guards that apply to any host. */
+    /** Returns the guards that any host names. */
     public List<DeclaredGuard> all() {
         return files().stream().flatMap(file -> file.guards().stream()).toList();
     }

@@ -88,22 +88,24 @@ final class EnabledGuardsReader {
         List<Host> hosts = play.hosts().stream()
                 .flatMap(name -> inventory.get().host(name).stream())
                 .toList();
-        hosts.forEach(host -> own.put(host.name(), evaluate(play, host, true, problems)));
+        Set<String> optedOut = new HashSet<>();
+        hosts.forEach(host -> own.put(host.name(), evaluate(play, host, true, optedOut, problems)));
         Map<String, List<EnabledGuards.Entry>> byHost = new HashMap<>(own);
         if (play.tasks().stream().anyMatch(task -> task.delegateTo().isPresent())
                 && (own.values().stream().anyMatch(list -> !list.isEmpty())
+                        || !optedOut.isEmpty()
                         || inventory.get().defines(VARIABLE))) {
             delegates(play, hosts, own, inventory.get()).forEach((delegate, inherited) -> {
                 Stream<EnabledGuards.Entry> delegatesOwn = own.containsKey(delegate.name())
                         ? own.get(delegate.name()).stream()
-                        : evaluate(play, delegate, false, problems).stream();
+                        : evaluate(play, delegate, false, optedOut, problems).stream();
                 byHost.put(delegate.name(), GuardEntryReader.distinct(Stream.concat(delegatesOwn, inherited.stream())));
             });
         }
         byHost.values().removeIf(List::isEmpty);
         entries.requireDistinctServices(
                 GuardEntryReader.distinct(byHost.values().stream().flatMap(List::stream)), play.span(), problems);
-        return new EnabledGuards(byHost);
+        return new EnabledGuards(byHost, optedOut);
     }
 
     private void checkWithoutHosts(Play play, DiagnosticCollector problems) {
@@ -118,7 +120,9 @@ final class EnabledGuardsReader {
                         problems));
     }
 
-    private List<EnabledGuards.Entry> evaluate(Play play, Host host, boolean inPlay, DiagnosticCollector problems) {
+    /** @param optedOut receives the host if its list is empty */
+    private List<EnabledGuards.Entry> evaluate(
+            Play play, Host host, boolean inPlay, Set<String> optedOut, DiagnosticCollector problems) {
         NameBindings names =
                 (inPlay ? play.names() : play.names().with(host)).playScope().bindings(host, beforeRun);
         NameBindings.Bound bound = names.find(VARIABLE);
@@ -130,6 +134,9 @@ final class EnabledGuardsReader {
                 .map(InventoryVariable::span)
                 .orElse(play.span());
         if (bound instanceof NameBindings.Known(Value value)) {
+            if (GuardEntryReader.optsOut(value)) {
+                optedOut.add(host.name());
+            }
             return entries.read(value, span, List.of(play.span(), host.declared()), problems);
         }
         problems.add(names.error(VARIABLE)

@@ -79,6 +79,12 @@ final class GuardEntryReader {
         return distinct(entries.stream());
     }
 
+    /** Whether a value is the empty list, which turns the bundled guards off. A variable without a value does not. */
+    static boolean optsOut(Value value) {
+        Value revealed = SecretTexts.reveal(value);
+        return !(revealed instanceof Value.Nothing) && names(revealed).equals(Optional.of(List.of()));
+    }
+
     private static Optional<List<String>> names(Value value) {
         return switch (value) {
             case Value.Nothing _ -> Optional.of(List.of());

@@ -132,7 +132,7 @@ public final class PlaybookReader {
                     || ConnectionVariables.intendedName(variable).isPresent();
             if (typed && !builtIn && !known.contains(variable.name())) {
                 DidYouMean.question(variable.name(), known)
-                        .filter(_ -> !request.modules().settings().contains(variable.name()))
+                        .filter(_ -> !isSetting(variable.name()))
                         .ifPresent(guess -> found.add(Diagnostic.warning(
                                         PlaybookErrorCode.UNUSED_EXTRA,
                                         "unused variable `" + variable.name() + "`",
@@ -140,6 +140,12 @@ public final class PlaybookReader {
                                 .help(guess)));
             }
         }
+    }
+
+    private boolean isSetting(String name) {
+        return request.modules().settings().contains(name)
+                || request.modules().detectingGuards(List.of()).stream()
+                        .anyMatch(guard -> guard.variables().contains(name));
     }
 
     /** Warns about tags that match no task, which is rarely intended. */

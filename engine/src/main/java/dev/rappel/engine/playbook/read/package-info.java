@@ -3,7 +3,6 @@
  *
  * <p>{@code EnabledGuardsReader} evaluates {@code rappel_guards} when a playbook is read, and stores each host's guard
  * files in the {@code Play}. Plans, runs and rollbacks get a host's guards only from {@code CallResolver.guards}.
- * During planning, {@code InterruptedServices} looks for the services whose bundled guard is not enabled.
  */
 @NullMarked
 package dev.rappel.engine.playbook.read;

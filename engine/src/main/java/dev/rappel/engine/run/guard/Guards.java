@@ -88,7 +88,7 @@ public final class Guards {
     }
 
     MemberFinder finder(int play) {
-        return new MemberFinder(calls, playbook.play(play), playbook.values());
+        return new MemberFinder(calls, playbook.play(play), playbook.values(), log.ledger()::ledger);
     }
 
     private TaskHostAccess open(Place place, AffectedMember member) throws Failure, InterruptedException {
@@ -181,7 +181,7 @@ public final class Guards {
 
     /** See {@link MemberFinder#mayRewriteConfig}. */
     public boolean mayRewriteConfig(Entry change) {
-        return finder(change.place().play()).mayRewriteConfig(change.on());
+        return finder(change.place().play()).mayRewriteConfig(change);
     }
 
     /** Returns the members that reverting a change would take down now. */

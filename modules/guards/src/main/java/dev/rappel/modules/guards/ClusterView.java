@@ -80,6 +80,11 @@ record ClusterView(GuardDefinition file, MemberList list, List<Member> members) 
                 .toList();
     }
 
+    /** Returns the names of the members that answer. */
+    List<String> answering() {
+        return members.stream().filter(Member::answers).map(Member::name).toList();
+    }
+
     /** Whether no member answers, which may be the fault of the probe. */
     boolean isSilent() {
         return members.stream().noneMatch(Member::answers);

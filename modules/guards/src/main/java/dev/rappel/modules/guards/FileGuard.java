@@ -10,16 +10,14 @@ import dev.rappel.engine.module.ServiceMember;
 import dev.rappel.engine.registry.DeclaredGuard;
 import dev.rappel.engine.registry.GuardReport;
 import dev.rappel.engine.text.Failure;
-import dev.rappel.engine.value.Value;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 
-/** The service guard that one document of a guard file declares. */
+/** The service guard that one document of a guard file declares, on a host that names the file. */
 record FileGuard(GuardDefinition file) implements DeclaredGuard {
 
-    private static final List<Disruption.Target> WHOLE_HOST = List.of(new Disruption.WholeHost());
+    static final List<Disruption.Target> WHOLE_HOST = List.of(new Disruption.WholeHost());
 
     @Override
     public String service() {
@@ -38,10 +36,7 @@ record FileGuard(GuardDefinition file) implements DeclaredGuard {
 
     @Override
     public List<String> secretVariables() {
-        return file.document().variables().entrySet().stream()
-                .filter(variable -> variable.getValue().secret())
-                .map(Map.Entry::getKey)
-                .toList();
+        return file.document().secretVariables();
     }
 
     @Override
@@ -75,17 +70,14 @@ record FileGuard(GuardDefinition file) implements DeclaredGuard {
             String host, List<Disruption.Target> targets, ScriptResult detected, List<ServiceMember> affected)
             throws Failure {
         ServerProcesses processes = ServerProcesses.parse(service(), host, detected);
-        return processes.down().stream()
-                .filter(unit -> ServerProcesses.isAffected(unit, targets, processes.affectedUnits()))
-                .toList();
+        return processes.affectedAmong(processes.down(), targets);
     }
 
     @Override
     public boolean recognizes(List<Disruption.Target> targets, ScriptResult detected) {
         try {
             ServerProcesses processes = ServerProcesses.parse(service(), "", detected);
-            return processes.running().stream()
-                    .anyMatch(unit -> ServerProcesses.isAffected(unit, targets, processes.affectedUnits()));
+            return !processes.affectedAmong(processes.running(), targets).isEmpty();
         } catch (Failure reportedByAffectedMembers) {
             return false;
         }
@@ -95,7 +87,11 @@ record FileGuard(GuardDefinition file) implements DeclaredGuard {
     public MembersOnHost membersOn(HostAccess host, GuardSettings settings, ScriptResult detected)
             throws Failure, InterruptedException {
         ServerProcesses processes = ServerProcesses.parse(service(), host.name(), detected);
-        List<FileMember> members = members(host, WHOLE_HOST, settings, processes, false);
+        return membersOn(members(host, WHOLE_HOST, settings, processes, false), processes);
+    }
+
+    /** Separates the serving members of a host from the others. */
+    static MembersOnHost membersOn(List<FileMember> members, ServerProcesses processes) {
         List<ServiceMember> serving = members.stream()
                 .filter(member -> member.found()
                         .cluster()
@@ -117,33 +113,17 @@ record FileGuard(GuardDefinition file) implements DeclaredGuard {
             boolean waits)
             throws Failure, InterruptedException {
         List<FileMember> members = new ArrayList<>();
-        for (String unit : processes.running()) {
-            if (ServerProcesses.isAffected(unit, targets, processes.affectedUnits())) {
-                MemberQuery query = new MemberQuery(new ServerQuery(file, settings, host), unit);
-                Sighting found = query.find(processes, waits);
-                // A rollback looks for its members as part of each guard check.
-                host.extendVerdict(query.server().time().take());
-                if (found instanceof Sighting.Clustered || found instanceof Sighting.Unknown) {
-                    members.add(
-                            new FileMember(file, settings, unit, found.cluster().map(ClusterView::id), found));
-                }
+        for (String unit : processes.affectedAmong(processes.running(), targets)) {
+            MemberQuery query = new MemberQuery(new ServerQuery(file, settings, host), unit);
+            Sighting found = query.retry(query.member(processes), waits);
+            // A rollback looks for its members as part of each guard check.
+            host.extendVerdict(query.server().time().take());
+            if (found instanceof Sighting.Clustered || found instanceof Sighting.Unknown) {
+                members.add(new FileMember(
+                        file, settings, unit, found.cluster().map(ClusterView::id), found, new Basis.Named()));
             }
         }
         return members;
-    }
-
-    /** Journals nothing, but notes whether the host runs the service yet, in order to recognize a first installation. */
-    @Override
-    public Optional<Value.MapValue> checkpoint(HostAccess host, GuardSettings settings)
-            throws Failure, InterruptedException {
-        ServiceHistory.of(host, service())
-                .recordStart(
-                        host.name(),
-                        !new ServerQuery(file, settings, host)
-                                .processes()
-                                .running()
-                                .isEmpty());
-        return Optional.empty();
     }
 
     @Override
@@ -151,7 +131,7 @@ record FileGuard(GuardDefinition file) implements DeclaredGuard {
             HostAccess host, String unit, Optional<String> clusterId, GuardSettings settings) {
         // Nothing is known to start a server that has no unit.
         return ServerProcesses.isUnit(unit)
-                ? Optional.of(new FileMember(file, settings, unit, clusterId, new Sighting.Absent()))
+                ? Optional.of(new FileMember(file, settings, unit, clusterId, new Sighting.Absent(), new Basis.Named()))
                 : Optional.empty();
     }
 

@@ -17,7 +17,13 @@ import java.util.Optional;
  *
  * @param found its state when it was found; {@link Sighting.Absent} for a member that only a journal names
  */
-record FileMember(GuardDefinition file, GuardSettings settings, String unit, Optional<String> clusterId, Sighting found)
+record FileMember(
+        GuardDefinition file,
+        GuardSettings settings,
+        String unit,
+        Optional<String> clusterId,
+        Sighting found,
+        Basis basis)
         implements ServiceMember {
 
     /** The service has no lock that Rappel knows, so the engine claims the members' hosts. */
@@ -66,7 +72,10 @@ record FileMember(GuardDefinition file, GuardSettings settings, String unit, Opt
 
     @Override
     public GuardVerdict canSpare(HostAccess host, Situation situation) throws Failure, InterruptedException {
-        SpareCheck check = new SpareCheck(query(host), clusterId, situation);
+        if (basis instanceof Basis.Suspected(String evidence) && found instanceof Sighting.Unknown(Failure failure)) {
+            return SparePolicy.unanswered(file.document(), evidence, failure);
+        }
+        SpareCheck check = new SpareCheck(query(host), clusterId, situation, basis);
         return switch (situation.purpose()) {
             case PLAN -> check.plan(found);
             // Without its id, the cluster is not reserved, so a later answer must not allow the act.
@@ -83,14 +92,25 @@ record FileMember(GuardDefinition file, GuardSettings settings, String unit, Opt
     @Override
     public boolean awaitBack(HostAccess host) throws Failure, InterruptedException {
         MemberQuery query = query(host);
-        boolean mustBeHealthy = found instanceof Sighting.Absent
-                || found.cluster().filter(view -> view.self().healthy()).isPresent()
+        boolean wasHealthy =
+                found.cluster().filter(view -> view.self().healthy()).isPresent();
+        boolean mustBeHealthy = wasHealthy
+                || (found instanceof Sighting.Absent && clusterId.isPresent())
                 || query.history().isExpectedHealthy(host.name(), unit);
-        if (found instanceof Sighting.Unknown && !mustBeHealthy) {
-            // Only a command that takes turns gets past the denial.
-            return query.server().processes(unit).running().contains(unit);
+        if (clusterId.isEmpty() && !mustBeHealthy) {
+            return new MemberReturn(query, clusterId, false, List.of()).awaitProcess();
         }
-        return new MemberReturn(query, clusterId, mustBeHealthy).await();
+        List<String> before = basis instanceof Basis.Detected(List<String> pids) ? pids : List.of();
+        MemberReturn memberReturn = new MemberReturn(query, clusterId, mustBeHealthy, before);
+        return isBeingInstalled(query) ? memberReturn.awaitIfPossible() : memberReturn.await();
+    }
+
+    /** The steps of an installation need not leave a working cluster, and the next member's check waits for one. */
+    private boolean isBeingInstalled(MemberQuery query) throws InterruptedException {
+        if (basis instanceof Basis.Named) {
+            return false;
+        }
+        return found instanceof Sighting.Clustered(ClusterView view) ? query.isInNewCluster(view) : query.isNew();
     }
 
     @Override

@@ -48,6 +48,13 @@ record GuardDocument(
         @DefaultValue("0s") Duration stableFor,
         @DefaultValue("1m") Duration probeTimeout) {
 
+    List<String> secretVariables() {
+        return variables.entrySet().stream()
+                .filter(variable -> variable.getValue().secret())
+                .map(Map.Entry::getKey)
+                .toList();
+    }
+
     /**
      * An inventory variable that the scripts receive in their environment.
      *

@@ -15,7 +15,6 @@ import java.util.stream.Stream;
  *
  * @param declaredSize the number of members that there should be; 0 if the probe has not said
  * @param addresses those of members that the probe could not name
- * @param warnings what a plan should say about interrupting this member
  */
 record MemberList(
         String cluster,
@@ -24,7 +23,14 @@ record MemberList(
         List<ListedMember> members,
         int declaredSize,
         List<String> addresses,
-        List<String> warnings) {
+        Remarks remarks) {
+
+    /**
+     * What the probe says about interrupting this member.
+     *
+     * @param outages the parts of the service that are unavailable meanwhile
+     */
+    record Remarks(List<String> notes, List<String> outages) {}
 
     int size() {
         return Math.max(declaredSize, members.size());
@@ -55,7 +61,7 @@ record MemberList(
         SequencedMap<String, ListedMember> byName = new LinkedHashMap<>();
         members.forEach(member -> byName.put(member.name(), member));
         byName.merge(peer.name(), peer, (listed, own) -> listed.answers() ? listed : own);
-        return new MemberList(cluster, self, out, List.copyOf(byName.values()), declaredSize, addresses, warnings);
+        return new MemberList(cluster, self, out, List.copyOf(byName.values()), declaredSize, addresses, remarks);
     }
 
     /** Returns the list with another {@code self}, which is added as not answering unless it is listed. */
@@ -64,7 +70,7 @@ record MemberList(
                         .anyMatch(listed -> listed.name().equals(member))
                 ? members
                 : with(new ListedMember(member, new LinkedHashMap<>(), false)).members();
-        return new MemberList(cluster, member, out, all, declaredSize, addresses, warnings);
+        return new MemberList(cluster, member, out, all, declaredSize, addresses, remarks);
     }
 
     /** Adds a member that does not answer for each one that is missing from the declared size. */
@@ -73,6 +79,6 @@ record MemberList(
         for (int i = members.size(); i < declaredSize; i++) {
             all.add(new ListedMember(GuardReport.Member.UNNAMED, new LinkedHashMap<>(), false));
         }
-        return new MemberList(cluster, self, out, all, declaredSize, addresses, warnings);
+        return new MemberList(cluster, self, out, all, declaredSize, addresses, remarks);
     }
 }

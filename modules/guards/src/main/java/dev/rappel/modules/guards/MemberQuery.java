@@ -4,6 +4,7 @@ import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.modules.Countdown;
 import java.time.Duration;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /** Queries one member and its cluster, and records what it sees in the run's {@link ServiceHistory}. */
@@ -43,12 +44,16 @@ record MemberQuery(ServerQuery server, String unit) {
     }
 
     /**
-     * Queries a member for the first time. A run retries a probe that fails, as it may while another member restarts.
+     * Retries the first probe of a member in a run if that has failed, as it may while another member restarts.
      *
      * @param waits whether to retry for {@code spare_timeout}, instead of {@link #MAX_RETRIES} times
      */
-    Sighting find(ServerProcesses processes, boolean waits) throws Failure, InterruptedException {
-        Sighting found = member(processes);
+    Sighting retry(Sighting first, boolean waits) throws Failure, InterruptedException {
+        // No attempt can repair an invalid variable.
+        if (!(first instanceof Sighting.Unknown(Failure cause)) || cause.kind() == Failure.Kind.INVALID) {
+            return first;
+        }
+        Sighting found = first;
         Countdown time = new Countdown(host(), server.variables().spareTimeout());
         int retries = 0;
         while (found instanceof Sighting.Unknown(Failure failure)
@@ -63,13 +68,36 @@ record MemberQuery(ServerQuery server, String unit) {
         return found;
     }
 
+    /** Whether the job has started the server, or made it join a cluster. */
+    boolean isNew() {
+        return history().isNew(server.settings(), host().name(), unit);
+    }
+
+    /** Whether the job has started or added every member that has answered so far. Queries the peers' hosts if need be. */
+    boolean isInNewCluster(ClusterView view) throws InterruptedException {
+        if (!isNew()) {
+            return false;
+        }
+        // Kept, because a plan gets a new history with each call.
+        ServiceHistory history = history();
+        history.recordNew(view, Set.of(view.list().self()));
+        if (!history.hasOnlyNewMembers(view)) {
+            history.recordNew(view, peers().newMembers(view));
+        }
+        return history.hasOnlyNewMembers(view);
+    }
+
     /** Queries the state of all members. */
     Sighting cluster() throws Failure, InterruptedException {
         return record(peers().complete(server.probe(unit)));
     }
 
     private Sighting record(Sighting sighting) {
-        sighting.cluster().ifPresent(view -> history().record(host().name(), unit, view));
+        if (sighting instanceof Sighting.Clustered(ClusterView view)) {
+            history().record(host().name(), unit, view);
+        } else if (sighting instanceof Sighting.Standalone) {
+            history().recordStandalone(host().name(), unit);
+        }
         return sighting;
     }
 }

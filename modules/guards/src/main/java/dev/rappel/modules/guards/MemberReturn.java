@@ -3,6 +3,8 @@ package dev.rappel.modules.guards;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.value.DurationText;
 import dev.rappel.modules.Countdown;
+import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -10,8 +12,9 @@ import java.util.Optional;
  *
  * @param clusterId its cluster before the interruption
  * @param mustBeHealthy false if it was not healthy before, and only has to answer
+ * @param earlierPids the processes that need not prove stable, because they have survived a command
  */
-record MemberReturn(MemberQuery query, Optional<String> clusterId, boolean mustBeHealthy) {
+record MemberReturn(MemberQuery query, Optional<String> clusterId, boolean mustBeHealthy, List<String> earlierPids) {
 
     /** A unit that systemd has restarted this often will not come up. */
     private static final int MAX_RESTARTS = 3;
@@ -20,8 +23,49 @@ record MemberReturn(MemberQuery query, Optional<String> clusterId, boolean mustB
 
     /** Returns false if the member's unit is stopped and nothing is about to start it. */
     boolean await() throws Failure, InterruptedException {
+        return await(query.server().variables().startDeadline());
+    }
+
+    /** Like {@link #await}, but settles for a running process after {@code spare_timeout}. */
+    boolean awaitIfPossible() throws Failure, InterruptedException {
+        try {
+            return await(query.server().variables().spareTimeout());
+        } catch (Failure failure) {
+            if (failure.kind() != Failure.Kind.FAILED || !isRunning()) {
+                throw failure;
+            }
+            return true;
+        }
+    }
+
+    /** Waits for the process of a server that cannot be queried. Returns false if nothing starts it. */
+    boolean awaitProcess() throws Failure, InterruptedException {
+        Countdown time =
+                new Countdown(query.host(), query.server().file().document().startDeadline());
+        while (true) {
+            ServerProcesses processes = query.server().processes(query.unit());
+            if (processes.running().contains(query.unit())) {
+                return true;
+            }
+            if (time.isOver()
+                    || processes
+                            .state(query.unit())
+                            .filter(ServerProcesses.UnitState::isStarting)
+                            .isEmpty()) {
+                return false;
+            }
+            query.host().reportProgress("waiting for " + query.service() + " " + time + ": it is not running");
+            query.host().pause(MemberQuery.POLL_INTERVAL);
+        }
+    }
+
+    private boolean isRunning() throws Failure, InterruptedException {
+        return query.server().processes(query.unit()).running().contains(query.unit());
+    }
+
+    private boolean await(Duration deadline) throws Failure, InterruptedException {
         GuardVariables variables = query.server().variables();
-        Countdown time = new Countdown(query.host(), variables.startDeadline());
+        Countdown time = new Countdown(query.host(), deadline);
         Optional<Countdown> stable = Optional.empty();
         int firstRestarts = Integer.MAX_VALUE;
         while (true) {
@@ -41,13 +85,14 @@ record MemberReturn(MemberQuery query, Optional<String> clusterId, boolean mustB
             Optional<String> problem = problem(query.member(processes));
             if (problem.isEmpty()) {
                 stable = stable.or(() -> Optional.of(new Countdown(query.host(), variables.stableFor())));
-                if (stable.orElseThrow().isOver()) {
+                if (stable.orElseThrow().isOver()
+                        || earlierPids.equals(processes.pids().get(query.unit()))) {
                     return true;
                 }
                 query.host()
                         .reportProgress("checking that " + query.service() + " stays healthy " + stable.orElseThrow());
             } else if (time.isOver()) {
-                throw failure("has not recovered after " + DurationText.print(variables.startDeadline()))
+                throw failure("has not recovered after " + DurationText.print(deadline))
                         .why(problem.get())
                         .help(LOG_HINT + "; if it is just slow, raise " + query.service() + "_start_deadline");
             } else {

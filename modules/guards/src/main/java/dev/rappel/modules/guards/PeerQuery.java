@@ -7,6 +7,7 @@ import dev.rappel.engine.text.Failure;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -19,7 +20,10 @@ record PeerQuery(ServerQuery own, String unit) {
     private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(5);
     private static final int MAX_CONCURRENT = 16;
 
-    private record PeerReply(List<ClusterView> views, Duration time) {}
+    /** What the server in a unit of a host has printed. */
+    private record PeerView(String host, String unit, ClusterView view) {}
+
+    private record PeerReply(List<PeerView> views, Duration time) {}
 
     /** Adds the peers' own answers to a member's view, if the file asks for that. */
     Sighting complete(Sighting sighting) throws InterruptedException {
@@ -89,6 +93,29 @@ record PeerQuery(ServerQuery own, String unit) {
                 .collect(Collectors.toSet());
     }
 
+    /** Returns the other members of a cluster whose servers {@linkplain ServiceHistory#isNew are new}. */
+    Set<String> newMembers(ClusterView cluster) throws InterruptedException {
+        ServiceHistory history = ServiceHistory.of(own.host(), own.file().service());
+        Set<String> found = new HashSet<>();
+        Set<String> added = new HashSet<>();
+        found.add(cluster.list().self());
+        for (List<String> stage : stages(cluster.list().hostNames())) {
+            if (found.containsAll(cluster.answering())) {
+                break;
+            }
+            for (PeerView peer : serversOn(stage)) {
+                if (peer.view().id().equals(cluster.id())) {
+                    String name = peer.view().list().self();
+                    found.add(name);
+                    if (history.isNew(own.settings(), peer.host(), peer.unit())) {
+                        added.add(name);
+                    }
+                }
+            }
+        }
+        return added;
+    }
+
     /** Returns the likely peers, and last the member's own host, which may run several members. */
     private List<List<String>> stages(Set<String> names) {
         List<List<String>> stages =
@@ -116,7 +143,11 @@ record PeerQuery(ServerQuery own, String unit) {
     }
 
     private List<ClusterView> viewsOn(List<String> hosts) throws InterruptedException {
-        List<ClusterView> views = new ArrayList<>();
+        return serversOn(hosts).stream().map(PeerView::view).toList();
+    }
+
+    private List<PeerView> serversOn(List<String> hosts) throws InterruptedException {
+        List<PeerView> views = new ArrayList<>();
         for (List<String> concurrent :
                 hosts.stream().gather(Gatherers.windowFixed(MAX_CONCURRENT)).toList()) {
             List<PeerReply> replies = new Parallel(MAX_CONCURRENT).each(concurrent, this::query);
@@ -127,14 +158,17 @@ record PeerQuery(ServerQuery own, String unit) {
     }
 
     private PeerReply query(String name) throws InterruptedException {
-        List<ClusterView> views = new ArrayList<>();
+        List<PeerView> views = new ArrayList<>();
         ProbeTime time = new ProbeTime();
         try {
             ServerQuery query = new ServerQuery(own.file(), own.settings(), connect(name), time);
             ServerProcesses processes = query.processes();
             for (String server : processes.running()) {
                 if (!(name.equals(own.host().name()) && server.equals(unit))) {
-                    query.probe(processes, server).sighting().cluster().ifPresent(views::add);
+                    query.probe(processes, server)
+                            .sighting()
+                            .cluster()
+                            .ifPresent(view -> views.add(new PeerView(name, server, view)));
                 }
             }
         } catch (Failure unreachable) {

@@ -26,7 +26,8 @@ final class ProbeParser {
     private final ProbeKeys keys;
     private final Map<String, String> fixed = new HashMap<>();
     private final List<String> addresses = new ArrayList<>();
-    private final List<String> warnings = new ArrayList<>();
+    private final List<String> notes = new ArrayList<>();
+    private final List<String> outages = new ArrayList<>();
     private final SequencedMap<String, Value> out = new LinkedHashMap<>();
     private final SequencedMap<String, SequencedMap<String, Value>> members = new LinkedHashMap<>();
 
@@ -68,7 +69,9 @@ final class ProbeParser {
                 if (type != null) {
                     put(out, key, type, text);
                 } else if (key.equals("plan_warning")) {
-                    warnings.add(text);
+                    notes.add(text);
+                } else if (key.equals("plan_outage")) {
+                    outages.add(text);
                 } else if (!members.isEmpty()) {
                     putInMember(key, text);
                 } else if (key.equals("address")) {
@@ -116,7 +119,14 @@ final class ProbeParser {
         List<ListedMember> listed = members.entrySet().stream()
                 .map(member -> new ListedMember(member.getKey(), member.getValue(), answers(member.getValue())))
                 .toList();
-        return new MemberList(cluster, self, new Value.MapValue(out), listed, size(), addresses, warnings);
+        return new MemberList(
+                cluster,
+                self,
+                new Value.MapValue(out),
+                listed,
+                size(),
+                addresses,
+                new MemberList.Remarks(notes, outages));
     }
 
     /** An empty value is no answer, because {@code echo "key: $(query)"} prints one if the query fails. */

@@ -7,6 +7,7 @@ import dev.rappel.engine.text.Failure;
 import dev.rappel.modules.KeywordLines;
 import dev.rappel.modules.ScriptFactory;
 import dev.rappel.modules.systemd.ProcessSupervisors;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -53,7 +54,12 @@ record ServerProcesses(SequencedMap<String, List<String>> pids, List<UnitState> 
         boolean isStopped() {
             boolean empty = Set.of("inactive", "failed").contains(get("ActiveState"))
                     || (get("SubState").equals("exited") && get("ControlGroup").isEmpty());
-            return empty && Set.of("", "0").contains(get("Job"));
+            return empty && !isStarting();
+        }
+
+        /** Whether systemd has a job for it, as during a boot. */
+        boolean isStarting() {
+            return !Set.of("", "0").contains(get("Job"));
         }
 
         boolean isRunning() {
@@ -89,7 +95,11 @@ record ServerProcesses(SequencedMap<String, List<String>> pids, List<UnitState> 
                     .help("check the guard's `process` pattern with `grep -zE` on that host")
                     .evidence(reply.err().lines().toList());
         }
-        KeywordLines lines = KeywordLines.parse(reply.out());
+        return parse(reply.out());
+    }
+
+    static ServerProcesses parse(String output) {
+        KeywordLines lines = KeywordLines.parse(output);
         return new ServerProcesses(
                 servers(lines.all("process")),
                 lines.all("unit").stream().map(UnitState::parse).toList(),
@@ -132,6 +142,13 @@ record ServerProcesses(SequencedMap<String, List<String>> pids, List<UnitState> 
                 .toList();
     }
 
+    /** Returns those of the servers or units that go down with the targets. */
+    List<String> affectedAmong(Collection<String> supervisors, List<Disruption.Target> targets) {
+        return supervisors.stream()
+                .filter(supervisor -> isAffected(supervisor, targets))
+                .toList();
+    }
+
     Optional<UnitState> state(String unit) {
         return states.stream().filter(state -> state.id().equals(unit)).findFirst();
     }
@@ -140,7 +157,7 @@ record ServerProcesses(SequencedMap<String, List<String>> pids, List<UnitState> 
         return supervisor.endsWith(".service");
     }
 
-    static boolean isAffected(String supervisor, List<Disruption.Target> targets, List<String> affectedUnits) {
+    private boolean isAffected(String supervisor, List<Disruption.Target> targets) {
         boolean inContainer = Set.of("docker", "podman", "pod").contains(supervisor);
         return targets.contains(new Disruption.WholeHost())
                 || affectedUnits.contains(supervisor)

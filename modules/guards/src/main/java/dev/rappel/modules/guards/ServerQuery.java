@@ -24,6 +24,13 @@ record ServerQuery(GuardDefinition file, GuardSettings settings, HostAccess host
             bash -euc 'export -n rappel_functions rappel_script; eval "$rappel_functions"; eval "$rappel_script"' "$1" </dev/null
             """;
 
+    /** With this status, a probe says that the server belongs to a kind of cluster that it cannot judge. */
+    private static final int UNSUPPORTED_STATUS = 78;
+
+    enum Reason implements Failure.Reason {
+        UNSUPPORTED_CLUSTER
+    }
+
     /** A plan examines each member several times. */
     private static final Duration PLANNING_MAX_AGE = Duration.ofSeconds(20);
 
@@ -161,9 +168,10 @@ record ServerQuery(GuardDefinition file, GuardSettings settings, HostAccess host
     private void requireSuccess(String key, ScriptResult result) throws Failure {
         if (!result.ok()) {
             List<String> errors = new ScriptResult(result.status(), "", result.err()).lastLines();
-            throw file.failure(key, "the " + key + " exited with status " + result.status())
+            Failure failure = file.failure(key, "the " + key + " exited with status " + result.status())
                     .why(errors.isEmpty() ? "" : errors.getLast().strip())
                     .evidence(errors);
+            throw result.status() == UNSUPPORTED_STATUS ? failure.reason(Reason.UNSUPPORTED_CLUSTER) : failure;
         }
     }
 }

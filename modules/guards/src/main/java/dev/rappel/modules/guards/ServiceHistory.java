@@ -1,5 +1,6 @@
 package dev.rappel.modules.guards;
 
+import dev.rappel.engine.module.GuardSettings;
 import dev.rappel.engine.module.HostAccess;
 import dev.rappel.modules.Countdown;
 import java.time.Duration;
@@ -18,12 +19,13 @@ final class ServiceHistory {
 
     private static final class Cluster {
         final Set<String> answered = new HashSet<>();
-        final Set<String> startedByRun = new HashSet<>();
+        final Set<String> added = new HashSet<>();
         boolean wasUp;
         Optional<Countdown> outage = Optional.empty();
     }
 
-    private final Map<String, Boolean> ranAtFirst = new HashMap<>();
+    private final Set<Server> standalone = new HashSet<>();
+    private final Set<Server> members = new HashSet<>();
     private final Set<Server> healthy = new HashSet<>();
     private final Map<String, Cluster> clusters = new HashMap<>();
 
@@ -31,18 +33,35 @@ final class ServiceHistory {
         return host.runScoped(new Key(service), ServiceHistory.class, ServiceHistory::new);
     }
 
-    /** Records whether a host ran the service before the run changed anything on it. */
-    synchronized void recordStart(String host, boolean running) {
-        ranAtFirst.putIfAbsent(host, running);
+    synchronized void recordStandalone(String host, String unit) {
+        if (!wasMember(host, unit)) {
+            standalone.add(new Server(host, unit));
+        }
+    }
+
+    /** Whether a server was stopped when the job began, or standalone when the run first saw it. */
+    boolean isNew(GuardSettings settings, String host, String unit) {
+        return wasStandalone(host, unit) || (ServerProcesses.isUnit(unit) && settings.wasStoppedAtFirst(host, unit));
+    }
+
+    private synchronized boolean wasStandalone(String host, String unit) {
+        return standalone.contains(new Server(host, unit));
+    }
+
+    /** Whether a server has been seen in a cluster with others. */
+    synchronized boolean wasMember(String host, String unit) {
+        return members.contains(new Server(host, unit));
+    }
+
+    synchronized boolean hasMembers() {
+        return !members.isEmpty();
     }
 
     synchronized void record(String host, String unit, ClusterView view) {
         Cluster cluster = cluster(view);
-        view.members().stream()
-                .filter(ClusterView.Member::answers)
-                .forEach(member -> cluster.answered.add(member.name()));
-        if (!ranAtFirst.getOrDefault(host, true)) {
-            cluster.startedByRun.add(view.list().self());
+        cluster.answered.addAll(view.answering());
+        if (!view.others().isEmpty()) {
+            members.add(new Server(host, unit));
         }
         if (view.self().healthy()) {
             expectHealthy(host, unit);
@@ -62,12 +81,21 @@ final class ServiceHistory {
         return healthy.contains(new Server(host, unit));
     }
 
-    /** Whether this run has started every member that has ever answered, and others have yet to join. */
-    synchronized boolean isBeingInstalled(ClusterView view) {
+    /** Records the members whose servers {@linkplain #isNew are new}. */
+    synchronized void recordNew(ClusterView view, Set<String> names) {
+        cluster(view).added.addAll(names);
+    }
+
+    /** Whether every member that has ever answered is recorded as new. */
+    synchronized boolean hasOnlyNewMembers(ClusterView view) {
         Cluster cluster = cluster(view);
-        return cluster.startedByRun.contains(view.list().self())
-                && cluster.startedByRun.containsAll(cluster.answered)
-                && cluster.answered.size() < view.members().size();
+        return cluster.added.containsAll(cluster.answered) && cluster.added.containsAll(view.answering());
+    }
+
+    /** Whether some members have never answered. */
+    synchronized boolean isIncomplete(ClusterView view) {
+        return Math.max(cluster(view).answered.size(), view.answering().size())
+                < view.members().size();
     }
 
     synchronized boolean wasUp(ClusterView view) {

@@ -16,11 +16,12 @@ import java.util.stream.Stream;
  *
  * @param clusterId the cluster that the run has locked and reserved for the member; empty if it could not be queried
  */
-record SpareCheck(MemberQuery query, Optional<String> clusterId, ServiceMember.Situation situation) {
+record SpareCheck(MemberQuery query, Optional<String> clusterId, ServiceMember.Situation situation, Basis basis) {
 
     /** Judges a member from an earlier query, without waiting. */
     GuardVerdict plan(Sighting found) throws InterruptedException {
-        return judge(query.peers().complete(found), Duration.ZERO);
+        Sighting now = query.peers().complete(found);
+        return unlessInstalling(judge(now, Duration.ZERO), now);
     }
 
     GuardVerdict await() throws Failure, InterruptedException {
@@ -30,6 +31,12 @@ record SpareCheck(MemberQuery query, Optional<String> clusterId, ServiceMember.S
             boolean last = time.isPresent() && time.get().isOver();
             Sighting now = query.cluster();
             GuardVerdict verdict = judge(borrowIfNeeded(now), timeout);
+
+            boolean mayRecover = verdict instanceof GuardVerdict.Denied refusal
+                    && refusal.reason() != GuardVerdict.Reason.TOO_FEW_MEMBERS;
+            if (last || !mayRecover) {
+                verdict = unlessInstalling(verdict, now);
+            }
             // Earlier iterations extend nothing, because the verdicts of the act's other guards age meanwhile.
             Duration probeTime = query.server().time().take();
             if (!(verdict instanceof GuardVerdict.Denied denied)) {
@@ -47,6 +54,21 @@ record SpareCheck(MemberQuery query, Optional<String> clusterId, ServiceMember.S
         }
     }
 
+    /** A guard that nobody has named refuses nothing in a cluster that has served no one before this job. */
+    private GuardVerdict unlessInstalling(GuardVerdict verdict, Sighting sighting) throws InterruptedException {
+        boolean refuses = switch (verdict) {
+            case GuardVerdict.Denied denied -> denied.remedy().isEmpty();
+            case GuardVerdict.Allowed allowed -> !allowed.notices().hazards().isEmpty();
+        };
+        if (refuses
+                && !(basis instanceof Basis.Named)
+                && sighting instanceof Sighting.Clustered(ClusterView view)
+                && query.isInNewCluster(view)) {
+            return new SparePolicy(view, stopped(), 0, SparePolicy.Phase.INSTALLATION).installing();
+        }
+        return verdict;
+    }
+
     /** The change that is to be rolled back may be the reason why the member cannot be queried. */
     private Sighting borrowIfNeeded(Sighting sighting) throws InterruptedException {
         if (!isRollback()
@@ -62,7 +84,7 @@ record SpareCheck(MemberQuery query, Optional<String> clusterId, ServiceMember.S
         return new Sighting.Clustered(borrowed.get());
     }
 
-    private GuardVerdict judge(Sighting sighting, Duration settleTime) {
+    private GuardVerdict judge(Sighting sighting, Duration settleTime) throws InterruptedException {
         try {
             return switch (sighting) {
                 case Sighting.Absent _, Sighting.Standalone _ -> new GuardVerdict.Allowed(ModuleCall.nothing());
@@ -86,9 +108,9 @@ record SpareCheck(MemberQuery query, Optional<String> clusterId, ServiceMember.S
         }
     }
 
-    private SparePolicy.Phase phase(ClusterView view, Duration settleTime) {
+    private SparePolicy.Phase phase(ClusterView view, Duration settleTime) throws InterruptedException {
         ServiceHistory history = query.history();
-        if (situation.purpose() != ServiceMember.Purpose.PLAN && history.isBeingInstalled(view)) {
+        if (history.isIncomplete(view) && query.isInNewCluster(view)) {
             return SparePolicy.Phase.INSTALLATION;
         }
         boolean repairable = view.isDown() && (isRollback() || !history.wasUp(view));

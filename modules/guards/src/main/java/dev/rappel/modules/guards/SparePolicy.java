@@ -2,8 +2,14 @@ package dev.rappel.modules.guards;
 
 import dev.rappel.engine.expr.Expression;
 import dev.rappel.engine.module.Act;
+import dev.rappel.engine.module.GuardHazards;
 import dev.rappel.engine.module.GuardVerdict;
+import dev.rappel.engine.module.Hazard;
 import dev.rappel.engine.module.ModuleCall;
+import dev.rappel.engine.module.Note;
+import dev.rappel.engine.module.NoteKind;
+import dev.rappel.engine.module.Notice;
+import dev.rappel.engine.module.Notices;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.value.Value;
 import dev.rappel.modules.ResultBuilder;
@@ -14,7 +20,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
+import java.util.regex.Pattern;
 
 /**
  * Decides whether a cluster can spare a member: the cases that are the same for every service, and then the file's
@@ -28,6 +34,15 @@ record SparePolicy(ClusterView view, Set<String> stopped, int started, Phase pha
     static final Act HANDOVER = Act.quiet(Act.Kind.CHANGE, "leader", "transfer leadership to another member");
 
     private static final String OVERRIDE = "to accept an outage, set `allow_outage: true` on the play";
+
+    private static final Pattern LOGIN_VARIABLE =
+            Pattern.compile(".*_(user|username|password|tls|tls_cert|tls_key|client_config)");
+
+    private static final NoteKind ONLY_MEMBER = new NoteKind("only-member");
+    private static final NoteKind NEW_CLUSTER = new NoteKind("new-cluster");
+    private static final NoteKind CLUSTER_DOWN = new NoteKind("cluster-already-down");
+    private static final NoteKind STARTS_MISSING = new NoteKind("starts-missing-members");
+    private static final NoteKind FROM_PROBE = new NoteKind("guard-file-note");
 
     /** What is known about the cluster besides its present state. */
     enum Phase {
@@ -51,23 +66,53 @@ record SparePolicy(ClusterView view, Set<String> stopped, int started, Phase pha
                 ModuleCall.nothing());
     }
 
+    /** Returns the verdict for a server that has peers and cannot be queried, under a guard that nobody has named. */
+    static GuardVerdict unanswered(GuardDocument file, String evidence, Failure failure) {
+        String cause = failure.why().isEmpty() ? failure.getMessage() : failure.why();
+        boolean isUnsupported = failure.is(ServerQuery.Reason.UNSUPPORTED_CLUSTER);
+        Hazard hazard = GuardHazards.CANNOT_ANSWER
+                .of(
+                        isUnsupported
+                                ? "the guard of " + file.service() + " cannot judge this cluster: " + cause
+                                : "the guard cannot query " + file.service() + ", although " + evidence + ": " + cause)
+                .about(file.service())
+                .withRemedy(
+                        isUnsupported
+                                ? "write a guard file for this kind of cluster, and name it in `rappel_guards`"
+                                : "correct that; the guard needs `become: true`, and logs in with "
+                                        + String.join(", ", loginVariables(file)));
+        return new GuardVerdict.Allowed(ModuleCall.nothing(), true, Notices.of(hazard));
+    }
+
+    private static List<String> loginVariables(GuardDocument file) {
+        return file.variables().keySet().stream()
+                .filter(LOGIN_VARIABLE.asMatchPredicate())
+                .toList();
+    }
+
+    /** Returns the verdict in {@link Phase#INSTALLATION}. */
+    GuardVerdict installing() {
+        return allow(NEW_CLUSTER.of("this run has started " + service()
+                + ", so its members are interrupted before the cluster is complete"));
+    }
+
     /** @throws Failure if no member answers, or a condition cannot be evaluated */
     GuardVerdict verdict() throws Failure {
         if (view.isSilent()) {
             throw view.file().failure("probe", "no member answers the probe");
         }
         if (view.others().isEmpty() && stopped.isEmpty()) {
-            return allow(service() + " has only one member, and is unavailable while that is down");
+            return allow(ONLY_MEMBER.of(service() + " has only one member, and is unavailable while that is down"));
         }
         if (phase == Phase.INSTALLATION) {
-            return allow("this run has started " + service() + ", and not all members have joined yet");
+            return installing();
         }
         if (phase == Phase.REPAIR) {
             // No rule about the remaining members can hold, but the others still protect this one.
             return brokenRule(rule -> !rule.names().contains("rest"))
                     .map(this::refusal)
-                    .orElseGet(() ->
-                            allow("no member of " + service() + " is healthy; they are interrupted one at a time"));
+                    .orElseGet(() -> allow(CLUSTER_DOWN.of(
+                            "no member of " + service() + " is healthy; they are interrupted one at a time")));
         }
         if (view.isDown()) {
             return deny(
@@ -92,10 +137,20 @@ record SparePolicy(ClusterView view, Set<String> stopped, int started, Phase pha
                             seen(),
                             Optional.of(HANDOVER));
         }
-        return broken.isPresent()
-                ? allow("the plan assumes that the members of " + service()
-                        + " that it starts become healthy; if not, the run stops")
-                : allow();
+        List<Notice> notices = new ArrayList<>();
+        if (broken.isPresent()) {
+            notices.add(STARTS_MISSING.of("the plan assumes that the members of " + service()
+                    + " that it starts become healthy; if not, the run stops"));
+        }
+        // What only an unhealthy member holds is unavailable already.
+        if (view.self().healthy()) {
+            view.list()
+                    .remarks()
+                    .outages()
+                    .forEach(text ->
+                            notices.add(FileGuardHazards.PARTIAL_OUTAGE.of(text).about(service())));
+        }
+        return allow(notices.toArray(Notice[]::new));
     }
 
     /** Returns the sentence of the first of these rules that does not hold. */
@@ -142,12 +197,10 @@ record SparePolicy(ClusterView view, Set<String> stopped, int started, Phase pha
                 : deny(GuardVerdict.Reason.PRECONDITION, reasons.getFirst(), "correct that first");
     }
 
-    private GuardVerdict allow(String... warnings) {
-        return new GuardVerdict.Allowed(
-                seen(),
-                true,
-                Stream.concat(Stream.of(warnings), view.list().warnings().stream())
-                        .toList());
+    private GuardVerdict allow(Notice... notices) {
+        List<Note> fromProbe =
+                view.list().remarks().notes().stream().map(FROM_PROBE::of).toList();
+        return new GuardVerdict.Allowed(seen(), true, Notices.of(notices).and(Notices.of(fromProbe)));
     }
 
     private GuardVerdict deny(GuardVerdict.Reason reason, String why, String help) {

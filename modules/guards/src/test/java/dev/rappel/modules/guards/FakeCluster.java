@@ -34,6 +34,8 @@ final class FakeCluster implements GuardSettings {
 
     static final String UNIT = "ledgerd.service";
 
+    private static final String EVIDENCE = "print evidence";
+
     static final String FILE = """
             service: ledger
             process: '^ledgerd$'
@@ -59,6 +61,10 @@ final class FakeCluster implements GuardSettings {
     final Map<String, Value> variables = new HashMap<>();
     final Set<String> excluded = new HashSet<>();
     final Set<String> pending = new HashSet<>();
+
+    /** The hosts whose server was stopped when the job began. */
+    final Set<String> installed = new HashSet<>();
+
     final List<Script> scripts = new CopyOnWriteArrayList<>();
 
     /** What the guard has extended its verdicts by. Each successful probe reports 13 seconds. */
@@ -66,11 +72,13 @@ final class FakeCluster implements GuardSettings {
 
     private final Map<Object, Object> runScoped = new ConcurrentHashMap<>();
     private final VirtualTimeHost clock = new VirtualTimeHost();
-    private final DeclaredGuard guard;
+    private DeclaredGuard guard;
     private final boolean answersLocally;
     String id = "c1";
     boolean handoverWorks = true;
     boolean planning;
+    String evidence = "";
+    String extraLines = "";
     Runnable onPause = () -> {};
 
     FakeCluster(String extraKeys, String... roles) {
@@ -79,6 +87,16 @@ final class FakeCluster implements GuardSettings {
         for (String role : roles) {
             this.roles.put(Character.toString('a' + this.roles.size()), role);
         }
+    }
+
+    /** Returns a cluster whose guard is bundled, and not named. */
+    static FakeCluster detected(String extraKeys, String... roles) {
+        FakeCluster cluster = new FakeCluster(extraKeys, roles);
+        String file = FILE.replace("keys:\n", "keys:\n  out: {empty: bool}\n") + extraKeys;
+        cluster.guard = new DetectingGuard(
+                new BundledService("ledger", "ledger", List.of(), name -> name.endsWith(".sh") ? EVIDENCE : file),
+                List.of());
+        return cluster;
     }
 
     static DeclaredGuard read(String text) {
@@ -132,6 +150,11 @@ final class FakeCluster implements GuardSettings {
                 roles.keySet().stream().filter(other -> !other.equals(host)).toList());
     }
 
+    @Override
+    public boolean wasStoppedAtFirst(String host, String unit) {
+        return installed.contains(host);
+    }
+
     HostAccess host(String name) {
         return new Host(name);
     }
@@ -139,13 +162,14 @@ final class FakeCluster implements GuardSettings {
     private ScriptResult reply(String name, Script script) {
         scripts.add(script);
         String role = roles.getOrDefault(name, "stopped");
-        if (script.text().equals(ServerProcesses.SCRIPT)) {
-            return new ScriptResult(
-                    0,
-                    role.equals("stopped")
-                            ? "unit Id=ledgerd.service ActiveState=inactive Job= UnitFileState=enabled\n"
-                            : "process 9 1 ledgerd.service ledgerd\naffected ledgerd.service\n",
-                    "");
+        if (script.text().equals(ServerProcesses.SCRIPT) || script.text().equals(BundledDetection.SCRIPT)) {
+            String found = role.equals("stopped")
+                    ? "unit Id=ledgerd.service ActiveState=inactive Job= UnitFileState=enabled\n"
+                    : "process 9 1 ledgerd.service ledgerd\naffected ledgerd.service\n";
+            return new ScriptResult(0, "service ledger\n" + found, "");
+        }
+        if (script.text().contains(EVIDENCE)) {
+            return new ScriptResult(0, evidence, "");
         }
         if (script.environment().get("SUCCESSOR") instanceof Value.Text(String successor)) {
             if (handoverWorks) {
@@ -156,8 +180,9 @@ final class FakeCluster implements GuardSettings {
         }
         return switch (role) {
             case "locked" -> new ScriptResult(1, "", "access denied\n");
+            case "sharded" -> new ScriptResult(78, "", "shards are not supported\n");
             case "standalone" -> new ScriptResult(0, "standalone\n", "");
-            default -> new ScriptResult(0, listing(name) + "\nrappel-uptime 500 1800\n", "");
+            default -> new ScriptResult(0, extraLines + listing(name) + "\nrappel-uptime 500 1800\n", "");
         };
     }
 

@@ -32,7 +32,7 @@ final class FileGuardTest {
 
     private static String outcome(GuardVerdict verdict) {
         return switch (verdict) {
-            case GuardVerdict.Allowed allowed -> allowed.warnings().isEmpty() ? "allowed" : "warning";
+            case GuardVerdict.Allowed allowed -> allowed.notices().isEmpty() ? "allowed" : "warning";
             case GuardVerdict.Denied denied -> denied.reason().name();
         };
     }
@@ -162,9 +162,7 @@ final class FileGuardTest {
     @Test
     void a_first_installation_proceeds_until_all_members_have_joined() throws Exception {
         FakeCluster cluster = new FakeCluster("", "stopped", "stopped", "stopped");
-        for (String host : List.of("a", "b", "c")) {
-            assertThat(cluster.guard().checkpoint(cluster.host(host), cluster)).isEmpty();
-        }
+        cluster.installed.addAll(List.of("a", "b", "c"));
         cluster.roles.put("a", "looking");
         assertThat(outcome(cluster.verdict("a", ACT))).isEqualTo("warning");
         cluster.roles.putAll(Map.of("a", "leader", "b", "follower"));

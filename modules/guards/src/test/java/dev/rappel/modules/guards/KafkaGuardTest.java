@@ -127,6 +127,22 @@ final class KafkaGuardTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
+        min.insync.replicas=2 | 11,12    | true
+        ''                    | 11       | true
+        min.insync.replicas=2 | 11,12,13 | false
+        ''                    | 11,12    | false
+        ''                    | 12       | false
+        """)
+    void a_partition_without_a_replica_to_spare_is_an_outage(String configs, String replicas, boolean outage)
+            throws Exception {
+        ClusterView view = broker(11, topic(configs) + partition(replicas, replicas) + QUORUM);
+        assertThat(view.list().remarks().outages())
+                .hasSize(outage ? 1 : 0)
+                .allMatch(text -> text.contains(" to t while "));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
         min.insync.replicas=2                  | 11,12,13 | 11,12,13 | true
         min.insync.replicas=2                  | 11,12,13 | 11,12    | false
         flush.ms=1,min.insync.replicas=2,x.y=1 | 13,11,12 | 12,11    | false

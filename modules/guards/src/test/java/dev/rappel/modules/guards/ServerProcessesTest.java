@@ -28,6 +28,29 @@ final class ServerProcessesTest {
         return ServerProcesses.parse("ledger", "a", new ScriptResult(0, output, ""));
     }
 
+    private static GuardDocument document(String service, String pattern, String library) {
+        String file = FakeCluster.FILE
+                .replace("service: ledger", "service: " + service)
+                .replace("^ledgerd$", pattern);
+        return ((FileGuard) FakeCluster.read(file + "library: " + library + "\n"))
+                .file()
+                .document();
+    }
+
+    private static List<String> detected(
+            List<GuardDocument> services, List<String> claimed, List<Disruption.Target> targets) throws Exception {
+        ScriptResult result = new LocalHost().run(BundledDetection.script(services, claimed, targets));
+        return services.stream()
+                .map(GuardDocument::service)
+                .filter(service -> {
+                    ServerProcesses processes = BundledDetection.parse(service, result);
+                    return !processes
+                            .affectedAmong(processes.pids().keySet(), targets)
+                            .isEmpty();
+                })
+                .toList();
+    }
+
     @Test
     void forks_and_wrappers_are_not_servers() throws Exception {
         assertThat(parse("""
@@ -74,14 +97,15 @@ final class ServerProcessesTest {
                                 "probe: line cluster \"$ledger_token\"; line self $PID; line member $PID; line role leader; line lag 0"));
         FakeCluster settings = new FakeCluster("");
         settings.variables.put("ledger_token", new Value.Text("$(exit) 'x'"));
-        List<ServiceSurvey.Server> patterns = List.of(
-                new ServiceSurvey.Server("ledger", pattern, ""),
-                new ServiceSurvey.Server("other", pattern + "x", ""),
-                new ServiceSurvey.Server("loaded", pattern, "[stack]"),
-                new ServiceSurvey.Server("not_loaded", pattern, "libgalera"));
+        List<GuardDocument> services = List.of(
+                document("ledger", pattern, "''"),
+                document("other", pattern + "x", "''"),
+                document("loaded", pattern, "'[stack]'"),
+                document("not_loaded", pattern, "libgalera"));
         List<Disruption.Target> reboot = List.of(new Disruption.WholeHost());
         assertThat(guard.inspect(host, settings)).isEmpty();
-        assertThat(ServiceSurvey.affected(reboot, host.run(ServiceSurvey.script(patterns, reboot))))
+        assertThat(host.run(BundledDetection.script(services, List.of(), reboot))
+                        .out())
                 .isEmpty();
 
         Process server = new ProcessBuilder("sh", "-c", "read -r line", argument).start();
@@ -91,9 +115,11 @@ final class ServerProcessesTest {
                         assertThat(state.id()).isEqualTo("$(exit) 'x'");
                         assertThat(state.self()).isEqualTo(Long.toString(server.pid()));
                     });
-            ScriptResult survey = host.run(ServiceSurvey.script(patterns, reboot));
-            assertThat(ServiceSurvey.affected(reboot, survey)).containsExactly("ledger", "loaded");
-            assertThat(ServiceSurvey.affected(List.of(new Disruption.Unit("other")), survey))
+            assertThat(detected(services, List.of(), reboot)).containsExactly("ledger", "loaded");
+            assertThat(detected(services, List.of(), List.of(new Disruption.Unit("web.service"))))
+                    .isEmpty();
+            assertThat(detected(services, List.of(pattern), reboot))
+                    .as("left to a named guard")
                     .isEmpty();
         } finally {
             server.destroy();

@@ -10,6 +10,7 @@ variables:
 probe_peers: true
 probe: |
   fail() { echo "$*" >&2; exit 1; }
+  unsupported() { echo "$*" >&2; exit 78; }
 
   # A server without Galera needs no login. One that is still starting may not have loaded the library yet.
   if maps=$(cat "/proc/$PID/maps" 2>/dev/null) && [[ $maps && $maps != *libgalera* ]] &&
@@ -28,7 +29,7 @@ probe: |
     awk 'FILENAME == "-" { own[$1] } $4 == "00010000" && ("socket:[" $7 "]") in own && $8 !~ /mysqlx[^\/]*$/ {
       print $8; exit }' - /proc/net/unix)
   [[ -z $socket ]] || client+=(--protocol=socket --socket="$socket")
-  reply=$(timeout 10 "${client[@]}" --batch --skip-column-names --execute \
+  reply=$(timeout 10 "${client[@]}" --local-infile=0 --batch --skip-column-names --execute \
     "show global status like 'wsrep%'; show global variables like 'wsrep%'" 2>&1) ||
     fail "the query failed (it needs root's socket login, or galera_user and galera_password): ${reply:-timeout}"
   declare -A wsrep
@@ -39,13 +40,13 @@ probe: |
   [[ ${wsrep[on]-ON} == ON ]] || fail "wsrep_on has been turned off in the running node, which hides its state"
 
   if [[ ${wsrep[incoming_addresses]-} =~ ^,|,,|,$ ]]; then
-    fail "arbitrators (garbd) are not supported, and a member has no entry in wsrep_incoming_addresses"
+    unsupported "arbitrators (garbd) are not supported, and a member has no entry in wsrep_incoming_addresses"
   fi
   # Outside the primary component, the total weight is 0.
-  present=${wsrep[cluster_size]}
+  present=${wsrep[cluster_size]//[^0-9]/}
   if [[ ${wsrep[provider_options]} =~ pc\.weight\ =\ ([0-9]+) && ${BASH_REMATCH[1]} != 1 ]] ||
     [[ ${wsrep[cluster_weight]:-0} != 0 && ${wsrep[cluster_weight]} != "$present" ]]; then
-    fail "weighted quorums (pc.weight) are not supported"
+    unsupported "weighted quorums (pc.weight) are not supported"
   fi
 
   # The options of the next start: the option files as they are now, then the unit's arguments. The process's own

@@ -40,7 +40,7 @@ probe: |
 
   roles=$(setting process.roles) hint=
   if [[ ! $roles && $(setting zookeeper.connect) ]]; then
-    fail "this broker runs in ZooKeeper mode, and the guard supports only KRaft; remove kafka from rappel_guards"
+    fail "this broker runs in ZooKeeper mode, and the guard supports only KRaft"
   elif [[ $roles = *broker* ]]; then
     bootstrap=--bootstrap-server
     listener=${kafka_listener:-$(setting inter.broker.listener.name "$(setting security.inter.broker.protocol PLAINTEXT)")}
@@ -54,6 +54,7 @@ probe: |
   else
     fail "process.roles in $config names neither broker nor controller"
   fi
+  [[ $listener =~ ^[A-Za-z0-9_.-]+$ ]] || fail "$config names no valid listener; check kafka_listener"
   mechanism=${kafka_sasl_mechanism:-$mechanism}
   protocol=$(of_listener "$(setting listener.security.protocol.map),SSL:SSL,SASL_SSL:SASL_SSL,SASL_PLAINTEXT:SASL_PLAINTEXT")
   endpoint=$(of_listener "$(setting advertised.listeners),$(setting listeners PLAINTEXT://:9092)")
@@ -192,6 +193,10 @@ functions: |
         ids = ""
         for (i = 1; i <= size; i++) ids = ids (i > 1 ? "," : "") "\"" sorted[i] "\""
         # A partition with no more replicas than its minimum could never spare one, so it needs all the others.
+        if (size <= min_isr && contains(isr, self) && !(field("Topic") in unavailable)) {
+          unavailable[field("Topic")]
+          if (++unavailable_count <= 3) unavailable_names = unavailable_names (unavailable_count > 1 ? ", " : "") field("Topic")
+        }
         replica_sets["{\"replicas\":[" ids "],\"needed\":" (min_isr < size ? min_isr : size - 1) "}"]
       }
 
@@ -216,6 +221,10 @@ functions: |
         # Kafka silently omits the topics that a principal may not describe.
         for (topic in stored) if (topic != "__cluster_metadata" && !(topic in described))
           fail("the topic " topic " is stored on this broker but was not listed; allow Describe and DescribeConfigs on all topics")
+
+        if (unavailable_count) print "plan_outage: kafka rejects writes with acks=all to " unavailable_names \
+          (unavailable_count > 3 ? " and " unavailable_count - 3 " more topics" : "") \
+          " while this broker is down, because a partition has no more replicas than min.insync.replicas"
 
         printf "replica_sets: ["
         for (set in replica_sets) printf "%s%s", (printed++ ? "," : ""), set

@@ -24,6 +24,7 @@ variables:
 functions: |
   set -o pipefail
   fail() { echo "$*" >&2; exit 1; }
+  unsupported() { echo "$*" >&2; exit 78; }
   type -P awk >/dev/null || fail "awk is not installed"
 
   # query USER PASSWORD HOST:PORT COMMAND...
@@ -45,6 +46,9 @@ functions: |
     local pattern=$'\n'"$1:([[:graph:]]*)"
     if [[ $2 =~ $pattern ]]; then echo "${BASH_REMATCH[1]}"; fi
   }
+
+  # number KEY INFO: prints a value that is safe in an arithmetic expression.
+  number() { [[ $(field "$1" "$2") =~ ^[0-9]+$ ]] && echo "${BASH_REMATCH[0]}" || echo 0; }
 
   # table SENTINEL COLUMNS COMMAND...: prints "IP:PORT COLUMN..." for each instance in the Sentinel's reply.
   table() {
@@ -71,6 +75,17 @@ functions: |
   resolve() { getent ahosts "$1" | awk 'NR == 1 { print $1 }' || echo "$1"; }
   same_host() { [[ $1 == "$2" || $(resolve "$1") == "$(resolve "$2")" ]]; }
 
+  # Prints the requirepass of the file that the server's unit names, or of one that this includes.
+  configured_password() {
+    local files
+    [[ $UNIT ]] || return 0
+    mapfile -t files < <(systemctl show -p ExecStart -- "$UNIT" | grep -oE '/[^ ;"]+\.conf' | sed -n 1p)
+    ((${#files[@]})) || return 0
+    mapfile -t -O 1 files < <(sed -nE 's/^\s*include\s+"?([^" ]+).*/\1/p' "${files[0]}" |
+      while read -r pattern; do compgen -G "$pattern"; done)
+    sed -nE "s/^\s*requirepass\s+([\"']?)(.*[^\"'[:space:]])\1\s*\$/\2/p" "${files[@]}" | tail -n 1 || true
+  } 2>/dev/null
+
   # Sets $here to an address of this server, and $info to its INFO.
   find_server() {
     local title host=127.0.0.1 port=6379
@@ -84,6 +99,9 @@ functions: |
       esac
     fi
     here=${redis_address:-$host}:${redis_port:-$port}
+    if [[ -z $redis_username$redis_password ]] && ! server "$here" PING &>/dev/null; then
+      redis_password=$(configured_password)
+    fi
     info=$(server "$here" INFO) ||
       fail "INFO failed at $here; check redis_username, redis_password, redis_tls and redis_port"
     [[ $(field process_id "$info") == "$PID" || $(readlink "/proc/$PID/ns/pid") != "$(readlink /proc/self/ns/pid)" ]] ||
@@ -133,17 +151,19 @@ probe: |
   # A server without a TCP port cannot have replicas. A Sentinel without a title has a server's first argument.
   if grep -qzE ' unixsocket:|^--sentinel$' "/proc/$PID/cmdline"; then echo standalone; exit; fi
   find_server
-  [[ $(field cluster_enabled "$info") == 0 ]] ||
-    fail "Redis Cluster is not supported; remove redis from rappel_guards for these hosts"
+  if [[ $(field cluster_enabled "$info") != 0 ]]; then
+    if [[ $(field cluster_known_nodes "$(server "$here" CLUSTER INFO)") == 1 ]]; then echo standalone; exit; fi
+    unsupported "Redis Cluster is not supported"
+  fi
 
   if ! find_sentinel; then
     # Replicas and Sentinels need a moment to reconnect to a server that has just started.
-    if (($(field uptime_in_seconds "$info") < 3)); then sleep 3; find_server; fi
+    if (($(number uptime_in_seconds "$info") < 3)); then sleep 3; find_server; fi
     if [[ $(connected_sentinels) ]]; then
       fail "no Sentinel reports this server${redis_master_name:+ under $redis_master_name};" \
         "check redis_sentinel_username, redis_sentinel_password, redis_sentinel_port and redis_sentinel_hosts"
     elif [[ $(field role "$info") != master || $(field connected_slaves "$info") != 0 ]]; then
-      fail "this server is replicated, but no Sentinel monitors it; replication without Sentinel is not supported"
+      unsupported "this server is replicated, but no Sentinel monitors it; replication without Sentinel is not supported"
     fi
     echo standalone
     exit
@@ -158,11 +178,11 @@ probe: |
   echo "cluster: $name@$(cut -d' ' -f1 <<<"$servers" | LC_ALL=C sort | sed -n 1p)"
   echo "self: $self"
   # A master counts the replicas that its Sentinel has not discovered yet.
-  replicas=$(field connected_slaves "$master_info")
+  replicas=$(number connected_slaves "$master_info")
   if ((replicas >= $(wc -l <<<"$servers"))); then echo "size: $((replicas + 1))"; fi
 
   # Only the master's value has an effect, but this server may be the next master. CONFIG may be disabled.
-  min_replicas() { server "$1" CONFIG GET min-replicas-to-write | sed -n 2p || true; }
+  min_replicas() { server "$1" CONFIG GET min-replicas-to-write | sed -n '2{/^[0-9]*$/p}' || true; }
   own_minimum=$(min_replicas "$here") master_minimum=
   [[ -z $master_info ]] || master_minimum=$(min_replicas "$master")
   # INFO has this field only while the setting is in effect.
@@ -172,6 +192,7 @@ probe: |
   fi
   echo "min_replicas: $((own_minimum > master_minimum ? own_minimum : master_minimum))"
   echo "max_lag: $redis_max_lag_bytes"
+  if grep -qE '^db[0-9]+:' <<<"$info"; then echo "empty: false"; else echo "empty: true"; fi
 
   # CKQUORUM would count a stopped Sentinel until down-after-milliseconds have passed.
   quorum=$(table "$contact" quorum MASTER "$name")
@@ -199,13 +220,13 @@ probe: |
       $(field master_replid "$member_info") == "$(field master_replid "$master_info")" &&
       $(field master_port "$member_info") == "${master##*:}" ]] &&
       same_host "$(field master_host "$member_info")" "${master%:*}"; then
-      lag=$(($(field master_repl_offset "$master_info") - $(field slave_repl_offset "$member_info")))
+      lag=$(($(number master_repl_offset "$master_info") - $(number slave_repl_offset "$member_info")))
       echo "lag: $((lag > 0 ? lag : 0))"
     fi
   done <<<"$servers"
 
 keys:
-  out: {min_replicas: int, max_lag: int, quorum: int, sentinels: int, agreeing: int, dissenting: int}
+  out: {min_replicas: int, max_lag: int, quorum: int, sentinels: int, agreeing: int, dissenting: int, empty: bool}
   listed: {elected: bool, flags: text}
   # Only a replica that is linked to the elected master has a lag.
   answer: {role: text, loading: bool, slave_priority: int, lag: int}
@@ -241,7 +262,7 @@ handover: |
     for address in $candidates; do
       replica=$(server "$address" INFO replication) || return
       [[ $(field master_replid "$replica") == "$(field master_replid "$own")" ]] || return
-      (($(field master_repl_offset "$replica") >= $(field master_repl_offset "$own"))) || return
+      (($(number master_repl_offset "$replica") >= $(number master_repl_offset "$own"))) || return
     done
   }
 
@@ -261,6 +282,7 @@ handover: |
 
   # The pause also blocks the Sentinels' connections, so it must end before they consider this server down.
   down_after=$(table "$contact" down-after-milliseconds MASTER "$name")
+  [[ ${down_after#* } =~ ^[0-9]+$ ]] || fail "the Sentinel at $contact reports no down-after-milliseconds"
   pause=$((${down_after#* } / 2 < 5000 ? ${down_after#* } / 2 : 5000))
   trap 'server "$here" CLIENT UNPAUSE' EXIT
   server "$here" CLIENT PAUSE $pause WRITE
@@ -399,6 +421,7 @@ probe: |
   servers=$(table "$here" '' MASTER "$first" && table "$here" '' REPLICAS "$first")
   echo "cluster: $first@$(LC_ALL=C sort <<<"$servers" | sed -n 1p)"
   echo "self: ${self:-$here}"
+  echo "empty: true"
 
   echo "member: ${self:-$here}"
   if [[ $self ]]; then echo "address: ${self%:*}"; fi
@@ -410,6 +433,7 @@ probe: |
   done
 
 keys:
+  out: {empty: bool}
   listed: {announced: bool}
   answer: {failover: bool, quorum: int, peers: int, epoch: int}
 # A Sentinel whose file was replaced must rediscover its peers and the latest failover.
