@@ -151,6 +151,14 @@ public sealed interface Event {
     record HazardAccepted(Instant at, Place place, Hazard hazard) implements Event {}
 
     /**
+     * A guard's safeguard, such as a snapshot before a change of version, is no longer due for these members.
+     *
+     * @param done empty if the playbook had done it, or the run goes on without it
+     */
+    record SafeguardSettled(Instant at, Place place, String change, List<String> members, Optional<String> done)
+            implements Event {}
+
+    /**
      * @param number the zero-based index of the act in its change
      * @param remedy whether the act is a remedy that the guard required, rather than part of the
      *     change

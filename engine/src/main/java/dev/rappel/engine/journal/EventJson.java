@@ -159,6 +159,13 @@ public final class EventJson {
         event("guarded", Event.GuardAsked.class, PLACE, ACT, inline("verdict"));
         NoticesJson.declareIn(SCHEMA);
         event("hazard_accepted", Event.HazardAccepted.class, PLACE, "hazard");
+        event(
+                "safeguard_settled",
+                Event.SafeguardSettled.class,
+                PLACE,
+                unmasked("change"),
+                unmasked("members"),
+                "done");
         event("member_returned", Event.MemberReturned.class, PLACE, "member");
 
         StoredField exclusive = omitEmpty("exclusive").journalOnly();

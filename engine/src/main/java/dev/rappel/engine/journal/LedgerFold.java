@@ -15,6 +15,7 @@ import dev.rappel.engine.ledger.OpenHooks;
 import dev.rappel.engine.ledger.Place;
 import dev.rappel.engine.ledger.PointOfNoReturn;
 import dev.rappel.engine.ledger.ServiceWatch;
+import dev.rappel.engine.ledger.SettledSafeguard;
 import dev.rappel.engine.ledger.Settlement;
 import dev.rappel.engine.ledger.Subjects;
 import dev.rappel.engine.ledger.TaskIndex;
@@ -84,6 +85,7 @@ public final class LedgerFold {
     private final Map<String, List<HostRecord>> records = new LinkedHashMap<>();
     private final Map<String, Ledger.DueBlocks> due = new LinkedHashMap<>();
     private final Map<String, BackgroundTask.Totals> totals = new HashMap<>();
+    private final List<SettledSafeguard> safeguards = new ArrayList<>();
 
     /** The calls that found nothing to do for each host in its current play, perhaps thanks to another host's task. */
     private final Map<String, List<Invocation>> satisfied = new HashMap<>();
@@ -178,6 +180,8 @@ public final class LedgerFold {
             case Event.UndoEnded ended when ended.stuck().isPresent() -> needingRepair.add(ended.host());
             case Event.UndoEnded ended -> needingRepair.remove(ended.host());
             case Event.Sampled sampled -> sampled.totals().ifPresent(latest -> totals.put(sampled.name(), latest));
+            case Event.SafeguardSettled settled ->
+                safeguards.add(new SettledSafeguard(settled.change(), settled.members(), entries.nextId()));
             case Event.RunEnded ended -> end(ended);
             default -> {}
         }
@@ -206,6 +210,7 @@ public final class LedgerFold {
         batches.addAll(carried.batches());
         failures.addAll(carried.failures());
         totals.putAll(carried.totals());
+        safeguards.addAll(carried.safeguards());
         firstOwnId = entries.nextId();
         // The IDs of reverted entries are used again.
         carried.records().forEach(taken -> add(taken.at(Math.min(taken.nextEntry(), firstOwnId))));
@@ -566,6 +571,7 @@ public final class LedgerFold {
                 entries.all(),
                 needed,
                 phases,
+                safeguards,
                 batches,
                 failures,
                 carried.undoing(),
@@ -636,6 +642,11 @@ public final class LedgerFold {
     /** Returns every change, oldest first. */
     public synchronized List<Entry> all() {
         return entries.all();
+    }
+
+    /** See {@link Ledger#safeguards}. */
+    public synchronized List<SettledSafeguard> safeguards() {
+        return List.copyOf(safeguards);
     }
 
     /** Returns the changes that a change of leader has overwritten during this run. */

@@ -24,6 +24,7 @@ import dev.rappel.engine.ledger.OpenHooks;
 import dev.rappel.engine.ledger.Outline;
 import dev.rappel.engine.ledger.Place;
 import dev.rappel.engine.ledger.ServiceWatch;
+import dev.rappel.engine.ledger.SettledSafeguard;
 import dev.rappel.engine.ledger.TaskOutcome;
 import dev.rappel.engine.ledger.UndoOptions;
 import dev.rappel.engine.module.BackgroundTask;
@@ -158,6 +159,7 @@ final class LedgerJson {
         SCHEMA.record(RollbackRecipe.Input.class, unmasked("placeholder"), unmasked("description"));
         SCHEMA.record(RollbackRecipe.class, "playbook", "variables", "inputs", "dropped", "hosts_variable");
         SCHEMA.record(Ledger.PlaybookRollback.class, "recipe", "hosts");
+        SCHEMA.record(SettledSafeguard.class, unmasked("change"), unmasked("members"), "next_entry");
         SCHEMA.record(BackgroundTask.Totals.class, "state", "line");
         SCHEMA.record(
                 Ledger.class,
@@ -166,6 +168,7 @@ final class LedgerJson {
                 "entries",
                 "outcomes",
                 "phases",
+                omitEmpty("safeguards"),
                 "batches",
                 "failures",
                 "undoing",

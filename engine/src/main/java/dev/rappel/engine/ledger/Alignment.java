@@ -130,6 +130,7 @@ public final class Alignment {
                         .filter(outcome -> outcome.place().task() != Place.REMOVED)
                         .toList(),
                 ledger.phases().stream().map(this::translate).toList(),
+                ledger.safeguards(),
                 ledger.batches().stream()
                         .map(batch -> new Ledger.Batch(
                                 plays.partnerOf(batch.play()).orElse(Place.REMOVED),

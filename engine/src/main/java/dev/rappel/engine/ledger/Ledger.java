@@ -22,6 +22,7 @@ import java.util.stream.Collectors;
  * @param entries the changes, oldest first
  * @param outcomes the latest outcome of each task iteration
  * @param phases the results of tasks that select the phase of a procedure, oldest first
+ * @param safeguards those that are no longer due, oldest first
  * @param batches the batches that were started, oldest first
  * @param failures the failures whose rollback was cut short
  * @param undoing the hosts that {@code undo} is reverting; empty for a run of a playbook
@@ -38,6 +39,7 @@ public record Ledger(
         List<Entry> entries,
         List<TaskOutcome> outcomes,
         List<Phase> phases,
+        List<SettledSafeguard> safeguards,
         List<Batch> batches,
         List<BatchFailure> failures,
         List<String> undoing,
@@ -57,6 +59,7 @@ public record Ledger(
         entries = List.copyOf(entries);
         outcomes = List.copyOf(outcomes);
         phases = List.copyOf(phases);
+        safeguards = List.copyOf(safeguards);
         batches = List.copyOf(batches);
         failures = List.copyOf(failures);
         undoing = List.copyOf(undoing);
@@ -83,6 +86,7 @@ public record Ledger(
                 entries,
                 outcomes,
                 phases,
+                List.of(),
                 batches,
                 failures,
                 List.of(),
@@ -272,6 +276,7 @@ public record Ledger(
                 entries,
                 outcomes,
                 phases,
+                safeguards,
                 batches,
                 failures,
                 undoing,
@@ -305,6 +310,7 @@ public record Ledger(
                 changes,
                 outcomes,
                 phases,
+                safeguards,
                 batches,
                 List.of(),
                 hosts,
@@ -365,6 +371,7 @@ public record Ledger(
                 marked,
                 outcomes,
                 phases,
+                safeguards,
                 batches,
                 failures,
                 undoing,
@@ -385,6 +392,7 @@ public record Ledger(
                 entries,
                 outcomes,
                 phases,
+                safeguards,
                 batches,
                 failures,
                 undoing,
@@ -405,6 +413,7 @@ public record Ledger(
                 entries,
                 outcomes,
                 phases.stream().filter(wanted).toList(),
+                safeguards,
                 batches,
                 failures,
                 undoing,

@@ -20,6 +20,9 @@ public record PackageChange(String name, String before, String after, List<Strin
     /** The subject of an act that has these effects. */
     public static final String ACT_SUBJECT = "packages";
 
+    /** Marks an act whose task updates whatever is installed, without naming a package. */
+    public record OfAllPackages() implements Effect {}
+
     private static final Pattern DETAIL =
             Pattern.compile("Optional(?:\\.empty|\\[(.*?)]) Optional(?:\\.empty|\\[(.*?)])");
 

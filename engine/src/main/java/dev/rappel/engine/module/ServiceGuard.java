@@ -143,6 +143,24 @@ public interface ServiceGuard {
     }
 
     /**
+     * Whether an act decides what members can start later, as enabling a downgrade does. Asked about every modifying act,
+     * so it must not query anything.
+     */
+    default boolean affectsLaterStarts(Act act) {
+        return false;
+    }
+
+    /**
+     * Reviews an act that {@link #affectsLaterStarts}, in the plan and before it is performed.
+     *
+     * @param before as for {@link UpcomingStart#before}
+     */
+    default StartReview reviewAct(HostAccess host, Act act, List<PendingChange> before, GuardSettings settings)
+            throws Failure, InterruptedException {
+        return StartReview.NONE;
+    }
+
+    /**
      * Checks that what a task's acts have started runs as they have configured it. Called once the interrupted members are
      * back, also in a play that allows an outage. Like {@link #reviewStart}, it gets the starts of all services.
      *

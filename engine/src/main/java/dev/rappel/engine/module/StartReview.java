@@ -10,13 +10,24 @@ import java.util.stream.Stream;
  * @param denials why the members must not be started
  * @param notices hazards, and notes: faults that an earlier task may still fix, and the checks that could not be made
  * @param notes lines for the start's act in the plan, such as the versions before and after
+ * @param safeguards what must be done first, unless it has been
  */
-public record StartReview(List<GuardVerdict.Denied> denials, Notices notices, List<String> notes) {
+public record StartReview(
+        List<GuardVerdict.Denied> denials, Notices notices, List<String> notes, List<Safeguard> safeguards) {
     public static final StartReview NONE = new StartReview(List.of(), Notices.NONE, List.of());
 
     public StartReview {
         denials = List.copyOf(denials);
         notes = List.copyOf(notes);
+        safeguards = List.copyOf(safeguards);
+    }
+
+    public StartReview(List<GuardVerdict.Denied> denials, Notices notices, List<String> notes) {
+        this(denials, notices, notes, List.of());
+    }
+
+    public StartReview withSafeguards(List<Safeguard> others) {
+        return new StartReview(denials, notices, notes, others);
     }
 
     /** Creates an answer with notes that have no declared kind. */
@@ -33,7 +44,8 @@ public record StartReview(List<GuardVerdict.Denied> denials, Notices notices, Li
         return new StartReview(
                 Stream.concat(denials.stream(), other.denials.stream()).toList(),
                 notices.and(other.notices),
-                Stream.concat(notes.stream(), other.notes.stream()).toList());
+                Stream.concat(notes.stream(), other.notes.stream()).toList(),
+                Stream.concat(safeguards.stream(), other.safeguards.stream()).toList());
     }
 
     public Optional<GuardVerdict.Denied> denial() {

@@ -85,6 +85,8 @@ final class ChangesTable {
                 unended.remove(e.place());
                 add(change(e), e.place(), e.at());
             }
+            case Event.SafeguardSettled e ->
+                e.done().ifPresent(done -> add(new Change(e.place().title(), "", done, List.of()), e.place(), e.at()));
             case Event.UndoStepStarted e -> undoing.add(e.place());
             case Event.UndoEnded e
             when e.stuck().isEmpty() || e.restVerified() ->

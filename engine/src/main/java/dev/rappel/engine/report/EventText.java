@@ -138,6 +138,14 @@ public final class EventText implements RunText {
                         0,
                         "note: ",
                         plain("another run is in progress on " + HostNameRanges.brief(hosts) + ": " + holder));
+            case Event.SafeguardSettled settled ->
+                settled.done()
+                        .map(done -> style.wrap(
+                                0,
+                                mark(TextStyle.CHANGED, "✓")
+                                        + host(settled.place().host()) + "  ",
+                                plain(done)))
+                        .orElse(List.of());
             case Event.HazardAccepted accepted ->
                 HazardText.of(List.of(accepted.hazard())).getFirst().lines(style);
             case Event.StopRequested _ ->

@@ -42,6 +42,9 @@ final class SubjectDecisions {
     /** The directories that a subject is below. */
     private final Set<FilePath> ancestors = new HashSet<>();
 
+    /** The files that an act has uploaded into the directory that it has created, as when a release is staged. */
+    private final Set<FilePath> uploaded = new HashSet<>();
+
     /** The directory that was unpacked into, by each top-most path that the reversal of an extraction removes. */
     private final Map<FilePath, SubjectHistory> unpacked = new HashMap<>();
 
@@ -63,6 +66,7 @@ final class SubjectDecisions {
         for (SubjectHistory history : histories.values()) {
             if (history.subject() instanceof FilePath path) {
                 path.ancestors().forEach(ancestors::add);
+                history.uploadsWhenCreated().filter(path::contains).forEach(uploaded::add);
                 history.forecastPaths(Kind.REMOVES).forEach(entry -> unpacked.put(entry, history));
             }
         }
@@ -370,7 +374,7 @@ final class SubjectDecisions {
             return extraction.forecastPaths(Kind.LEAVES).anyMatch(left -> path.contains(left) && isForeign(left));
         }
         // A task that creates a directory also creates its parents, which are no subjects.
-        return !histories.containsKey(path) && !ancestors.contains(path);
+        return !histories.containsKey(path) && !ancestors.contains(path) && !uploaded.contains(path);
     }
 
     /** Whether a path among the unpacked ones is neither a new subject that is removed, nor part of one. */

@@ -5,10 +5,12 @@ import dev.rappel.engine.ledger.PackageChange;
 import dev.rappel.engine.ledger.Subject;
 import dev.rappel.engine.ledger.Subjects;
 import dev.rappel.engine.module.Act;
+import dev.rappel.engine.module.Step;
 import dev.rappel.engine.module.Undo;
 import dev.rappel.engine.module.UndoForecast;
 import dev.rappel.engine.module.UndoInspection;
 import dev.rappel.engine.module.UndoInspection.Status;
+import dev.rappel.engine.module.Upload;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.HashMap;
@@ -108,6 +110,16 @@ final class SubjectHistory {
     /** Whether it did not exist before. The new home of a user is left to the undo of that user. */
     boolean isNew() {
         return acts.stream().limit(1).anyMatch(act -> act.kind() == Act.Kind.CREATE) && !(tree && changes.size() == 1);
+    }
+
+    /** Returns the targets of the uploads in the act that has created it. */
+    Stream<Subject.FilePath> uploadsWhenCreated() {
+        return acts.stream()
+                .filter(act -> act.kind() == Act.Kind.CREATE && !tree)
+                .flatMap(act -> act.steps().stream())
+                .flatMap(step -> step instanceof Step.Put(Upload upload)
+                        ? Stream.of(new Subject.FilePath(upload.target()))
+                        : Stream.empty());
     }
 
     /** Whether it existed before, and a change has removed it. */

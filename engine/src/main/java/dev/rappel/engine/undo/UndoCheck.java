@@ -17,10 +17,12 @@ import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.module.Notice;
 import dev.rappel.engine.module.Notices;
 import dev.rappel.engine.module.Parallel;
+import dev.rappel.engine.module.Safeguard;
 import dev.rappel.engine.module.ServiceMember;
 import dev.rappel.engine.module.StartReview;
 import dev.rappel.engine.module.UpcomingStart;
 import dev.rappel.engine.plan.GuardedCluster;
+import dev.rappel.engine.plan.disruption.SafeguardPlanner;
 import dev.rappel.engine.plan.observe.AffectedMember;
 import dev.rappel.engine.plan.observe.HostAccessWithPeers;
 import dev.rappel.engine.plan.observe.MemberFinder;
@@ -74,7 +76,8 @@ record UndoCheck(List<Play> plays, Inventory inventory, CallResolver calls, Host
             List<Entry> interrupting,
             List<Affected> affected,
             List<Disruption.Target> restarted,
-            List<Notice> notices) {
+            List<Notice> notices,
+            List<Safeguard> safeguards) {
         Rank rank(Ledger ledger) {
             if (!restarted.isEmpty()) {
                 return Rank.MEMBER_DOWN;
@@ -99,10 +102,12 @@ record UndoCheck(List<Play> plays, Inventory inventory, CallResolver calls, Host
         SequencedMap<AffectedMember.ClusterKey, List<Affected>> clusters = new LinkedHashMap<>();
         Map<AffectedMember.ClusterKey, Set<String>> warnings = new HashMap<>();
         List<Notice> notices = new ArrayList<>();
+        SafeguardPlanner safeguards = new SafeguardPlanner(calls.ledger(), calls::moduleName);
         ReservationOutlook reservations = new ReservationOutlook(hosts, parallel);
         for (HostFindings host : findings) {
             lines.put(host.host(), host.lines());
             notices.addAll(host.notices());
+            notices.addAll(safeguards.preview(host.safeguards()).all());
             for (Affected affected : host.affected()) {
                 ServiceMember member = affected.member().member();
                 clusters.computeIfAbsent(affected.member().cluster(), _ -> new ArrayList<>())
@@ -177,6 +182,7 @@ record UndoCheck(List<Play> plays, Inventory inventory, CallResolver calls, Host
             }
         }
         List<Affected> affected = new ArrayList<>();
+        List<Safeguard> safeguards = new ArrayList<>();
         for (Entry entry : pending) {
             HostAccess access = access(entry);
             Optional<CallResolution.Ready<?, ?>> call =
@@ -191,6 +197,7 @@ record UndoCheck(List<Play> plays, Inventory inventory, CallResolver calls, Host
                 review.denial()
                         .ifPresent(denied -> lines.add(Reversal.Line.blocked(entry, denied.why(), denied.help())));
                 notices.addAll(review.notices().on(entry.on()).all());
+                safeguards.addAll(review.safeguards());
             }
             for (AffectedMember member : finder(entry).affectedByUndo(entry, access, settings(entry))) {
                 affected.add(new Affected(entry, member, member.member().isLeader(access)));
@@ -216,7 +223,7 @@ record UndoCheck(List<Play> plays, Inventory inventory, CallResolver calls, Host
                 .<Disruption.Target>map(member -> new Disruption.Unit(member.unit()))
                 .distinct()
                 .toList();
-        return new HostFindings(host, lines, reversal.interrupting(), affected, restarted, notices);
+        return new HostFindings(host, lines, reversal.interrupting(), affected, restarted, notices, safeguards);
     }
 
     private <A extends Record, S> Optional<GuardVerdict.Denied> refusal(

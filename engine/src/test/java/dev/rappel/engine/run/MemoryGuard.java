@@ -10,6 +10,7 @@ import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.module.MembersOnHost;
 import dev.rappel.engine.module.ModuleCall;
 import dev.rappel.engine.module.Notices;
+import dev.rappel.engine.module.Safeguard;
 import dev.rappel.engine.module.Script;
 import dev.rappel.engine.module.ScriptResult;
 import dev.rappel.engine.module.ServiceCluster;
@@ -28,6 +29,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BiFunction;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -50,6 +52,7 @@ final class MemoryGuard implements DeclaredGuard {
     private final KeyValueHosts hosts;
 
     volatile @Nullable GuardSettings lastSettings;
+    BiFunction<String, UpcomingStart, List<Safeguard>> safeguards = (_, _) -> List.of();
     boolean survivesReload;
     int probeSeconds;
     ServiceCluster shared = ServiceCluster.UNSHARED;
@@ -77,7 +80,7 @@ final class MemoryGuard implements DeclaredGuard {
     @Override
     public StartReview reviewStart(HostAccess host, UpcomingStart start, GuardSettings settings) {
         if (!"yes".equals(hosts.of(host.name()).get("fault"))) {
-            return StartReview.NONE;
+            return StartReview.NONE.withSafeguards(safeguards.apply(host.name(), start));
         }
         boolean mayBeFixed = start.before().stream()
                 .anyMatch(change -> !change.predictable()

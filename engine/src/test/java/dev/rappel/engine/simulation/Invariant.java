@@ -14,6 +14,8 @@ enum Invariant {
     QUORUM_IS_KEPT,
     /** No task, rollback or undo starts a member unless the guard has reviewed that start since the last edit. */
     START_IS_REVIEWED,
+    /** A safeguard precedes the first start of a playbook or an undo. Neither a resume nor a rollback takes another. */
+    SAFEGUARD_COMES_FIRST_AND_ONCE,
     /** No command interrupts a member while another one that a command has taken down is not back. */
     COMMANDS_TAKE_TURNS,
     /** A task interrupts the leader only after it has transferred leadership. */

@@ -8,6 +8,8 @@ import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.module.MemberRestart;
 import dev.rappel.engine.module.MembersOnHost;
 import dev.rappel.engine.module.ModuleCall;
+import dev.rappel.engine.module.Notices;
+import dev.rappel.engine.module.Safeguard;
 import dev.rappel.engine.module.Script;
 import dev.rappel.engine.module.ScriptResult;
 import dev.rappel.engine.module.ServiceCluster;
@@ -23,6 +25,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.SequencedMap;
+import java.util.Set;
 
 /** Guards the members of a {@link SimulatedCluster} as etcd's guard does its own. */
 record SimulatedGuard(SimulatedCluster cluster, Optional<String> id, ServiceCluster shared, Interleaving interleaving)
@@ -114,7 +117,29 @@ record SimulatedGuard(SimulatedCluster cluster, Optional<String> id, ServiceClus
         if (start.purpose() != ServiceMember.Purpose.PLAN && start.before().isEmpty()) {
             cluster.markReviewed(host.name());
         }
-        return StartReview.NONE;
+        boolean reverts = start.purpose() == ServiceMember.Purpose.ROLLBACK;
+        return StartReview.NONE.withSafeguards(List.of(new Backup(reverts ? Backup.BACK : Backup.FORWARD)));
+    }
+
+    /** Treats every start as part of one change that needs a backup. */
+    record Backup(String change) implements Safeguard {
+        static final String FORWARD = "forward";
+        static final String BACK = "back";
+
+        @Override
+        public Set<String> names() {
+            return Set.of("cluster");
+        }
+
+        @Override
+        public Outcome preview(List<Work> earlier) {
+            return take(earlier);
+        }
+
+        @Override
+        public Outcome take(List<Work> earlier) {
+            return new Outcome(names(), Optional.empty(), Notices.NONE);
+        }
     }
 
     private HostState observe(HostAccess host) throws Failure {

@@ -37,8 +37,10 @@ final class StepChecks {
                 case Trace.Logged(Event.ActEnded ended) ->
                     runningActs.remove(ended.place().host());
                 case Trace.Logged(Event.HostDone done) -> checkDone(done, trace.prefix(i));
+                case Trace.Logged(Event.SafeguardSettled settled) -> checkSafeguard(settled, trace.prefix(i));
                 case Trace.Logged _ -> {}
                 case Operation operation -> {
+                    checkSafeguarded(operation, state, trace.prefix(i));
                     if (operation.kind() == Operation.Kind.COMMAND) {
                         checkTurn(operation, trace.prefix(i));
                     } else if (!followsBoot(operation, i)) {
@@ -58,6 +60,34 @@ final class StepChecks {
                 }
             }
         }
+    }
+
+    private void checkSafeguard(Event.SafeguardSettled settled, Trace before) {
+        if (!settled.change().equals(direction()) || hasSafeguard(before)) {
+            reporter.report(Invariant.SAFEGUARD_COMES_FIRST_AND_ONCE, "needless: " + settled);
+        }
+    }
+
+    private void checkSafeguarded(Operation operation, ClusterState state, Trace before) {
+        boolean undoStarts = trace.isUndo()
+                && operation.kind() == Operation.Kind.RESTORE_SERVICE
+                && operation.after().isRunning()
+                && operation.after().invocation()
+                        != state.host(operation.host()).invocation();
+        if ((undoStarts || (operation.kind().isStart() && !trace.isUndo())) && !hasSafeguard(before)) {
+            reporter.report(Invariant.SAFEGUARD_COMES_FIRST_AND_ONCE, "missing before " + operation);
+        }
+    }
+
+    private String direction() {
+        return trace.isUndo() ? SimulatedGuard.Backup.BACK : SimulatedGuard.Backup.FORWARD;
+    }
+
+    private boolean hasSafeguard(Trace before) {
+        return before.events(Event.SafeguardSettled.class)
+                .reduce((_, last) -> last)
+                .filter(last -> last.change().equals(direction()))
+                .isPresent();
     }
 
     /** No guard can foresee the crash of a peer between its verdict and the step that it has allowed. */

@@ -3,7 +3,9 @@ package dev.rappel.engine.plan.disruption;
 import dev.rappel.engine.ledger.Place;
 import dev.rappel.engine.module.Act;
 import dev.rappel.engine.module.Disruption;
+import dev.rappel.engine.module.GuardSettings;
 import dev.rappel.engine.module.GuardVerdict;
+import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.module.MayStart;
 import dev.rappel.engine.module.ModuleCall;
 import dev.rappel.engine.module.Notice;
@@ -43,6 +45,7 @@ public final class StartPlanner implements PlayReview {
     private final Parallel parallel;
     private final DisruptionPlanner disruptions;
     private final UnaryOperator<String> machineOf;
+    private final SafeguardPlanner safeguards;
     private final Map<String, History> histories = new HashMap<>();
 
     /** The work of each task so far, on one of its hosts. */
@@ -54,22 +57,36 @@ public final class StartPlanner implements PlayReview {
     private record History(
             List<PendingChange> changes, Map<Disruption.Target, Set<UpcomingStart.Interrupted>> interrupted) {}
 
-    private record Question(PlannedStep step, UpcomingStart start) {}
+    /**
+     * @param start empty if the change starts nothing
+     * @param before the earlier changes on its machine; empty if no guard needs to be asked
+     */
+    private record Question(
+            PlannedStep step,
+            PendingChange change,
+            Optional<UpcomingStart> start,
+            Optional<List<PendingChange>> before) {}
 
-    public StartPlanner(Parallel parallel, DisruptionPlanner disruptions, UnaryOperator<String> machineOf) {
+    public StartPlanner(
+            Parallel parallel,
+            DisruptionPlanner disruptions,
+            UnaryOperator<String> machineOf,
+            SafeguardPlanner safeguards) {
+        this.safeguards = safeguards;
         this.parallel = parallel;
         this.disruptions = disruptions;
         this.machineOf = machineOf;
     }
 
     /**
-     * Returns the plan with the guards' blockers, warnings and notes. Follows {@link DisruptionPlanner#guard}.
+     * Returns the plan with the guards' blockers, hazards and notes. Follows {@link DisruptionPlanner#guard}.
      */
     @Override
     public PlayPlan review(PlayPlan plan, PlannedPlay play) throws Failure, InterruptedException {
-        List<Question> questions = questions(plan, play.partitions(), play.steps());
+        List<Question> questions = questions(plan, play.partitions(), play.steps(), play.finder());
         Map<Place, StartReview> reviews = new ConcurrentHashMap<>();
         Collection<List<Question>> byHost = questions.stream()
+                .filter(question -> question.before().isPresent())
                 .collect(Collectors.groupingBy(question -> question.step().on()))
                 .values();
         var _ = parallel.map(List.copyOf(byHost), own -> {
@@ -82,16 +99,22 @@ public final class StartPlanner implements PlayReview {
         List<Notice> notices = new ArrayList<>();
         for (Question question : questions) {
             PlannedStep step = question.step();
-            StartReview review = reviews.getOrDefault(step.place(), StartReview.NONE);
-            if (plan.outcomeAt(step.place()) instanceof PlannedOutcome.Acts planned) {
-                outcomes.put(step.place(), outcome(step, planned, review));
+            StartReview review = reviews.get(step.place());
+            if (review != null) {
+                if (plan.outcomeAt(step.place()) instanceof PlannedOutcome.Acts planned) {
+                    outcomes.put(step.place(), outcome(step, planned, review));
+                }
+                notices.addAll(review.notices().on(step.on()).all());
+                notices.addAll(safeguards.preview(review.safeguards()).all());
             }
-            notices.addAll(review.notices().on(step.on()).all());
+            safeguards.add(step.knownTarget().orElse(step.host()), question.change());
         }
         return plan.withOutcomes(outcomes).withAdded(Notices.of(notices));
     }
 
-    private List<Question> questions(PlayPlan plan, HostPartitions partitions, List<PlannedStep> steps) {
+    /** Returns one for each change, in the order of the tasks. */
+    private List<Question> questions(
+            PlayPlan plan, HostPartitions partitions, List<PlannedStep> steps, MemberFinder finder) {
         outageAllowedSoFar |= plan.allowsOutage();
         Map<Integer, List<PlannedStep>> byTask =
                 steps.stream().filter(PlannedStep::onPath).collect(Collectors.groupingBy(PlannedStep::number));
@@ -114,6 +137,14 @@ public final class StartPlanner implements PlayReview {
                             change.get(),
                             history,
                             new UpcomingStart.Surroundings(earlierTasks, inOutage, others)));
+                } else {
+                    boolean matters = step.call().isPresent()
+                            && finder.affectsLaterStarts(step.on(), change.get().acts());
+                    questions.add(new Question(
+                            step,
+                            change.get(),
+                            Optional.empty(),
+                            matters ? Optional.of(List.copyOf(history.changes())) : Optional.empty()));
                 }
                 history.changes().add(change.get());
             }
@@ -153,18 +184,23 @@ public final class StartPlanner implements PlayReview {
                 .toList();
         return new Question(
                 step,
-                new UpcomingStart(
-                        ServiceMember.Purpose.PLAN, starts, change, before, interrupted, List.of(), surroundings));
+                change,
+                Optional.of(new UpcomingStart(
+                        ServiceMember.Purpose.PLAN, starts, change, before, interrupted, List.of(), surroundings)),
+                Optional.of(before));
     }
 
     private static StartReview ask(Question question, MemberFinder finder, DisruptionPlanner.Access access)
             throws Failure, InterruptedException {
         CallResolution.Ready<?, ?> call = question.step().call().orElseThrow();
         try {
-            return finder.reviewStart(
-                    question.start(),
-                    access.to(call.on(), call.privileges()),
-                    finder.settings(question.step().task(), call));
+            HostAccess host = access.to(call.on(), call.privileges());
+            GuardSettings settings = finder.settings(question.step().task(), call);
+            StartReview review = finder.reviewActs(
+                    question.change().acts(), question.before().orElseThrow(), host, settings);
+            return question.start().isEmpty()
+                    ? review
+                    : review.and(finder.reviewStart(question.start().get(), host, settings));
         } catch (Failure failure) {
             if (failure.kind() == Failure.Kind.UNREACHABLE) {
                 throw failure;

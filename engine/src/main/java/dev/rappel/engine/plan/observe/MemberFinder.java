@@ -15,6 +15,7 @@ import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.module.MemberRestart;
 import dev.rappel.engine.module.ModuleCall;
 import dev.rappel.engine.module.Notices;
+import dev.rappel.engine.module.PendingChange;
 import dev.rappel.engine.module.ServiceCluster;
 import dev.rappel.engine.module.ServiceGuard;
 import dev.rappel.engine.module.ServiceMember;
@@ -330,7 +331,31 @@ public final class MemberFinder {
         for (ServiceGuard guard : guardsOn(host.name())) {
             review = review.and(guard.reviewStart(host, start, settings));
         }
-        return review;
+        return unlessRehearsed(review);
+    }
+
+    /** Whether any guard of a host must {@linkplain #reviewActs review} one of these acts. */
+    public boolean affectsLaterStarts(String host, List<Act> acts) {
+        return guardsOn(host).stream().anyMatch(guard -> acts.stream().anyMatch(guard::affectsLaterStarts));
+    }
+
+    /** See {@link ServiceGuard#reviewAct}. */
+    public StartReview reviewActs(List<Act> acts, List<PendingChange> before, HostAccess host, GuardSettings settings)
+            throws Failure, InterruptedException {
+        StartReview review = StartReview.NONE;
+        for (ServiceGuard guard : guardsOn(host.name())) {
+            for (Act act : acts) {
+                if (guard.affectsLaterStarts(act)) {
+                    review = review.and(guard.reviewAct(host, act, before, settings));
+                }
+            }
+        }
+        return unlessRehearsed(review);
+    }
+
+    /** The backup of a copy protects nothing, and could be mistaken for production's. */
+    private StartReview unlessRehearsed(StartReview review) {
+        return calls.isConfined() ? review.withSafeguards(List.of()) : review;
     }
 
     /** See {@link ServiceGuard#verifyStart}. */

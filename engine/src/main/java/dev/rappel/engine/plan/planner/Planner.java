@@ -30,6 +30,7 @@ import dev.rappel.engine.plan.disruption.LockstepReview;
 import dev.rappel.engine.plan.disruption.PlannedStep;
 import dev.rappel.engine.plan.disruption.PlayReview;
 import dev.rappel.engine.plan.disruption.ProcessRestrictionReview;
+import dev.rappel.engine.plan.disruption.SafeguardPlanner;
 import dev.rappel.engine.plan.disruption.StartPlanner;
 import dev.rappel.engine.plan.disruption.TurnPlanner;
 import dev.rappel.engine.plan.observe.HostAccessWithPeers;
@@ -189,7 +190,8 @@ public final class Planner {
                 new GuardReview(new TurnPlanner(calls, parallel), disruptions),
                 new CrashReview(calls.ledger(), hosts, parallel),
                 new LockstepReview(calls, parallel),
-                new StartPlanner(parallel, disruptions, machines::of),
+                new StartPlanner(
+                        parallel, disruptions, machines::of, new SafeguardPlanner(calls.ledger(), calls::moduleName)),
                 (plan, play) -> PredictedLedger.mark(plan, play.steps(), calls.ledger()),
                 interruptions,
                 clients,

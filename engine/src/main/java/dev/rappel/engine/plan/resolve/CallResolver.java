@@ -222,6 +222,13 @@ public final class CallResolver {
                 .isPresent();
     }
 
+    /** Returns the name of a task's module; empty if the playbooks have no such task. */
+    public String moduleName(Place place) {
+        return place.play() < plays.size()
+                ? plays.get(place.play()).tasks().get(place.task()).module().name()
+                : "";
+    }
+
     public Module<?, ?> module(Task task) {
         return module(task.module());
     }

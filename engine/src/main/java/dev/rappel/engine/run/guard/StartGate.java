@@ -29,7 +29,7 @@ import java.util.stream.Stream;
 
 /**
  * Asks the service guards whether the members will come up again: before a start or restart, and before a stop that the
- * plan follows with a start. It precedes the rest of the {@link Gate}, so a refusal costs no leadership transfer, and
+ * plan follows with a start. It takes their {@link Safeguard}s. It precedes the rest of the {@link Gate}, so a refusal costs no leadership transfer, and
  * its queries do not count against the lifetime of a verdict.
  */
 public record StartGate(RunLog log, RunPlaybook playbook, RunHosts hosts, Guards guards) {
@@ -37,20 +37,38 @@ public record StartGate(RunLog log, RunPlaybook playbook, RunHosts hosts, Guards
     /** Returns why an act must not be performed. */
     Optional<GuardVerdict.Denied> denial(Request.ForAct request) throws Failure, InterruptedException {
         List<MayStart> starts = UpcomingStart.startsOf(List.of(request.act()));
-        return starts.isEmpty()
-                ? ofStop(request).denial()
-                : ofStart(request, starts).denial();
+        StartReview review = ofAct(request).and(starts.isEmpty() ? ofStop(request) : ofStart(request, starts));
+        Notices notices = review.notices().on(request.on());
+        // A denial comes first, because accepting a hazard would not help.
+        if (review.denial().isPresent()) {
+            log.notices().show(request.place(), notices);
+            return review.denial();
+        }
+        log.notices().admit(request.place(), notices);
+        log.safeguards().take(request.place(), review.safeguards());
+        return Optional.empty();
+    }
+
+    private StartReview ofAct(Request.ForAct request) throws Failure, InterruptedException {
+        Attempt<?, ?> attempt = request.attempt();
+        MemberFinder finder = guards.finder(request.place().play());
+        if (!request.act().kind().changes() || !finder.affectsLaterStarts(request.on(), List.of(request.act()))) {
+            return StartReview.NONE;
+        }
+        return finder.reviewActs(
+                List.of(request.act()),
+                List.of(),
+                hosts.open(attempt),
+                finder.settings(attempt.task(), attempt.ready()));
     }
 
     private StartReview ofStart(Request.ForAct request, List<MayStart> starts) throws Failure, InterruptedException {
         Attempt<?, ?> attempt = request.attempt();
         MemberFinder finder = guards.finder(request.place().play());
-        StartReview review = finder.reviewStart(
+        return finder.reviewStart(
                 describe(request, request.place().taskIndex(), starts, changeOf(request), List.of(), List.of()),
                 hosts.open(attempt),
                 finder.settings(attempt.task(), attempt.ready()));
-        admit(request, review);
-        return review;
     }
 
     private StartReview ofStop(Request.ForAct request) throws Failure, InterruptedException {
@@ -92,20 +110,8 @@ public record StartGate(RunLog log, RunPlaybook playbook, RunHosts hosts, Guards
                 hosts.open(request.attempt()),
                 finder.settings(task, request.attempt().ready()));
         // The start itself shows the notes, but a hazard must keep the member running.
-        admit(
-                request,
-                new StartReview(review.denials(), Notices.of(review.notices().hazards()), review.notes()));
-        return review;
-    }
-
-    /** A denial comes first, because accepting a hazard would not help. */
-    private void admit(Request.ForAct request, StartReview review) throws Failure {
-        Notices notices = review.notices().on(request.on());
-        if (review.denial().isPresent()) {
-            log.notices().show(request.place(), notices);
-        } else {
-            log.notices().admit(request.place(), notices);
-        }
+        return new StartReview(
+                review.denials(), Notices.of(review.notices().hazards()), review.notes(), review.safeguards());
     }
 
     private static PendingChange changeOf(Request.ForAct request) {

@@ -279,7 +279,12 @@ final class Rollback {
     }
 
     private StartReview review(Entry change, Optional<UpcomingStart> start) throws Failure, InterruptedException {
-        return start.isEmpty() ? StartReview.NONE : guards.reviewStart(change, start.get());
+        StartReview review = start.isEmpty() ? StartReview.NONE : guards.reviewStart(change, start.get());
+        // After a failure the member may be down, and must not wait for a backup.
+        if (log.ledger().isUndo() && review.denial().isEmpty()) {
+            log.safeguards().take(change.place(), review.safeguards());
+        }
+        return review;
     }
 
     private void restore() throws Failure, InterruptedException {

@@ -25,6 +25,7 @@ public final class RunLog {
     private final HostAliases machines;
     private final BackgroundTasks background;
     private final RunNotices notices;
+    private final RunSafeguards safeguards;
 
     /** What a module has reported as its outcome, until the event that ends the act or task. */
     private final Map<Place, String> outcomeTexts = new ConcurrentHashMap<>();
@@ -45,6 +46,7 @@ public final class RunLog {
         this.machines = machines;
         this.background = background;
         this.notices = new RunNotices(this, plan);
+        this.safeguards = new RunSafeguards(this, plan);
         if (!plan.resumed().isUndo()) {
             background.resume(plan.resumed().totals());
         }
@@ -52,6 +54,10 @@ public final class RunLog {
 
     public KnownSecrets secrets() {
         return settings.secrets();
+    }
+
+    public RunSafeguards safeguards() {
+        return safeguards;
     }
 
     public RunNotices notices() {

@@ -163,7 +163,7 @@ public final class AptModule implements Remover<AptArguments, AptState>, Disrupt
         }
         Step apply = new Step.Run(scripts.apply(state.request()));
         if (changes) {
-            acts.add(PackageTransaction.act(state.plan(), apply)
+            acts.add(PackageTransaction.act(state.plan(), apply, args.upgradesAll())
                     .withAddedEffects(List.of(
                             AptEffect.COMMAND_RUN,
                             new AptEffect.MarkedManual(state.request().named()))));

@@ -137,7 +137,7 @@ public final class PackageModule
                     new PackagePlan(true, List.of(), Set.of()),
                     Set.of());
         }
-        Act act = PackageTransaction.act(state, step);
+        Act act = PackageTransaction.act(state, step, args.name().contains("*"));
         return new Change.Some<>(List.of(act), new PackagePlan(true, List.of(), state.available()), Set.of(CHANGES));
     }
 

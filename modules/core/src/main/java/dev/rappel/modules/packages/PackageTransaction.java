@@ -41,10 +41,13 @@ final class PackageTransaction {
     }
 
     /** Returns the act for the simulated changes, which declares the services that they interrupt. */
-    static Act act(PackagePlan state, Step step) {
+    static Act act(PackagePlan state, Step step, boolean updatesAll) {
         PlannedPackageChanges changed = new PlannedPackageChanges(state.changes());
         List<String> lines = new ArrayList<>(changed.lines());
         List<Effect> effects = new ArrayList<>(List.of(changed));
+        if (updatesAll) {
+            effects.add(new PackageChange.OfAllPackages());
+        }
         state.changes().forEach(change -> effects.add(change.toEffect(state.units())));
         state.units().interruptedBy(state.changes()).forEach((unit, extent) -> {
             effects.add(new Disruption(new Disruption.Unit(unit), extent));

@@ -11,6 +11,7 @@ import dev.rappel.engine.module.MemberData;
 import dev.rappel.engine.module.MemberRestart;
 import dev.rappel.engine.module.MembersOnHost;
 import dev.rappel.engine.module.ObservationMethod;
+import dev.rappel.engine.module.PendingChange;
 import dev.rappel.engine.module.Remedy;
 import dev.rappel.engine.module.Script;
 import dev.rappel.engine.module.ScriptResult;
@@ -29,6 +30,7 @@ import dev.rappel.modules.etcd.cluster.consistency.HashTimeout;
 import dev.rappel.modules.etcd.cluster.diagnosis.ClusterExaminer;
 import dev.rappel.modules.etcd.cluster.diagnosis.DiagnosisSettings;
 import dev.rappel.modules.etcd.cluster.impact.ImpactSettings;
+import dev.rappel.modules.etcd.job.snapshot.ChangeSnapshot;
 import dev.rappel.modules.etcd.job.space.DefragArguments;
 import dev.rappel.modules.etcd.member.discovery.BinaryVersionCache;
 import dev.rappel.modules.etcd.member.discovery.ContainerDataCheck;
@@ -62,7 +64,8 @@ public final class EtcdGuard implements ServiceGuard {
                 DiagnosisSettings.class,
                 HashTimeout.class,
                 ImpactSettings.class,
-                RaftSnapshotTimeout.class);
+                RaftSnapshotTimeout.class,
+                ChangeSnapshot.class);
     }
 
     @Override
@@ -194,6 +197,17 @@ public final class EtcdGuard implements ServiceGuard {
     public StartReview reviewStart(HostAccess host, UpcomingStart start, GuardSettings settings)
             throws Failure, InterruptedException {
         return new StartGuard(host, start, settings).review();
+    }
+
+    @Override
+    public boolean affectsLaterStarts(Act act) {
+        return MinorVersionChanges.mayBegin(act);
+    }
+
+    @Override
+    public StartReview reviewAct(HostAccess host, Act act, List<PendingChange> before, GuardSettings settings)
+            throws Failure, InterruptedException {
+        return new MinorVersionChanges(host, settings).review(act, before);
     }
 
     @Override

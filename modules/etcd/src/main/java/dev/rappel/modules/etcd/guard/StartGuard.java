@@ -24,6 +24,7 @@ import dev.rappel.modules.etcd.member.start.LiveManifest;
 import dev.rappel.modules.etcd.member.start.LoadedUnit;
 import dev.rappel.modules.etcd.member.start.MemberStart;
 import dev.rappel.modules.etcd.member.start.Occasion;
+import dev.rappel.modules.etcd.member.start.PlannedPackage;
 import dev.rappel.modules.etcd.member.start.StartChecks;
 import dev.rappel.modules.etcd.member.start.StartFindings;
 import dev.rappel.modules.etcd.member.start.StartForecast;
@@ -151,7 +152,7 @@ record StartGuard(HostAccess host, UpcomingStart upcoming, GuardSettings setting
                     ? unreadable(unit, "systemd does not answer")
                     : StartFindings.undiscovered(failure).toReview(host, waivers, List.of());
         }
-        StartForecast forecast = new StartForecast(occasion(), member, upcoming);
+        StartForecast forecast = new StartForecast(occasion(), member, upcoming, etcdPackage(member));
         MemberStart start = withContext(forecast.start(), member, unit);
         if (!reviewed.add(member.unit())
                 || !getsNewProcess(member, unit)
@@ -185,10 +186,23 @@ record StartGuard(HostAccess host, UpcomingStart upcoming, GuardSettings setting
                 waivers,
                 Stream.concat(forecast.versionChange().stream(), postponed.stream())
                         .toList());
-        return LiveManifest.withLivePath(start)
-                .whyIncomplete()
-                .map(why -> review.and(unreadable(member.displayName(), why)))
-                .orElse(review);
+        Optional<String> incomplete = LiveManifest.withLivePath(start).whyIncomplete();
+        if (incomplete.isPresent()) {
+            review = review.and(unreadable(member.displayName(), incomplete.get()));
+        }
+        return keepsData() && review.denials().isEmpty()
+                ? review.withSafeguards(new MinorVersionChanges(host, settings)
+                        .beforeStart(member, forecast, checkpoints(member, unit), upcoming, connections))
+                : review;
+    }
+
+    private boolean keepsData() {
+        return occasion() != Occasion.RESTORE && occasion() != Occasion.NEW_MEMBER;
+    }
+
+    private Optional<PlannedPackage> etcdPackage(Member member) throws Failure, InterruptedException {
+        return PlannedPackage.of(
+                host, member, upcoming.before(), upcoming.change().acts());
     }
 
     private boolean startsContainer() {
@@ -298,17 +312,23 @@ record StartGuard(HostAccess host, UpcomingStart upcoming, GuardSettings setting
 
     /** Returns where a stopped member has last had its data in this run, or else before the planned edits. */
     private Optional<MemberStart.Directories> lastSeen(MemberStart start, Member member, String unit) {
-        return upcoming.checkpoints().reversed().stream()
-                .flatMap(byService -> byService.fields().get("etcd") instanceof Value.MapValue own
-                        ? HostCheckpoint.of(own).members().stream()
-                        : Stream.empty())
-                .filter(checkpoint -> HostMembers.isSameUnit(checkpoint.unit(), unit)
-                        || checkpoint.unit().equals(member.unit()))
+        return checkpoints(member, unit).reversed().stream()
                 .flatMap(checkpoint -> checkpoint.directories().stream())
                 .findFirst()
                 .or(() -> MemberStart.of(start.occasion(), member)
                         .directories()
                         .filter(before -> !start.directories().equals(Optional.of(before))));
+    }
+
+    /** Returns the member's checkpoints in this run, oldest first. */
+    private List<MemberCheckpoint> checkpoints(Member member, String unit) {
+        return upcoming.checkpoints().stream()
+                .flatMap(byService -> byService.fields().get("etcd") instanceof Value.MapValue own
+                        ? HostCheckpoint.of(own).members().stream()
+                        : Stream.empty())
+                .filter(checkpoint -> HostMembers.isSameUnit(checkpoint.unit(), unit)
+                        || checkpoint.unit().equals(member.unit()))
+                .toList();
     }
 
     private static StartReview unreadable(String name, String why) {

@@ -3,15 +3,21 @@ package dev.rappel.modules.etcd.guard;
 import dev.rappel.engine.module.GuardSettings;
 import dev.rappel.modules.etcd.access.survey.MemberAccess;
 import dev.rappel.modules.etcd.cluster.impact.ImpactSettings;
+import dev.rappel.modules.etcd.job.snapshot.ChangeSnapshot;
 import dev.rappel.modules.etcd.member.mount.MountSettings;
 import dev.rappel.modules.etcd.member.passwords.KeptAuthentication;
 import dev.rappel.modules.etcd.member.start.Waivers;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.stream.Stream;
 
 /** The settings of an inventory without variables, except for short timeouts. */
-public record DefaultGuardSettings(Waivers waivers) implements GuardSettings {
+public record DefaultGuardSettings(Waivers waivers, ChangeSnapshot snapshot) implements GuardSettings {
+    public DefaultGuardSettings(Waivers waivers) {
+        this(waivers, new ChangeSnapshot(true, Path.of("backups"), Duration.ofSeconds(10)));
+    }
+
     public DefaultGuardSettings() {
         this(Waivers.NONE);
     }
@@ -25,6 +31,7 @@ public record DefaultGuardSettings(Waivers waivers) implements GuardSettings {
                         new MountSettings(false, Duration.ofSeconds(10)),
                         waivers,
                         KeptAuthentication.NO,
+                        snapshot,
                         MemberAccess.DEFAULTS)
                 .filter(type::isInstance)
                 .map(type::cast)

@@ -96,6 +96,9 @@ public final class BinaryModule implements Module<BinaryArguments, BinaryState> 
             if (member.supervisor().versionRefusal(member).isPresent()) {
                 return new BinaryState(member, plain(call.args().version()), Map.of(), false); // diff reports it
             }
+            if (call.args().back()) {
+                VersionRollback.begin(host);
+            }
             Optional<BinaryState> before = call.args().back() ? before(member, call, archive) : Optional.empty();
             if (before.isPresent()) {
                 return before.get();
@@ -190,8 +193,10 @@ public final class BinaryModule implements Module<BinaryArguments, BinaryState> 
             for (String name : state.outdated()) {
                 Act install = binaries(state.member()).install(state, name);
                 String replaced = state.installed(name).orElseThrow().location();
-                acts.add(install.withAddedEffects(
-                        List.of(new PlannedBinary(replaced, VersionNumber.parse(state.version()), state.kept()))));
+                acts.add(install.withAddedEffects(List.of(new PlannedBinary(
+                        replaced,
+                        VersionNumber.parse(state.version()),
+                        call.args().back()))));
             }
         }
         etcdutl.map(MissingEtcdutl::install).ifPresent(acts::add);

@@ -3,6 +3,7 @@ package dev.rappel.modules.etcd.job.downgrade;
 import dev.rappel.engine.module.Act;
 import dev.rappel.engine.module.AwaitsHosts;
 import dev.rappel.engine.module.Change;
+import dev.rappel.engine.module.Effect;
 import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.module.Module;
 import dev.rappel.engine.module.ModuleCall;
@@ -37,6 +38,11 @@ import java.util.stream.Stream;
 public final class DowngradeModule implements Module<DowngradeArguments, DowngradeModule.State> {
     /** @param shortening the act of {@link WalShortening}, if enabling the downgrade needs it */
     public record State(ClusterState cluster, Optional<Act> shortening) {}
+
+    /** Marks the act that enables a downgrade. */
+    public enum Enabling implements Effect {
+        INSTANCE
+    }
 
     public static final ModuleSpec<DowngradeArguments> SPEC = ModuleSpec.of(
                     "etcd.downgrade", DowngradeArguments.class, """
@@ -153,8 +159,10 @@ public final class DowngradeModule implements Module<DowngradeArguments, Downgra
                                         "wait until the storage version is " + target + " on every member")
                                 : NoticeableStep.ENABLE_DOWNGRADE.mark(
                                         Act.quiet(Act.Kind.CHANGE, "downgrade", "off → enabled, target " + target)
-                                                .withEffects(List.of(new RevertedByPlaybook(
-                                                        target.next().rollbackPlaybook()))))),
+                                                .withEffects(List.of(
+                                                        Enabling.INSTANCE,
+                                                        new RevertedByPlaybook(
+                                                                target.next().rollbackPlaybook()))))),
                 state,
                 Set.of("enabled", "target"));
     }

@@ -37,10 +37,14 @@ public record PackagedBinary(String path, String name, boolean held, String mana
                 .toList();
     }
 
+    /** Returns the command that prevents the package's upgrade. */
+    public String holdCommand() {
+        return (manager.equals("dpkg") ? "apt-mark hold " : "dnf versionlock add ") + name;
+    }
+
     /** Returns a help line on how to prevent the package upgrade. */
     public String help() {
-        return manager.equals("dpkg")
-                ? "prevent package upgrades: apt-mark hold " + name + "; or set etcd_allow_packaged: true"
-                : "prevent package upgrades: dnf versionlock add " + name + "; and set etcd_allow_packaged: true";
+        return "prevent package upgrades: " + holdCommand()
+                + (manager.equals("dpkg") ? "" : "; Rappel cannot see that lock, so accept this hazard then");
     }
 }

@@ -55,8 +55,7 @@ public record MemberStart(
         /** The binary is not installed yet, so it cannot be run. */
         NEW_BINARY,
         /** The binary is the one that ran before a version change. */
-        KEPT_BINARY,
-        SNAPSHOT_TAKEN,
+        PUT_BACK,
         /** A task before the start edits {@code /etc/fstab} or a mount unit. */
         MOUNTS_EDITED,
         /** A plan has only read the text of an earlier command. It leaves a fault that costs no data to the run. */

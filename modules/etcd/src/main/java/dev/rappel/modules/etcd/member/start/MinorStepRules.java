@@ -174,7 +174,7 @@ final class MinorStepRules {
     static List<Fault> release(MemberStart start, StartProbe probe) throws Failure, InterruptedException {
         // The plan of an etcd module has known the version, and has given this advice.
         boolean repeated = start.has(MemberStart.Trait.STRICT) && !probe.host().isPlanning();
-        Optional<MinorVersion> left = repeated || start.has(MemberStart.Trait.KEPT_BINARY)
+        Optional<MinorVersion> left = repeated || start.has(MemberStart.Trait.PUT_BACK)
                 ? Optional.empty()
                 : leftMinor(start, probe)
                         .filter(from -> from.isNextTo(start.minor().orElseThrow()));
@@ -197,12 +197,7 @@ final class MinorStepRules {
                 .ifPresent(running -> advice.add(new HostProblem(
                         "etcd does not support the step from " + running + " to " + to,
                         "upgrade to " + from + "." + minimums.members() + " or newer first")));
-        if (probe.host().isPlanning() && !start.has(MemberStart.Trait.SNAPSHOT_TAKEN)) {
-            advice.add(new HostProblem(
-                    "the member changes from %s to %s, and this plan takes no snapshot first".formatted(from, to),
-                    "take one with etcd-backup.yml, or use etcd-%s-%s-to-%s.yml"
-                            .formatted(to.compareTo(from) > 0 ? "upgrade" : "downgrade", from, to)));
-        }
+
         return advice.stream().map(Fault::advice).toList();
     }
 }

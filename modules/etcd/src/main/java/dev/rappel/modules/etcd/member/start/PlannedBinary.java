@@ -8,6 +8,6 @@ import java.util.Optional;
  * Declares that an act installs the etcd binary or image of a member.
  *
  * @param replaced the path of the binary, or the name of the image
- * @param kept whether it puts back the one that an earlier change has replaced
+ * @param back whether it puts back the version that an earlier change has replaced
  */
-public record PlannedBinary(String replaced, Optional<VersionNumber> version, boolean kept) implements Effect {}
+public record PlannedBinary(String replaced, Optional<VersionNumber> version, boolean back) implements Effect {}

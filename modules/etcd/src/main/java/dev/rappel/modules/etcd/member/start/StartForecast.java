@@ -49,6 +49,7 @@ import java.util.stream.Stream;
  */
 public final class StartForecast {
     private final Occasion occasion;
+    private final Optional<PlannedPackage> etcdPackage;
     private final Map<StartInput, StartInput.Certainty> uncertain = new EnumMap<>(StartInput.class);
     private final Set<MemberStart.Trait> traits = EnumSet.noneOf(MemberStart.Trait.class);
 
@@ -57,11 +58,14 @@ public final class StartForecast {
 
     private Member member;
     private boolean namesOtherFiles;
+    private boolean followsStart;
     private Optional<VersionNumber> version;
     private Optional<VersionNumber> previousVersion;
 
-    public StartForecast(Occasion occasion, Member now, UpcomingStart upcoming) {
+    /** @param etcdPackage present if the start, or a change before it, replaces that package */
+    public StartForecast(Occasion occasion, Member now, UpcomingStart upcoming, Optional<PlannedPackage> etcdPackage) {
         this.occasion = occasion;
+        this.etcdPackage = etcdPackage;
         member = upcoming.change().acts().stream()
                 .filter(act -> !now.isDeployed()
                         && act.difference().isPresent()
@@ -104,9 +108,29 @@ public final class StartForecast {
         return start;
     }
 
+    /** Returns the version that starts; empty if that is unknown. */
+    public Optional<VersionNumber> nextVersion() {
+        return uncertain.get(BINARY) == UNKNOWN ? Optional.empty() : version;
+    }
+
+    /** Returns the version that has started last. Of a member that is stopped, only the installed one is known. */
+    public Optional<VersionNumber> previousVersion() {
+        return previousVersion;
+    }
+
+    /** Whether an earlier change starts the member too. */
+    public boolean followsStart() {
+        return followsStart;
+    }
+
+    /** Whether {@code etcd.binary} puts an earlier version back. */
+    public boolean putsBackVersion() {
+        return traits.contains(MemberStart.Trait.PUT_BACK);
+    }
+
     /** Returns the versions before and after the start, if they are known and differ. */
     public Optional<String> versionChange() {
-        return version.filter(_ -> uncertain.get(BINARY) != UNKNOWN)
+        return nextVersion()
                 .flatMap(next -> previousVersion
                         .filter(previous -> !previous.equals(next))
                         .map(previous -> "etcd " + previous.written() + " → " + next.written()));
@@ -146,10 +170,7 @@ public final class StartForecast {
     }
 
     private void applyToCluster(PendingChange change, boolean allowsOutage) {
-        if (change.module().equals("etcd.snapshot")
-                || commands(change).anyMatch(command -> command.text().matches("(?s).*snapshot\\s+save.*"))) {
-            traits.add(MemberStart.Trait.SNAPSHOT_TAKEN);
-        }
+
         if (allowsOutage && change.acts().stream().anyMatch(act -> act.disrupts() || onlyControlsServices(change))) {
             mark(DOUBTFUL, CLUSTER); // It may take the quorum away.
         }
@@ -174,7 +195,13 @@ public final class StartForecast {
             case SPACE -> mark(UNKNOWN, SPACE);
             case CERTIFICATES, ACCOUNTS -> mark(UNKNOWN, FILES);
             case ANYTHING -> mark(UNKNOWN, StartInput.values());
-            case PACKAGES -> mark(DOUBTFUL, BINARY, DATA, FILES, NETWORK, SPACE);
+            case PACKAGES -> {
+                if (installPackage(change)) {
+                    change.acts().stream().filter(Act::disrupts).forEach(this::control);
+                } else {
+                    mark(DOUBTFUL, BINARY, DATA, FILES, NETWORK, SPACE);
+                }
+            }
             case MEMBER, UNITS, ACTS -> {
                 if (onlyControlsServices(change)) {
                     change.acts().forEach(this::control);
@@ -187,12 +214,24 @@ public final class StartForecast {
         }
     }
 
+    /** Returns whether a change installs a known version of etcd's package. */
+    private boolean installPackage(PendingChange change) {
+        Optional<VersionNumber> installed = change.acts().stream()
+                .flatMap(act -> etcdPackage.flatMap(planned -> planned.versionAfter(act)).stream())
+                .findFirst();
+        if (installed.isPresent()) {
+            install(installed, false);
+            mark(DOUBTFUL, FILES, NETWORK, SPACE);
+        }
+        return installed.isPresent();
+    }
+
     private void apply(Act act, PendingChange change) {
         boolean controls = act.disrupts() || act.startsService();
         if (change.module().equals("etcd.binary")) {
             act.effects(PlannedBinary.class)
                     .filter(binary -> isBinary(binary.replaced()))
-                    .forEach(binary -> install(binary.version(), binary.kept()));
+                    .forEach(binary -> install(binary.version(), binary.back()));
         } else if (act.subject().startsWith("/")
                 && act.effects(PlannedMemberStart.class).findAny().isEmpty()) {
             write(act);
@@ -206,6 +245,9 @@ public final class StartForecast {
 
     /** The call that starts the member may change its files first. Nothing can be checked between the two. */
     private void applyOwn(PendingChange change) {
+        if (installPackage(change)) {
+            return;
+        }
         Optional<CommandOutline> command = commands(change).findFirst();
         if (command.isPresent()
                 ? command.get().editsBeforeStart()
@@ -235,6 +277,7 @@ public final class StartForecast {
                 // That start has its own checks, and what it leaves cannot be observed yet.
                 mark(UNKNOWN, DATA, CLUSTER);
                 previousVersion = version;
+                followsStart = true;
             } else {
                 mark(DOUBTFUL, DATA, FILES, MOUNTS, NETWORK); // such as a mount unit
             }
@@ -276,11 +319,11 @@ public final class StartForecast {
                 && !member.scripts().contains(path);
     }
 
-    private void install(Optional<VersionNumber> installed, boolean kept) {
+    private void install(Optional<VersionNumber> installed, boolean back) {
         version = installed;
         traits.add(MemberStart.Trait.NEW_BINARY);
-        if (kept) {
-            traits.add(MemberStart.Trait.KEPT_BINARY);
+        if (back) {
+            traits.add(MemberStart.Trait.PUT_BACK);
         }
         if (installed.isEmpty()) {
             mark(UNKNOWN, BINARY);

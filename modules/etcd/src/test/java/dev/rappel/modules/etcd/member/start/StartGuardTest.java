@@ -244,7 +244,7 @@ final class StartGuardTest {
                         snapshot,
                         install("3.6.14"),
                         RESTART),
-                row("an upgrade without a snapshot", "warning", on35.get(), install("3.6.14"), RESTART),
+                row("an upgrade without a snapshot", "clean", on35.get(), install("3.6.14"), RESTART),
                 row("a removed flag", "options", on35.get().option("enable-v2", "false"), install("3.6.14"), RESTART),
                 row("3.4 without its option", "version", on35.get(), install("3.4.45"), RESTART),
                 row(
