@@ -1,6 +1,7 @@
 package dev.rappel.engine.journal;
 
 import dev.rappel.engine.event.NextCommand;
+import dev.rappel.engine.module.HazardSource;
 import dev.rappel.engine.module.RollbackRecipe;
 import dev.rappel.engine.plan.Acceptances;
 import dev.rappel.engine.plan.Plan;
@@ -147,13 +148,18 @@ public final class NextCommands {
      * @param variables the recipe's variables, completed by the caller
      */
     public PlanRequest rollbackRequest(RollbackRecipe rollback, List<String> variables) {
+        // A rollback or a repair is another job, for which the operator has neither accepted nor waived anything.
+        List<String> dropped = Stream.concat(
+                        rollback.dropped().stream(),
+                        HazardSource.installed().stream().flatMap(kind -> kind.waiver().stream()))
+                .distinct()
+                .toList();
         List<String> extra = Stream.concat(
-                        InheritedVariables.without(rollback.dropped(), request.extra(), extraNames).stream(),
-                        variables.stream())
+                        InheritedVariables.without(dropped, request.extra(), extraNames).stream(), variables.stream())
                 .toList();
         List<String> playbooks =
                 rollback.playbook().map(name -> List.of(siblingPlaybook(name))).orElseGet(this::playbooks);
-        // A rollback or a repair is another job, for which the operator has accepted nothing.
+
         return request(playbooks, extra, rollback.playbook().isEmpty()).accepting(Acceptances.NONE);
     }
 

@@ -161,9 +161,7 @@ public final class Modules {
     /** Returns the kinds of hazards that Rappel and the plug-ins declare, by name. */
     public SortedMap<String, HazardKind> hazards() {
         SortedMap<String, HazardKind> kinds = new TreeMap<>();
-        for (HazardSource source : ServiceLoader.load(HazardSource.class)) {
-            source.hazards().forEach(kind -> kinds.put(kind.name(), kind));
-        }
+        HazardSource.installed().forEach(kind -> kinds.put(kind.name(), kind));
         plugins.forEach(plugin -> plugin.hazards().forEach(kind -> kinds.putIfAbsent(kind.name(), kind)));
         return kinds;
     }

@@ -12,6 +12,7 @@ import dev.rappel.engine.module.Notices;
 import dev.rappel.engine.module.RollbackRecipe;
 import dev.rappel.engine.plan.Acceptances;
 import dev.rappel.engine.plan.Plan;
+import dev.rappel.engine.plan.PlanRequest;
 import dev.rappel.engine.plan.saved.PlanJson;
 import dev.rappel.engine.report.HtmlReport;
 import dev.rappel.engine.report.OutputSanitizer;
@@ -148,6 +149,34 @@ final class HazardTest {
         RollbackRecipe back =
                 new RollbackRecipe(Optional.of("back.yml"), List.of(), List.of(), List.of(), Optional.empty());
         assertThat(commands.rollbackRequest(back, List.of()).arguments()).doesNotContain("--accept");
+    }
+
+    @Test
+    void another_job_inherits_the_variables_but_no_waiver() throws Exception {
+        var _ = trial.run(PLAY + EDIT);
+        PlanRequest run = plan().request();
+        PlanRequest waived = new PlanRequest(
+                run.playbooks(),
+                run.inventories(),
+                run.limit(),
+                List.of("unit=kv allow_outage=true"),
+                run.tags(),
+                run.skipTags(),
+                run.become(),
+                run.access(),
+                run.ansible(),
+                run.config(),
+                run.task(),
+                run.cluster(),
+                run.accepted());
+        NextCommands commands = new NextCommands(waived, List.of(), trial.secrets);
+        RollbackRecipe repair =
+                new RollbackRecipe(Optional.of("repair.yml"), List.of(), List.of(), List.of(), Optional.empty());
+
+        assertThat(commands.plan().line()).contains("allow_outage");
+        assertThat(commands.remedy(repair, Optional.empty()).line())
+                .contains("unit=kv")
+                .doesNotContain("allow_outage");
     }
 
     @Test
