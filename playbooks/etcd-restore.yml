@@ -7,6 +7,9 @@
 #
 # The snapshot may also be on an rclone remote: -e etcd_snapshot=REMOTE:PATH/etcd-….db
 #
+# If a member has survived with newer data, the plan is blocked. -e etcd_snapshot_from=HOST restores that member's data
+# instead, whether or not it runs; a snapshot of it is saved in etcd_backups first.
+#
 # The new cluster consists of the inventory's hosts. Exclude lost hosts, for example with -l 'etcd,!etcd2,!etcd3'. Once
 # the cluster serves again, add new hosts with etcd-replace-member.yml.
 #
@@ -26,20 +29,31 @@
   hosts: etcd
   become: true
   defaults: &defaults # the inventory or -e can override these
+    etcd_snapshot: ""
+    etcd_snapshot_from: ""
     etcd_restore_while_serving: false # true: restore a serving cluster too, to return to older data
     etcd_restore_binaries: false # true: also put back the binaries and options that a version change has kept or staged
   tasks:
     - name: Check the snapshot and the hosts
       etcd.restore_preflight:
         snapshot: "{{etcd_snapshot}}"
+        snapshot_from: "{{etcd_snapshot_from}}"
         while_serving: "{{etcd_restore_while_serving}}"
         kept_version: "{{etcd_restore_binaries}}"
       run_once: true
       register: restore
 
+    - name: Save the survivor's data
+      etcd.salvage:
+        from: "{{restore.survivor}}"
+        dest: "{{restore.salvaged}}"
+      run_once: true
+      when: restore.survivor != ''
+
     - name: Stage the restored data
       etcd.restore:
         snapshot: "{{etcd_snapshot}}"
+        salvaged: "{{restore.salvaged}}"
         members: "{{restore.members}}"
         token: "{{restore.token}}"
         minor: "{{restore.minor}}"
@@ -89,6 +103,7 @@
     - name: Restart with the restored data
       etcd.restore:
         snapshot: "{{etcd_snapshot}}"
+        salvaged: "{{restore.salvaged}}"
         members: "{{restore.members}}"
         token: "{{restore.token}}"
         minor: "{{restore.minor}}"
@@ -126,6 +141,11 @@
         timeout: "{{etcd_start_deadline}}"
       when: restore.shared_machine
 
+    - name: Disarm the snapshot's alarms
+      etcd.restored_alarms:
+      run_once: true
+      when: restore.disarms
+
     # The credentials of the snapshot's time may be unknown.
     - name: Wait until the member serves
       etcd.serving:
@@ -134,7 +154,7 @@
     - name: Check the cluster health
       etcd.health:
         timeout: 60s
-        allow_alarms: true # the plan has listed those of the snapshot
+        allow_alarms: true # those that stay are an accepted hazard
         allow_divergence: true
       run_once: true
       when: "!restore.auth"

@@ -77,7 +77,13 @@ final class StaticPodRepairIT {
         exec(roll, "etcd2", CORRUPT_DATA);
         exec(roll, "etcd3", CORRUPT_DATA);
 
-        roll.killAt("\"act_started\".*\"/var/lib/etcd/member\"", RESTORE, "-e", snapshot);
+        roll.killAt(
+                "\"act_started\".*\"/var/lib/etcd/member\"",
+                RESTORE,
+                "-e",
+                snapshot,
+                "--accept",
+                "etcd-restore-newer-data");
         var resumed = roll.resume();
 
         assertThat(resumed.status()).as(resumed.out() + resumed.err()).isZero();

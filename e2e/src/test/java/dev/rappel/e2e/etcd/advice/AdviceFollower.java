@@ -26,7 +26,7 @@ public final class AdviceFollower {
     private static final int MAX_STEPS = 4;
     private static final Pattern ON_HOST = Pattern.compile("on (\\S+) as root: (.*)");
     private static final Pattern INPUT = Pattern.compile("where (\\S+) is (.*)");
-    private static final Pattern DATABASE = Pattern.compile("a copy of (/\\S+) from (\\w+)");
+
     private static final Pattern OTHER_WAY = Pattern.compile("(undo|roll back|plan again):");
     private static final String RESUME = "resume:";
     private static final String BY_HAND = "by hand: ";
@@ -178,13 +178,7 @@ public final class AdviceFollower {
         for (String line : advice.lines) {
             Matcher input = INPUT.matcher(line);
             if (input.matches() && command.contains(input.group(1))) {
-                Matcher database = DATABASE.matcher(input.group(2));
-                filled = filled.replace(
-                        input.group(1),
-                        ShellWords.quote(
-                                database.find()
-                                        ? copy(roll.host(database.group(2)), database.group(1), rappel)
-                                        : person.supply(input.group(1))));
+                filled = filled.replace(input.group(1), ShellWords.quote(person.supply(input.group(1))));
             }
         }
         return filled;

@@ -15,9 +15,7 @@ import dev.rappel.lab.load.LoadClient;
 import dev.rappel.lab.load.LoadReport;
 import dev.rappel.lab.release.EtcdVersion;
 import dev.rappel.testkit.LabTest;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.MatchResult;
@@ -176,15 +174,16 @@ final class DivergedDataIT {
         assertThat(blocked).doesNotContain("etcd_remove=");
         run(roll.withInventoryOf("etcd1", "etcd2"), REFUSED, REPLACE, "-e", "etcd_remove=etcd2");
 
-        exec(
-                roll,
-                "etcd2",
-                "cd /tmp; " + remedy(blocked, "`(etcdctl snapshot save FILE)`").group(1));
-        Files.write(
-                roll.directory().resolve("SNAPSHOT"),
-                Base64.getMimeDecoder().decode(exec(roll, "etcd2", "base64 /tmp/FILE")));
-        MatchResult restore = remedy(blocked, "rappel run \\S+/etcd-restore.yml -i \\S+ -e (\\S+) -e (\\w+=true)");
-        run(roll, 0, RESTORE, "-e", restore.group(1), "-e", restore.group(2));
+        for (String host : List.of("etcd1", "etcd2")) {
+            exec(
+                    roll,
+                    host,
+                    remedy(blocked, "on " + host + " as root: (systemctl stop \\S+)")
+                            .group(1));
+        }
+        String source = remedy(blocked, "rappel run \\S+/etcd-restore.yml -i \\S+ -e (\\S+)")
+                .group(1);
+        run(roll, 0, RESTORE, "-e", source.replace("CORRECT_HOST", "etcd2"));
 
         assertKeptDamagedData(roll, "etcd1");
         assertRepaired(roll, "etcd1", "etcd2", "etcd3");

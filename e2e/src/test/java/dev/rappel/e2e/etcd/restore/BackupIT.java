@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.rappel.e2e.etcd.Command;
+import dev.rappel.e2e.etcd.Operator;
 import dev.rappel.e2e.etcd.TestRoll;
 import dev.rappel.e2e.etcd.TestSite;
 import dev.rappel.engine.platform.LocalCommand;
@@ -15,6 +16,7 @@ import dev.rappel.lab.cluster.TlsMode;
 import dev.rappel.lab.host.HostOptions;
 import dev.rappel.lab.host.LabHost;
 import dev.rappel.lab.load.LoadClient;
+import dev.rappel.lab.release.EtcdVersion;
 import dev.rappel.testkit.LabName;
 import dev.rappel.testkit.LabTest;
 import java.io.IOException;
@@ -66,7 +68,7 @@ public final class BackupIT {
             }
             acknowledged = client.snapshot().writes();
             assertThat(succeeds(roll.rappel("run", BACKUP, "-y", "-e", TEST_RESTORE)))
-                    .contains("from etcd3", "test restore passed", "warning: etcd1 did not answer");
+                    .contains("from etcd3", "test restore passed", "note: etcd1 did not answer");
             assertThat(client.snapshot().writes()).isGreaterThan(acknowledged);
         }
         Path snapshot = RecoveryIT.snapshot(roll.directory());
@@ -202,5 +204,23 @@ public final class BackupIT {
     private static String succeeds(LocalCommand.Result result) {
         assertThat(result.ok()).as(result.out() + result.err()).isTrue();
         return result.out();
+    }
+
+    @Test
+    void v2_keys_fail_a_backup_once_it_is_saved_and_block_a_restore() throws Exception {
+        TestRoll roll =
+                site.cluster(ClusterSpec.of(1, new EtcdVersion(3, 5, 33)).flag("enable-v2", "true"));
+        Operator.run(roll, 0, BACKUP);
+        String snapshot = "etcd_snapshot=" + RecoveryIT.snapshot(roll.directory());
+        Operator.exec(roll, "etcd1", "ETCDCTL_API=2 etcdctl set /k v");
+
+        assertThat(Operator.run(roll, 1, BACKUP)).contains("--accept etcd-backup-omits-v2-keys");
+        assertThat(files(roll, ".db")).hasSize(2);
+        Operator.run(roll, 0, BACKUP, "--accept", "etcd-backup-omits-v2-keys");
+
+        Operator.exec(roll, "etcd1", "systemctl stop etcd");
+        assertThat(Operator.run(roll, 4, RESTORE, "-e", snapshot)).contains("etcd-restore-loses-v2-keys");
+        Operator.run(roll, 0, RESTORE, "-e", snapshot, "--accept", "etcd-restore-loses-v2-keys");
+        Operator.run(roll, 0, BACKUP);
     }
 }

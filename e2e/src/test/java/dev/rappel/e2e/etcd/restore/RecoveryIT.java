@@ -47,6 +47,10 @@ public final class RecoveryIT {
 
     public static final String DESTROY = "systemctl kill -s KILL etcd; systemctl stop etcd; rm -rf /var/lib/etcd";
 
+    /** For the env style: the member's database then lags behind its WAL. A new cluster would never get its storage version so. */
+    public static final String DELAY_COMMITS =
+            "echo ETCD_BACKEND_BATCH_INTERVAL=1h >> /etc/etcd.env; systemctl restart etcd";
+
     private static TestSite site;
 
     @BeforeAll
@@ -83,7 +87,8 @@ public final class RecoveryIT {
         for (String gone : List.of("etcd2", "etcd3")) {
             roll.host(gone).exec(DESTROY);
         }
-        LocalCommand.Result done = roll.rappel("run", playbook, "-y", "-e", snapshot);
+        LocalCommand.Result done =
+                roll.rappel("run", playbook, "-y", "-e", snapshot, "--accept", "etcd-restore-newer-data");
         assertThat(done.status()).as(done.out() + done.err()).isZero();
         assertThat(done.out()).contains("the cluster is unavailable", "every write since", "is kept in");
 

@@ -61,7 +61,8 @@ final class RestoreSafetyIT {
         assertThat(restore(roll, REFUSED, "plan", snapshot, "-l", "etcd1")).contains("two clusters");
 
         roll.host("etcd2").exec("systemctl kill -s KILL etcd; systemctl stop etcd");
-        assertThat(restore(roll, 0, "run", snapshot, "-y", "-l", "etcd1"))
+        assertThat(restore(roll, REFUSED, "plan", snapshot, "-l", "etcd1")).contains("etcd-restore-old-member-runs");
+        assertThat(restore(roll, 0, "run", snapshot, "-y", "-l", "etcd1", "--accept", "etcd-restore-old-member-runs"))
                 .contains("etcd is not running", "running without a quorum", "following the clock");
         assertThat(restore(roll, REFUSED, "plan", snapshot, "-e", WHILE_SERVING))
                 .contains("split by a restore");
@@ -79,7 +80,7 @@ final class RestoreSafetyIT {
                 metadata, Files.readString(metadata).replaceFirst("\"cluster\" : \"\\w+\"", "\"cluster\" : \"f00\""));
         String accept = "etcd_restore_from_cluster=f00";
         assertThat(restore(roll, REFUSED, "plan", snapshot, "-e", WHILE_SERVING))
-                .contains(accept);
+                .contains("etcd-restore-other-cluster", "cluster f00");
         assertThat(restore(roll, 0, "run", snapshot, "-y", "-e", WHILE_SERVING, "-e", accept))
                 .contains("all of the hosts' data is replaced")
                 .doesNotContain("already restored");

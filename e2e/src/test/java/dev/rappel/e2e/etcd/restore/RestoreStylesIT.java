@@ -47,7 +47,9 @@ final class RestoreStylesIT {
                     "-e",
                     snapshot,
                     "-e",
-                    "etcd_restore_binaries=true");
+                    "etcd_restore_binaries=true",
+                    "--accept",
+                    "etcd-restore-newer-data");
             for (String event : List.of(
                     event("act_started", "Replace the binary"),
                     event("act_ended", "Replace the binary"),

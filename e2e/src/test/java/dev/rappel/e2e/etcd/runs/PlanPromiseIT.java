@@ -156,6 +156,9 @@ final class PlanPromiseIT {
         List<String> arguments =
                 new ArrayList<>(List.of("-i", cluster.roll().inventory().toString()));
         command.stream().skip(1).forEach(variable -> arguments.addAll(List.of("-e", variable)));
+        if (scenario.job() == Job.RESTORE) {
+            arguments.addAll(List.of("--accept", "etcd-restore-newer-data")); // "later" is not in the snapshot
+        }
         Command rappel = new Command(cluster.roll().directory());
         String playbook = Command.PLAYBOOKS.resolve(command.getFirst()).toString();
         String before = fingerprint(cluster, scenario);

@@ -60,7 +60,8 @@ final class SweepScenarios {
     private static final String FINISH = "Finish the downgrade";
 
     static final List<SweepScenario> RECOVERY = List.of(
-            SweepScenario.of("etcd-restore", SweepScenarios::restore, OUTAGE),
+            SweepScenario.of("etcd-restore/snapshot", SweepScenarios::restore, OUTAGE),
+            SweepScenario.of("etcd-restore/survivor", SweepScenarios::restoreSurvivor, OUTAGE),
             SweepScenario.of("etcd-replace-member/lost", SweepScenarios::replaceLost, FOURTH_HOST, DEGRADED),
             SweepScenario.of("etcd-replace-member/grow", SweepScenarios::grow, FOURTH_HOST, ROLLS_BACK),
             SweepScenario.of("etcd-replace-member/leave", SweepScenarios::move, FOURTH_HOST),
@@ -177,7 +178,7 @@ final class SweepScenarios {
         TestRoll roll = plain(site);
         etcdctl(roll, "put", "k", "in the snapshot");
         succeeds(roll.rappel("run", roll.written("take.yml", RecoveryIT.TAKE), "-y"));
-        etcdctl(roll, "put", "k", "after the snapshot");
+        // etcd1 keeps running, with no newer data than the snapshot.
         exec(roll, List.of("etcd2", "etcd3"), RecoveryIT.DESTROY);
         return Stage.of(
                 roll,
@@ -186,6 +187,20 @@ final class SweepScenarios {
                     assertThat(etcdctl(roll, "get", "k", "--print-value-only")).isEqualTo("in the snapshot");
                 },
                 "etcd_snapshot=" + RecoveryIT.snapshot(roll.directory()));
+    }
+
+    private static Stage restoreSurvivor(TestSite site) throws Exception {
+        TestRoll roll = site.cluster(ClusterSpec.of(3, V3_7_1).style(ConfigStyle.ENV));
+        exec(roll, List.of("etcd1"), RecoveryIT.DELAY_COMMITS);
+        exec(roll, List.of("etcd1"), "etcdctl put k 'only in the WAL'");
+        exec(roll, List.of("etcd2", "etcd3"), RecoveryIT.DESTROY);
+        return Stage.of(
+                roll,
+                () -> {
+                    assertVoters(roll, "etcd1", "etcd2", "etcd3");
+                    assertThat(etcdctl(roll, "get", "k", "--print-value-only")).isEqualTo("only in the WAL");
+                },
+                "etcd_snapshot_from=etcd1");
     }
 
     private static Stage replaceLost(TestSite site) throws Exception {

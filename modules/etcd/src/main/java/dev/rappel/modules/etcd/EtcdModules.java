@@ -38,6 +38,8 @@ import dev.rappel.modules.etcd.job.restore.HostTestRestore;
 import dev.rappel.modules.etcd.job.restore.QuorumModule;
 import dev.rappel.modules.etcd.job.restore.RestoreModule;
 import dev.rappel.modules.etcd.job.restore.RestorePreflightModule;
+import dev.rappel.modules.etcd.job.restore.RestoredAlarmsModule;
+import dev.rappel.modules.etcd.job.restore.SalvageModule;
 import dev.rappel.modules.etcd.job.restore.ServingModule;
 import dev.rappel.modules.etcd.job.snapshot.SnapshotModule;
 import dev.rappel.modules.etcd.job.snapshot.SnapshotReader;
@@ -105,6 +107,8 @@ public final class EtcdModules implements ModuleSource {
                 new ModuleRegistration(FirstQuorumModule.SPEC, () -> new FirstQuorumModule(host.discovery())),
                 new ModuleRegistration(TlsPlanModule.SPEC, () -> new TlsPlanModule(host.discovery())),
                 new ModuleRegistration(AddressPlanModule.SPEC, () -> new AddressPlanModule(host.discovery())),
+                new ModuleRegistration(SalvageModule.SPEC, () -> new SalvageModule(host.discovery())),
+                new ModuleRegistration(RestoredAlarmsModule.SPEC, RestoredAlarmsModule::new),
                 new ModuleRegistration(ServingModule.SPEC, ServingModule::new),
                 new ModuleRegistration(QuorumModule.SPEC, () -> new QuorumModule(host.discovery())),
                 new ModuleRegistration(RestoreModule.SPEC, () -> new RestoreModule(host.discovery(), snapshots)),

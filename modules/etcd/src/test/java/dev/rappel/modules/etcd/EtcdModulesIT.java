@@ -232,6 +232,7 @@ final class EtcdModulesIT {
                 true,
                 true,
                 false,
+                false,
                 timeout,
                 timeout,
                 MemberAccess.DEFAULTS);

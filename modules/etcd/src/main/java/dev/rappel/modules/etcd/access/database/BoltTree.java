@@ -35,6 +35,12 @@ public record BoltTree(BackendSummary.Source file, long length, long size, long 
         return new BoltTree(file, length, meta.page, meta.root);
     }
 
+    /** Returns the length without the pages that bbolt has allocated ahead. */
+    public static long usedLength(BackendSummary.Source file, long length) throws IOException {
+        Meta meta = newest(file, length);
+        return meta.pages * meta.page;
+    }
+
     /** Reads every page of every bucket. */
     public void verify() throws IOException {
         visit(page(root), MAX_DEPTH, (_, bucket) -> visit(first(bucket), MAX_DEPTH, (_, _) -> {}));

@@ -3,11 +3,9 @@ package dev.rappel.modules.etcd.access.database;
 import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.modules.SafetyQuery;
-import dev.rappel.modules.ScriptFactory;
 import java.io.EOFException;
 import java.io.IOException;
 import java.util.Arrays;
-import java.util.Base64;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -19,7 +17,6 @@ public final class HostDatabase {
     /** Reading is retried, because a running member may reuse a database page between two reads. */
     private static final int MAX_ATTEMPTS = 10;
 
-    private static final int BLOCK = 512;
     private static final String SIZE = "[ ! -r \"$1\" ] || stat -L -c %s -- \"$1\"";
 
     private HostDatabase() {}
@@ -68,11 +65,7 @@ public final class HostDatabase {
                         },
                         current));
             } catch (IOException e) {
-                if (e.getCause() instanceof Failure failure) {
-                    throw failure;
-                } else if (e.getCause() instanceof InterruptedException interrupted) {
-                    throw interrupted;
-                }
+                HostFileStream.rethrowCause(e);
             }
         }
         return Optional.empty();
@@ -80,14 +73,7 @@ public final class HostDatabase {
 
     private static byte[] readRange(HostAccess host, String path, long offset, int count) throws IOException {
         try {
-            String encoded = SafetyQuery.of(
-                            "the database " + path,
-                            ScriptFactory.text(HostDatabase.class, "blocks.sh"),
-                            path,
-                            Long.toString(offset / BLOCK),
-                            Integer.toString(Math.ceilDiv(count, BLOCK)))
-                    .output(host);
-            byte[] bytes = Base64.getMimeDecoder().decode(encoded);
+            byte[] bytes = HostFileStream.read(host, path, offset, count);
             if (bytes.length < count) {
                 throw new EOFException(path);
             }

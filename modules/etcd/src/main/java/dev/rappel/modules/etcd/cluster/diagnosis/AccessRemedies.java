@@ -198,8 +198,9 @@ record AccessRemedies(ClusterEvidence evidence) {
         return List.of(
                 repair(names(hosts), finding, onReachable(withSameCa, run(RENEW))),
                 fallback(
-                        "the CA's key is lost for good. " + NEW_CA,
-                        onReachable(withNewCa, run(RENEW, "etcd_replace_ca_at_once=true"))));
+                        "the CA's key is lost for good, and you accept the outage that the renewal's plan will name. "
+                                + NEW_CA,
+                        onReachable(withNewCa, run(RENEW))));
     }
 
     private List<Remedy.RunsPlaybook> onReachable(Remedy.RunsPlaybook... playbooks) {

@@ -10,7 +10,7 @@ final class Actions {
     static final String HEALTH = "etcd-health.yml";
     static final String REPLACE = "etcd-replace-member.yml";
 
-    /** The variables that say what one job is to do. They must not carry over to the next. */
+    /** The variables that say what one job is to do. They must not carry over to the next; the engine drops the waivers. */
     private static final List<String> JOB_VARIABLES = List.of(
             DiagnosisSettings.LOST_HOSTS,
             "etcd_archive",
@@ -18,15 +18,15 @@ final class Actions {
             "etcd_before_restore",
             "etcd_check_passwords",
             "etcd_compare_hashes",
+            "etcd_delete_old_data",
             "etcd_drop_old_authority",
             "etcd_remove",
-            "etcd_replace_ca_at_once",
             "etcd_require_tls",
             "etcd_restart_all",
-            "etcd_restore_while_serving",
             "etcd_rotate_ca",
+            "etcd_snapshot",
+            "etcd_snapshot_from",
             "etcd_target",
-            "etcd_waive_checks",
             "tune");
 
     private Actions() {}

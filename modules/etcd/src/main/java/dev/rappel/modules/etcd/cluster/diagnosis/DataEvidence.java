@@ -110,10 +110,6 @@ public record DataEvidence(
                 && !searchUnfinished;
     }
 
-    String database() {
-        return databaseIn(directory);
-    }
-
     private static String databaseIn(String directory) {
         return directory + "/member/snap/db";
     }

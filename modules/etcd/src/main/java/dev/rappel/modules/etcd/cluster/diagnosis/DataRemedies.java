@@ -18,9 +18,7 @@ import dev.rappel.modules.etcd.access.survey.MembersOutsidePlay;
 import dev.rappel.modules.etcd.cluster.consistency.DataComparison;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.Comparator;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
@@ -29,6 +27,8 @@ import java.util.stream.Stream;
 /** The rules of a {@link Diagnosis} that decide whose data counts. Only these name a removal or a restore. */
 record DataRemedies(ClusterEvidence evidence, ClusterCondition condition) {
     private static final String SNAPSHOT = "SNAPSHOT";
+    private static final String CORRECT_HOST = "CORRECT_HOST";
+    private static final String SURVIVOR_VARIABLE = "etcd_snapshot_from=";
 
     List<Remedy> split() {
         return evidence.peering().split().map(this::rejoin).stream().toList();
@@ -153,31 +153,29 @@ record DataRemedies(ClusterEvidence evidence, ClusterCondition condition) {
                         evidence.where(host -> !isDeclaredLost(host))));
     }
 
-    /** Restores from the newest database among these hosts, which is usually newer than any backup. */
+    /** Restores from the newest data among these hosts. Its plan compares that with the backups. */
     private Remedy restore(String finding, List<HostEvidence> candidates) {
-        Optional<HostEvidence> newest = candidates.stream()
-                .filter(host -> host.data().revision() > 0)
-                .max(Comparator.comparingLong(host -> host.data().revision()));
+        List<HostEvidence> survivors =
+                candidates.stream().filter(host -> host.data().revision() > 1).toList();
+        // A member that keeps starting without data could form an empty cluster, and one that serves blocks a restore.
         List<Remedy.Action> actions = new ArrayList<>();
-        // Members that keep starting without data would form an empty cluster as soon as the survivor no longer
-        // answers.
-        evidence.where(host -> host.exit().isPresent()).forEach(host -> actions.add(host.stop()));
-        newest.filter(host -> !host.isDown()).ifPresent(host -> actions.add(host.stop()));
-        actions.add(restoreFrom(newest.map(host -> "a copy of %s from %s, at revision %d, or a backup that is newer"
-                        .formatted(
-                                host.data().database(), host.host(), host.data().revision()))
-                .orElse("your latest backup")));
-        return new Remedy(Remedy.Kind.LOSES_DATA, finding, names(evidence.hosts()), actions);
+        evidence.where(host -> host.exit().isPresent() || evidence.serves(host))
+                .forEach(host -> actions.add(host.stop()));
+        if (survivors.isEmpty()) {
+            actions.add(restoreWith(
+                    "etcd_snapshot=" + SNAPSHOT, List.of(new RollbackRecipe.Input(SNAPSHOT, "your latest backup"))));
+            return new Remedy(Remedy.Kind.LOSES_DATA, finding, names(evidence.hosts()), actions);
+        }
+        // Only the restore reads the WALs, which decide between several survivors.
+        actions.add(restoreWith(SURVIVOR_VARIABLE + String.join(",", names(survivors)), List.of()));
+        String left = list(survivors.stream()
+                .map(host -> host.host() + " still has revision " + host.data().revision())
+                .toList());
+        return new Remedy(Remedy.Kind.LOSES_DATA, finding + "; " + left, names(evidence.hosts()), actions);
     }
 
-    private Remedy.Action restoreFrom(String snapshot) {
-        List<String> variables = new ArrayList<>(List.of("etcd_snapshot=" + SNAPSHOT));
-        // In a split, the cluster that serves is stopped first.
-        if (condition == ClusterCondition.DEGRADED && evidence.peering().split().isEmpty()) {
-            variables.add("etcd_restore_while_serving=true");
-        }
-        Remedy.RunsPlaybook restore =
-                run("etcd-restore.yml", variables, List.of(new RollbackRecipe.Input(SNAPSHOT, snapshot)));
+    private Remedy.Action restoreWith(String source, List<RollbackRecipe.Input> inputs) {
+        Remedy.RunsPlaybook restore = run("etcd-restore.yml", List.of(source), inputs);
         List<HostEvidence> installed = evidence.where(host -> host.presence() != HostEvidence.Presence.ABSENT);
         return installed.equals(evidence.hosts())
                         && evidence.reach().unreachable().isEmpty()
@@ -337,14 +335,7 @@ record DataRemedies(ClusterEvidence evidence, ClusterCondition condition) {
                                     List.of(
                                             new Remedy.ByHand(
                                                     "keep the data of every member; let this one answer, or raise etcd_hash_timeout, and check again"))))
-                    : List.of(new Remedy(
-                            Remedy.Kind.LOSES_DATA,
-                            "no majority of the voters has the same keys",
-                            List.of(),
-                            List.of(
-                                    new Remedy.ByHand(
-                                            "stop the clients, and find the member with the correct data: `etcdctl get --consistency=s` on each host"),
-                                    restoreFrom("a copy of what `etcdctl snapshot save FILE` writes on that host"))));
+                    : List.of(chooseByHand());
         }
         // Other hosts would join before a serving member leaves.
         List<HostEvidence> members = evidence.where(host -> !evidence.isOutsider(host));
@@ -355,6 +346,18 @@ record DataRemedies(ClusterEvidence evidence, ClusterCondition condition) {
                 List.of(
                         members.equals(evidence.hosts()) ? remove : remove.limitedTo(names(members)),
                         join(dissenters.stream().map(evidence::on).toList()))));
+    }
+
+    private Remedy chooseByHand() {
+        List<Remedy.Action> actions = new ArrayList<>(
+                List.of(
+                        new Remedy.ByHand(
+                                "stop the clients, and find the member with the correct data: `etcdctl get --consistency=s` on each host")));
+        evidence.where(host -> !host.isDown() && !evidence.isOutsider(host)).forEach(host -> actions.add(host.stop()));
+        actions.add(restoreWith(
+                SURVIVOR_VARIABLE + CORRECT_HOST,
+                List.of(new RollbackRecipe.Input(CORRECT_HOST, "that member's host"))));
+        return new Remedy(Remedy.Kind.LOSES_DATA, "no majority of the voters has the same keys", List.of(), actions);
     }
 
     List<Remedy> outsiders() {

@@ -1,17 +1,12 @@
 package dev.rappel.modules.etcd.job.creation;
 
-import com.google.protobuf.ByteString;
-import com.google.protobuf.UnknownFieldSet;
 import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.text.Failure;
-import dev.rappel.modules.SafetyQuery;
-import dev.rappel.modules.ScriptFactory;
-import dev.rappel.modules.etcd.access.database.HostDatabase;
+import dev.rappel.modules.etcd.access.database.HostFileStream;
+import dev.rappel.modules.etcd.access.database.ProtoFields;
+import dev.rappel.modules.etcd.access.database.WalRecord;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
-import java.nio.BufferUnderflowException;
-import java.nio.ByteBuffer;
-import java.nio.ByteOrder;
-import java.util.Base64;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
@@ -39,13 +34,6 @@ enum WalHistory {
     /** Only failed elections make an unused WAL outgrow the first size. */
     private static final List<Integer> READ_SIZES = List.of(16 << 10, 4 << 20);
 
-    // The types of walpb.Record
-    private static final int METADATA = 1;
-    private static final int ENTRY = 2;
-    private static final int HARD_STATE = 3;
-    private static final int CRC = 4;
-    private static final int SNAPSHOT = 5;
-
     /** The fields of InternalRaftRequest for its ID, alarms, header, AuthStatus, UserList, cluster version and member attributes. */
     private static final Set<Integer> BOOKKEEPING_FIELDS = Set.of(1, 10, 100, 1013, 1106, 1300, 1301);
 
@@ -55,14 +43,7 @@ enum WalHistory {
 
     static WalHistory read(HostAccess host, String firstSegment) throws Failure, InterruptedException {
         for (int size : READ_SIZES) {
-            String head = SafetyQuery.of(
-                            "the WAL " + firstSegment,
-                            ScriptFactory.text(HostDatabase.class, "blocks.sh"),
-                            firstSegment,
-                            "0",
-                            Integer.toString(size / 512))
-                    .output(host);
-            Optional<WalHistory> history = parse(Base64.getMimeDecoder().decode(head));
+            Optional<WalHistory> history = parse(HostFileStream.read(host, firstSegment, 0, size));
             if (history.isPresent()) {
                 return history.get();
             }
@@ -71,68 +52,56 @@ enum WalHistory {
     }
 
     /**
-     * Parses the start of the first segment. A frame is a little-endian length, whose top byte holds the padding, and a
-     * record; the preallocated rest is zero (server/storage/wal).
+     * Parses the start of the first segment.
      *
      * @return empty if the bytes end before the log does, or are damaged
      */
     static Optional<WalHistory> parse(byte[] head) {
-        ByteBuffer frames = ByteBuffer.wrap(head).order(ByteOrder.LITTLE_ENDIAN);
+        ByteArrayInputStream frames = new ByteArrayInputStream(head);
         WalHistory history = NONE;
         long memberId = 0;
         try {
-            for (long header = frames.getLong(); header != 0; header = frames.getLong()) {
-                int length = (int) header;
-                UnknownFieldSet record =
-                        UnknownFieldSet.parseFrom(ByteString.copyFrom(frames.slice(frames.position(), length)));
-                frames.position(frames.position() + length + (int) (header >>> 56 & 7));
-                UnknownFieldSet data = UnknownFieldSet.parseFrom(bytes(record, 3));
-                int type = (int) number(record, 1);
-                memberId = type == METADATA ? number(data, 1) : memberId;
+            for (Optional<WalRecord> next = WalRecord.read(frames); next.isPresent(); next = WalRecord.read(frames)) {
+                ProtoFields data = next.get().fields();
+                int type = next.get().type();
+                memberId = type == WalRecord.METADATA ? data.number(1) : memberId;
                 history = Collections.max(List.of(history, ofRecord(type, data, memberId)));
                 if (history == USED) {
                     return Optional.of(USED);
                 }
             }
-        } catch (IOException | BufferUnderflowException | IndexOutOfBoundsException | IllegalArgumentException e) {
+        } catch (IOException damaged) {
             return Optional.empty();
         }
-        boolean endsHere = IntStream.range(frames.position(), head.length).allMatch(i -> head[i] == 0);
+        boolean endsHere =
+                IntStream.range(head.length - frames.available(), head.length).allMatch(i -> head[i] == 0);
         return memberId != 0 && endsHere ? Optional.of(history) : Optional.empty();
     }
 
-    private static WalHistory ofRecord(int type, UnknownFieldSet data, long memberId) throws IOException {
+    private static WalHistory ofRecord(int type, ProtoFields data, long memberId) throws IOException {
         return switch (type) {
-            case METADATA, CRC -> EMPTY;
+            case WalRecord.METADATA, WalRecord.CRC -> EMPTY;
             // A restored member's log starts at a later index.
-            case SNAPSHOT -> number(data, 1) == 0 ? EMPTY : USED;
-            case HARD_STATE -> {
-                long vote = number(data, 2);
+            case WalRecord.SNAPSHOT -> data.number(1) == 0 ? EMPTY : USED;
+            case WalRecord.HARD_STATE -> {
+                long vote = data.number(2);
                 yield vote == 0 || vote == memberId ? EMPTY : UNWRITTEN;
             }
-            case ENTRY -> ofEntry(data);
+            case WalRecord.ENTRY -> ofEntry(data);
             default -> USED;
         };
     }
 
-    private static WalHistory ofEntry(UnknownFieldSet entry) throws IOException {
-        boolean changesMembership = number(entry, 1) != 0;
-        long term = number(entry, 2);
+    private static WalHistory ofEntry(ProtoFields entry) throws IOException {
+        boolean changesMembership = entry.number(1) != 0;
+        long term = entry.number(2);
         if (changesMembership) {
             return term == 1 ? NOT_JOINED : USED;
         }
-        UnknownFieldSet request = UnknownFieldSet.parseFrom(bytes(entry, 4));
+        ProtoFields request = ProtoFields.parse(entry.bytes(4));
         // Before 3.6, etcd stores its bookkeeping through v2 requests. The keys of v2 clients are below /1.
-        boolean isV2Bookkeeping = bytes(request, 2).toStringUtf8().equals("PUT")
-                && bytes(request, 3).toStringUtf8().startsWith("/0/");
-        return isV2Bookkeeping || BOOKKEEPING_FIELDS.containsAll(request.asMap().keySet()) ? UNWRITTEN : USED;
-    }
-
-    private static long number(UnknownFieldSet message, int field) {
-        return message.getField(field).getVarintList().stream().findFirst().orElse(0L);
-    }
-
-    private static ByteString bytes(UnknownFieldSet message, int field) {
-        return ByteString.copyFrom(message.getField(field).getLengthDelimitedList());
+        boolean isV2Bookkeeping = request.bytes(2).toStringUtf8().equals("PUT")
+                && request.bytes(3).toStringUtf8().startsWith("/0/");
+        return isV2Bookkeeping || BOOKKEEPING_FIELDS.containsAll(request.present()) ? UNWRITTEN : USED;
     }
 }

@@ -1,6 +1,5 @@
 package dev.rappel.modules.etcd.job.restore;
 
-import dev.rappel.modules.etcd.access.rpc.ListedMember;
 import dev.rappel.modules.etcd.access.survey.ClusterProblem;
 import dev.rappel.modules.etcd.access.survey.ClusterSplit;
 import dev.rappel.modules.etcd.access.survey.RestoreHistory;
@@ -10,7 +9,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.SequencedMap;
-import java.util.Set;
 import java.util.stream.Collectors;
 
 /** Determines from the hosts' data directories whether the hosts and a snapshot belong to the same cluster. */
@@ -22,7 +20,7 @@ record ClusterLineage(List<MemberToRestore> members) {
          * from.
          */
         OWN,
-        /** The snapshot records a different cluster. */
+        /** The snapshot records a different cluster, or has only other members than the hosts' original data. */
         FOREIGN,
         /** The snapshot records no cluster, or the hosts have no data to compare it with. */
         UNKNOWN
@@ -74,14 +72,36 @@ record ClusterLineage(List<MemberToRestore> members) {
             }
             return clusters().isEmpty() ? Origin.UNKNOWN : Origin.FOREIGN;
         }
-        // A member id is a hash of the member's URLs and the cluster's token.
-        Set<Long> listed =
-                snapshot.backend().members().stream().map(ListedMember::id).collect(Collectors.toSet());
-        return members.stream()
-                        .flatMap(member -> member.data().members().stream())
-                        .anyMatch(member -> listed.contains(member.id()))
-                ? Origin.OWN
+        if (members.stream().anyMatch(member -> member.data().sharesMemberWith(snapshot.backend()))) {
+            return Origin.OWN;
+        }
+        // A restore gives all members new IDs, and a cluster without keys has nothing to lose.
+        boolean hasOwnKeys = members.stream().noneMatch(MemberToRestore::isFromRestore)
+                && members.stream()
+                        .flatMap(member -> member.data().backend().stream())
+                        .anyMatch(backend -> backend.revision() > 1);
+        return hasOwnKeys
+                        && !clusters().isEmpty()
+                        && !snapshot.backend().members().isEmpty()
+                ? Origin.FOREIGN
                 : Origin.UNKNOWN;
+    }
+
+    /** Whether the data of an excluded host is from the hosts' cluster or the snapshot's, or has replaced such data. */
+    boolean isRelated(StoredData excluded, SnapshotSummary snapshot) {
+        return excluded.memberships().stream()
+                        .anyMatch(id -> hadMemberOf(id) || snapshot.cluster().equals(Optional.of(id)))
+                || excluded.sharesMemberWith(snapshot.backend());
+    }
+
+    static String describeOrigin(SnapshotSummary snapshot) {
+        String members = snapshot.backend().members().stream()
+                .map(member -> member.name() + "=" + String.join(",", member.peerUrls()))
+                .sorted()
+                .collect(Collectors.joining(", "));
+        return snapshot.describe() + " is from "
+                + snapshot.cluster().map(id -> "cluster " + id).orElse("a cluster")
+                + (members.isEmpty() || snapshot.salvage().isPresent() ? "" : " with the members " + members);
     }
 
     /** Returns the split that an earlier restore has left among the hosts. A half-finished one is no split. */
@@ -121,10 +141,8 @@ record ClusterLineage(List<MemberToRestore> members) {
         };
     }
 
-    /**
-     * @param accepted the id of another cluster whose snapshot the operator wants
-     */
-    Optional<ClusterProblem> problem(SnapshotSummary snapshot, Optional<String> accepted) {
+    /** Returns the problem of hosts that belong to several clusters. */
+    Optional<ClusterProblem> problem() {
         SequencedMap<String, List<String>> clusters = clusters();
         if (clusters.size() > 1) {
             return Optional.of(new ClusterProblem(
@@ -136,16 +154,6 @@ record ClusterLineage(List<MemberToRestore> members) {
                     "restore one cluster at a time, and select its hosts with -l; to reuse a host of"
                             + " another cluster, stop its etcd and move its data aside first"));
         }
-        if (originOf(snapshot) != Origin.FOREIGN || accepted.equals(snapshot.cluster())) {
-            return Optional.empty();
-        }
-        String origin = snapshot.cluster().orElseThrow();
-        return Optional.of(new ClusterProblem(
-                "the snapshot",
-                "it is from cluster %s, but the hosts belong to cluster %s"
-                        .formatted(origin, clusters.firstEntry().getKey()),
-                "check the file and the inventory; to replace the hosts' data with that of the other cluster: -e"
-                        + " etcd_restore_from_cluster="
-                        + origin));
+        return Optional.empty();
     }
 }

@@ -18,11 +18,13 @@ import dev.rappel.modules.etcd.format.version.MinorVersion;
 import dev.rappel.modules.etcd.job.snapshot.SnapshotSummary;
 import dev.rappel.modules.etcd.member.discovery.HostProblem;
 import dev.rappel.modules.etcd.member.discovery.Member;
+import dev.rappel.modules.etcd.member.discovery.MemberContainer;
 import dev.rappel.modules.etcd.member.discovery.MemberDiscovery;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.stream.Stream;
 
 /**
@@ -43,6 +45,8 @@ record MemberToRestore(
 
     /** The size of a WAL segment, which the restore tool preallocates. */
     private static final long WAL_BYTES = 64_000_000;
+
+    private static final long DEFAULT_QUOTA = 2L << 30;
 
     private static final String DEFAULT_PEER_URL = "http://localhost:2380";
 
@@ -101,6 +105,50 @@ record MemberToRestore(
         return member.hostPath("data-dir").orElseThrow();
     }
 
+    String database() {
+        return dataDir() + "/member/snap/db";
+    }
+
+    long databaseSize() {
+        return Long.parseLong(state.getOrDefault("db_size", "0"));
+    }
+
+    /** The directory with the segments of its WAL, whether or not that is inside the data directory. */
+    String segmentDirectory() {
+        return walDir().isEmpty() ? dataDir() + "/member/wal" : walDir();
+    }
+
+    /** Returns its {@code quota-backend-bytes}; empty if it has none, or if the option is not a number. */
+    OptionalLong quota() {
+        String written = member.option("quota-backend-bytes").orElse("0");
+        if (!written.matches("\\d{1,18}")) {
+            return OptionalLong.empty();
+        }
+        return OptionalLong.of(Long.parseLong(written) == 0 ? DEFAULT_QUOTA : Long.parseLong(written));
+    }
+
+    /** Whether it would stay down after a reboot. */
+    boolean isDisabled() {
+        return member.deployment().state().enablement() == Deployment.Enablement.DISABLED;
+    }
+
+    /** Whether that is because of its own unit, as after its removal from the cluster. */
+    boolean hasDisabledUnit() {
+        return isDisabled() && member.deployment().unit().isPresent();
+    }
+
+    /** The variables that the scripts in its staging directory need. */
+    Map<String, String> scriptVariables() {
+        return Map.of(
+                "unit", member.accountUnit(),
+                "wal_dir", walDir(),
+                "image_id",
+                        member.container()
+                                .filter(container -> container.lifecycle() != MemberContainer.Lifecycle.RECREATED)
+                                .map(container -> container.current().imageId())
+                                .orElse(""));
+    }
+
     /** The directory in which the restored data is staged before it is renamed into place. */
     String stagingDirectory() {
         return dataDir() + "/restoring";
@@ -146,6 +194,11 @@ record MemberToRestore(
     /** Its peer URLs in the restored cluster, separated by commas. */
     String peerUrls() {
         return peer.map(PeerUrlChoice.Result::urls).orElseGet(() -> String.join(",", configuredPeerUrls()));
+    }
+
+    /** Whether it is known to listen at its peer URLs. */
+    boolean hasVerifiedPeerUrls() {
+        return peer.map(PeerUrlChoice.Result::verified).orElse(true);
     }
 
     List<String> configuredPeerUrls() {
@@ -199,6 +252,28 @@ record MemberToRestore(
      */
     Optional<RestoreToken> token() {
         return token("ready").or(() -> token("live"));
+    }
+
+    /** The token of the restore that has replaced its data, or was cut off while it did. */
+    Optional<RestoreToken> replacingToken() {
+        return state.containsKey("replacing") ? token("ready") : token("live");
+    }
+
+    /** Whether its data descends from a restore on this host. */
+    boolean isFromRestore() {
+        return token("live").isPresent();
+    }
+
+    /** The bump of that restore; 0 if there was none. */
+    long liveBump() {
+        return token("live").flatMap(this::bumpOf).orElse(0L);
+    }
+
+    /** The revision at which that restore has started the cluster; empty if it was not recorded. */
+    Optional<Long> restoredRevision() {
+        return Optional.ofNullable(state.get("live_revision"))
+                .filter(text -> text.matches("\\d{1,19}"))
+                .map(Long::parseLong);
     }
 
     /** Whether the member's live or staged data belongs to this restore. */

@@ -35,9 +35,6 @@ record QuorumProbe(String host, Finding finding, String detail) {
         UNKNOWN,
     }
 
-    /** The help text for overriding the refusal. */
-    static final String OVERRIDE_HELP = "to replace its data anyway: -e etcd_restore_while_serving=true";
-
     /**
      * The read timeout, which is long enough not to mistake a slow cluster for one without a quorum. Without a
      * quorum, etcd itself times out after 5 s plus two election timeouts (server/config/config.go, ReqTimeout).

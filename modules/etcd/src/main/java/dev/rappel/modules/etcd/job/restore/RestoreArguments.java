@@ -11,6 +11,7 @@ import dev.rappel.engine.value.ExampleValue;
 import dev.rappel.engine.value.FlattenedRecord;
 import dev.rappel.modules.etcd.access.survey.MemberAccess;
 import java.time.Duration;
+import java.util.Optional;
 
 /** Arguments of {@code etcd.restore}. */
 public record RestoreArguments(
@@ -19,7 +20,13 @@ public record RestoreArguments(
                         + " may be compressed with gzip.")
         @ExampleValue("backups/etcd-prod.db")
         @InterpretedAs(ArgumentTextKind.LOCAL_OR_REMOTE_FILE)
-        String snapshot,
+        Optional<String> snapshot,
+
+        @Doc(
+                "The file that `etcd.salvage` writes, as returned by `etcd.restore_preflight`. Unless empty, it replaces `snapshot`.")
+        @DefaultValue("\"\"")
+        @ExampleValue("\"{{restore.salvaged}}\"")
+        String salvaged,
 
         @Doc("All members of the new cluster, as returned by `etcd.restore_preflight`.")
         @ExampleValue("\"{{restore.members}}\"")
@@ -59,4 +66,14 @@ public record RestoreArguments(
         Duration deadline,
 
         @FlattenedRecord MemberAccess access)
-        implements QueriesExcludedHosts, RestoresClusterData {}
+        implements QueriesExcludedHosts, RestoresClusterData {
+    public RestoreArguments {
+        if (snapshot.isEmpty() && salvaged.isEmpty()) {
+            throw new IllegalArgumentException("`snapshot` or `salvaged` must be given");
+        }
+    }
+
+    boolean isSalvaged() {
+        return !salvaged.isEmpty();
+    }
+}

@@ -3,21 +3,21 @@ package dev.rappel.modules.etcd.job.restore;
 import dev.rappel.engine.module.Act;
 import dev.rappel.engine.module.Change;
 import dev.rappel.engine.module.GuardVerdict;
+import dev.rappel.engine.module.Hazard;
 import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.module.Module;
 import dev.rappel.engine.module.ModuleCall;
 import dev.rappel.engine.module.ModuleSpec;
 import dev.rappel.engine.module.ObservationMethod;
 import dev.rappel.engine.module.ScriptResult;
-import dev.rappel.engine.module.ShellResource;
 import dev.rappel.engine.module.Step;
 import dev.rappel.engine.module.StepRunner;
 import dev.rappel.engine.module.Undo;
 import dev.rappel.engine.text.Failure;
+import dev.rappel.engine.text.LocalPaths;
 import dev.rappel.engine.value.Value;
 import dev.rappel.modules.Outputs;
 import dev.rappel.modules.ResultBuilder;
-import dev.rappel.modules.ScriptFactory;
 import dev.rappel.modules.etcd.access.probe.Deployment;
 import dev.rappel.modules.etcd.access.rpc.Endpoint;
 import dev.rappel.modules.etcd.access.rpc.ListedMember;
@@ -28,9 +28,9 @@ import dev.rappel.modules.etcd.access.survey.MemberAccessByHost;
 import dev.rappel.modules.etcd.format.version.MinorVersion;
 import dev.rappel.modules.etcd.job.snapshot.SnapshotReader;
 import dev.rappel.modules.etcd.job.snapshot.SnapshotSummary;
-import dev.rappel.modules.etcd.member.discovery.MemberContainer;
 import dev.rappel.modules.etcd.member.discovery.MemberDiscovery;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -46,15 +46,16 @@ public record RestoreModule(MemberDiscovery discovery, SnapshotReader snapshots)
     /**
      * The observed state of the member.
      *
+     * @param given the snapshot; empty if a survivor's data is restored
      * @param splits the serving members outside the new cluster
      */
-    record State(MemberToRestore member, SnapshotSummary snapshot, List<ClusterProblem> splits) {
+    record State(MemberToRestore member, Optional<SnapshotSummary> given, List<ClusterProblem> splits) {
         State {
             splits = List.copyOf(splits);
         }
 
         State with(MemberToRestore changed) {
-            return new State(changed, snapshot, splits);
+            return new State(changed, given, splits);
         }
     }
 
@@ -90,18 +91,18 @@ public record RestoreModule(MemberDiscovery discovery, SnapshotReader snapshots)
     @Override
     public ObservationMethod<State> observe(ModuleCall<RestoreArguments> call) {
         return new ObservationMethod.Direct<>(host -> {
-            Optional<MinorVersion> chosen = MinorVersion.parse(call.args().minor());
-            SnapshotSummary snapshot = chosen.isPresent()
-                    ? snapshot(call).restoredBy(chosen)
-                    : RestoreVersion.choose(
-                            snapshot(call),
-                            List.of(host),
-                            discovery,
-                            _ -> call.args().access().unit());
-            MemberToRestore found =
-                    MemberToRestore.on(host, discovery, call.args().access().unit(), snapshot.minor());
+            String unit = call.args().access().unit();
+            Optional<SnapshotSummary> given = call.args().isSalvaged() ? Optional.empty() : Optional.of(snapshot(call));
+            Optional<MinorVersion> minor = MinorVersion.parse(call.args().minor());
+            if (minor.isEmpty() && given.isPresent()) {
+                minor = RestoreVersion.choose(given.get(), List.of(host), discovery, _ -> unit)
+                        .minor();
+            }
+            MemberToRestore found = MemberToRestore.on(host, discovery, unit, minor);
             MemberToRestore member = found.in(call.args().members()).orElse(found);
-            return new State(member, snapshot, splits(host, member, snapshot, call));
+            List<ListedMember> listed =
+                    given.map(snapshot -> snapshot.backend().members()).orElse(List.of());
+            return new State(member, given, splits(host, member, listed, call));
         });
     }
 
@@ -110,7 +111,7 @@ public record RestoreModule(MemberDiscovery discovery, SnapshotReader snapshots)
      * restarted while the data was being staged.
      */
     private List<ClusterProblem> splits(
-            HostAccess host, MemberToRestore member, SnapshotSummary snapshot, ModuleCall<RestoreArguments> call)
+            HostAccess host, MemberToRestore member, List<ListedMember> inSnapshot, ModuleCall<RestoreArguments> call)
             throws Failure, InterruptedException {
         RestoreArguments args = call.args();
         if (args.stage() || member.isRestored(args.token())) {
@@ -119,10 +120,9 @@ public record RestoreModule(MemberDiscovery discovery, SnapshotReader snapshots)
         List<MemberToRestore> own = List.of(member);
         // Only the preflight knows the other hosts' member IDs; here their names stand in for those.
         Set<String> names = InitialCluster.peerUrls(args.members()).keySet();
-        List<ExcludedMember> excluded =
-                ExcludedMember.of(own, args.members(), snapshot.backend().members(), Map.of()).stream()
-                        .filter(other -> !names.contains(other.name()))
-                        .toList();
+        List<ExcludedMember> excluded = ExcludedMember.of(own, args.members(), inSnapshot, Map.of()).stream()
+                .filter(other -> !names.contains(other.name()))
+                .toList();
         Predicate<ListedMember> included = listed -> names.contains(listed.name());
         List<ExcludedMemberProbe> probes =
                 ExcludedMemberProbe.all(excluded, List.of(host), args.access(), included, QuorumProbe.RECHECK_TIMEOUT);
@@ -160,11 +160,11 @@ public record RestoreModule(MemberDiscovery discovery, SnapshotReader snapshots)
             return new Change.Blocked<>(ClusterProblem.seen(state.splits), ClusterProblem.help(state.splits));
         }
         String token = call.args().token();
-        RestoreActs restoreActs = new RestoreActs(member, call.args(), state.snapshot);
+        RestoreActs restoreActs = new RestoreActs(member, call.args());
         boolean restored = member.isRestored(token);
         List<Act> acts = new ArrayList<>();
         if (!restored && !member.isPrepared(token)) {
-            acts.add(restoreActs.prepare());
+            acts.add(restoreActs.prepare(state.given));
         }
         if (!call.args().stage()) {
             if (!restored && member.isRunning()) {
@@ -174,6 +174,9 @@ public record RestoreModule(MemberDiscovery discovery, SnapshotReader snapshots)
                 acts.add(restoreActs.replace());
             }
             if (!restored || !member.isRunning()) {
+                if (member.hasDisabledUnit()) {
+                    acts.add(restoreActs.enable());
+                }
                 acts.add(restoreActs.start());
             }
         }
@@ -189,9 +192,19 @@ public record RestoreModule(MemberDiscovery discovery, SnapshotReader snapshots)
     public Value.MapValue act(HostAccess host, ModuleCall<RestoreArguments> call, Act act)
             throws Failure, InterruptedException {
         boolean isDataAct = act.subject().startsWith("/");
-        Map<String, String> variables = isDataAct ? variables(host, call) : Map.of();
-        for (Step step : act.steps()) {
-            ScriptResult reply = StepRunner.run(host, RestoreActs.with(variables, step));
+        Map<String, String> variables = Map.of();
+        List<Step> steps = act.steps();
+        if (isDataAct) {
+            MemberToRestore found =
+                    MemberToRestore.on(host, discovery, call.args().access().unit(), Optional.empty());
+            MemberToRestore member = found.in(call.args().members()).orElse(found);
+            variables = variables(member, snapshot(call), call.args());
+            if (call.args().isSalvaged() && act.subject().equals(member.stagingDirectory())) {
+                steps = new RestoreActs(member, call.args()).withUpload(steps, snapshot(call));
+            }
+        }
+        for (Step step : steps) {
+            ScriptResult reply = StepRunner.run(host, RestoreScripts.with(variables, step));
             if (!reply.ok()) {
                 throw isDataAct
                         ? StepRunner.failure(act.subject() + " could not be created", reply)
@@ -202,8 +215,10 @@ public record RestoreModule(MemberDiscovery discovery, SnapshotReader snapshots)
     }
 
     private SnapshotSummary snapshot(ModuleCall<RestoreArguments> call) throws Failure, InterruptedException {
-        return SnapshotArgument.open(
-                snapshots, call, call.args().snapshot(), call.args().deadline());
+        RestoreArguments args = call.args();
+        return args.isSalvaged()
+                ? snapshots.open(LocalPaths.of(args.salvaged()))
+                : SnapshotArgument.open(snapshots, call, args.snapshot().orElseThrow(), args.deadline());
     }
 
     /** Explains a failed stop or start. It names the previous data, because a task that fails prints no message. */
@@ -220,38 +235,23 @@ public record RestoreModule(MemberDiscovery discovery, SnapshotReader snapshots)
     }
 
     /** The values that the scripts need, or record with the restored data, and that are not part of the plan. */
-    private Map<String, String> variables(HostAccess host, ModuleCall<RestoreArguments> call)
-            throws Failure, InterruptedException {
-        MemberToRestore found =
-                MemberToRestore.on(host, discovery, call.args().access().unit(), Optional.empty());
-        MemberToRestore member = found.in(call.args().members()).orElse(found);
-        StoredData current = member.data();
-        Set<String> origins = new TreeSet<>(current.origins());
-        snapshot(call).cluster().ifPresent(origins::add);
-        return Map.of(
-                "token",
-                call.args().token(),
-                "bump",
-                Long.toString(call.args().bumpRevision()),
-                "origins",
-                String.join(" ", origins),
-                "replaced",
-                String.join(" ", current.memberships()),
-                "unit",
-                member.member().accountUnit(),
-                "wal_dir",
-                member.walDir(),
-                "image_id",
-                member.member()
-                        .container()
-                        .filter(container -> container.lifecycle() != MemberContainer.Lifecycle.RECREATED)
-                        .map(container -> container.current().imageId())
-                        .orElse(""),
+    private static Map<String, String> variables(
+            MemberToRestore member, SnapshotSummary snapshot, RestoreArguments args) throws Failure {
+        Set<String> origins = new TreeSet<>(member.data().origins());
+        snapshot.cluster().ifPresent(origins::add);
+        Map<String, String> variables = new HashMap<>(member.scriptVariables());
+        variables.put("token", args.token());
+        variables.put("bump", Long.toString(args.bumpRevision()));
+        variables.put("revision", Long.toString(snapshot.revisionAfter(args.bumpRevision())));
+        variables.put("origins", String.join(" ", origins));
+        variables.put("replaced", String.join(" ", member.data().memberships()));
+        variables.put(
                 "peer_names",
                 PeerUrlChoice.parse(List.of(member.peerUrls().split(",", -1))).stream()
                         .map(Endpoint.Url::host)
                         .filter(HostAddresses::isName)
                         .collect(Collectors.joining(" ")));
+        return variables;
     }
 
     /**
@@ -259,25 +259,27 @@ public record RestoreModule(MemberDiscovery discovery, SnapshotReader snapshots)
      * without a quorum serve no clients, so all of them may be stopped at once.
      */
     @Override
-    public GuardVerdict guard(HostAccess host, ModuleCall<RestoreArguments> call, Act act) throws InterruptedException {
+    public GuardVerdict guard(HostAccess host, ModuleCall<RestoreArguments> call, Act act)
+            throws Failure, InterruptedException {
         if (call.args().whileServing()) {
             return GuardVerdict.UNCONDITIONAL;
         }
         QuorumProbe probe = QuorumProbe.at(host, call.args().access(), QuorumProbe.RECHECK_TIMEOUT);
-        return probe.allowsStop()
+        if (probe.allowsStop()) {
+            return GuardVerdict.UNCONDITIONAL;
+        }
+        Hazard hazard = RestoreHazards.WHILE_SERVING.of(
+                probe.serves() ? "the cluster is serving again" : QuorumProbe.explain(List.of(probe)));
+        return host.proceedsDespite(hazard)
                 ? GuardVerdict.UNCONDITIONAL
-                : new GuardVerdict.Denied(
-                        probe.serves() ? "the cluster is serving again" : QuorumProbe.explain(List.of(probe)),
-                        QuorumProbe.OVERRIDE_HELP,
-                        ModuleCall.nothing());
+                : new GuardVerdict.Denied(hazard.text(), hazard.help(), ModuleCall.nothing());
     }
 
     @Override
     public Undo undo(State before, ModuleCall<RestoreArguments> call, Change.Some<State> change) {
         MemberToRestore member = before.member;
         return call.args().stage()
-                ? new Undo.Steps(List.of(ScriptFactory.step(
-                        ShellResource.DURABLE + "rm -rf -- \"$1\" && flush \"$1\"", member.stagingDirectory())))
+                ? new Undo.Steps(List.of(new RestoreScripts(member, call.args().deadline()).removeStagingDirectory()))
                 : new Undo.Impossible(
                         "all members must be rolled back together; the old data is kept in " + member.dataDir());
     }

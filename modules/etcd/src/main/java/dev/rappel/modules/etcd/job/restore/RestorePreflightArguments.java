@@ -9,9 +9,12 @@ import dev.rappel.engine.value.DefaultValue;
 import dev.rappel.engine.value.Doc;
 import dev.rappel.engine.value.ExampleValue;
 import dev.rappel.engine.value.FlattenedRecord;
+import dev.rappel.modules.CommaSeparated;
 import dev.rappel.modules.etcd.access.survey.MemberAccess;
 import dev.rappel.modules.etcd.member.start.Waivers;
+import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 
 /** Arguments of {@code etcd.restore_preflight}. */
@@ -21,12 +24,24 @@ public record RestorePreflightArguments(
                         + " may be compressed with gzip.")
         @ExampleValue("backups/etcd-prod.db")
         @InterpretedAs(ArgumentTextKind.LOCAL_OR_REMOTE_FILE)
-        String snapshot,
+        Optional<String> snapshot,
+
+        @Doc(
+                "The host whose data is restored instead of `snapshot`; of several, separated by commas, the newest. The play must then run `etcd.salvage`, as `etcd-restore` does.")
+        @DefaultValue("\"\"")
+        @ExampleValue("etcd1")
+        String snapshotFrom,
+
+        @Doc("The directory in which that host's data is saved, on the machine that runs rappel.")
+        @DefaultFromVariable("etcd_backups")
+        @DefaultValue("backups")
+        @ExampleValue("backups/prod")
+        Path folder,
 
         @Doc("Restore even if the cluster is serving, replacing its data.") @DefaultValue("false") @ExampleValue("true")
         boolean whileServing,
 
-        @Doc("The id of the snapshot's cluster; required if it is not the hosts' cluster.")
+        @Doc("The ID of the snapshot's cluster, to accept that it is not the hosts' cluster.")
         @DefaultFromVariable("etcd_restore_from_cluster")
         @ExampleValue("cdf818194e3a8c32")
         Optional<String> fromCluster,
@@ -58,8 +73,21 @@ public record RestorePreflightArguments(
     private static final long MAX_BUMP = 1_000_000_000_000_000_000L;
 
     public RestorePreflightArguments {
+        if (snapshot.isEmpty() && CommaSeparated.split(List.of(snapshotFrom)).isEmpty()) {
+            throw new IllegalArgumentException(
+                    "nothing to restore: set `snapshot` (etcd_snapshot) to a file, or `snapshot_from` (etcd_snapshot_from) to a host");
+        }
         if (bumpRevision.filter(bump -> bump < 0 || bump > MAX_BUMP).isPresent()) {
             throw new IllegalArgumentException("`bump_revision` must be between 0 and 10^18");
         }
+    }
+
+    List<String> survivors() {
+        return CommaSeparated.split(List.of(snapshotFrom));
+    }
+
+    /** The folder as an absolute path. */
+    Path directory() {
+        return folder.toAbsolutePath().normalize();
     }
 }

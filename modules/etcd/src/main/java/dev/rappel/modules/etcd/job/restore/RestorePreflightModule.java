@@ -1,38 +1,28 @@
 package dev.rappel.modules.etcd.job.restore;
 
-import dev.rappel.engine.module.Act;
 import dev.rappel.engine.module.Change;
-import dev.rappel.engine.module.HostAccess;
-import dev.rappel.engine.module.MachineIdentity;
 import dev.rappel.engine.module.ModuleCall;
 import dev.rappel.engine.module.ModuleSpec;
 import dev.rappel.engine.module.Notices;
 import dev.rappel.engine.module.ObservationMethod;
-import dev.rappel.engine.module.Parallel;
-import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.text.QuantityText;
 import dev.rappel.engine.value.Value;
 import dev.rappel.modules.Outputs;
 import dev.rappel.modules.ReadOnlyModule;
 import dev.rappel.modules.ResultBuilder;
 import dev.rappel.modules.etcd.access.probe.Deployment;
-import dev.rappel.modules.etcd.access.rpc.ListedMember;
 import dev.rappel.modules.etcd.access.survey.ClusterProblem;
-import dev.rappel.modules.etcd.access.survey.MemberAccessByHost;
 import dev.rappel.modules.etcd.format.version.MinorVersion;
 import dev.rappel.modules.etcd.job.snapshot.SnapshotReader;
 import dev.rappel.modules.etcd.job.snapshot.SnapshotSummary;
 import dev.rappel.modules.etcd.member.discovery.MemberDiscovery;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
-import java.util.function.Predicate;
-import java.util.stream.Collectors;
 import net.schmizz.sshj.common.Message;
 
 /**
@@ -44,21 +34,17 @@ public record RestorePreflightModule(MemberDiscovery discovery, SnapshotReader s
     /**
      * The observed state of the cluster.
      *
-     * @param quorum the probes of the hosts' members
-     * @param excluded the probes of the excluded members
-     * @param start why members would not start in the restored cluster
-     * @param otherMachines whether the snapshot is known to be from none of these machines
+     * @param mayServe whether it serves or may serve, or did when the run began that this one resumes
+     * @param problems why it cannot be restored
      */
     record State(
+            RestoreSource source,
             RestoredCluster cluster,
-            List<QuorumProbe> quorum,
-            List<ExcludedMemberProbe> excluded,
-            RestoredStartCheck.Result start,
-            boolean otherMachines,
-            Optional<Act> v2Notice) {
+            boolean mayServe,
+            List<ClusterProblem> problems,
+            Notices notices) {
         State {
-            quorum = List.copyOf(quorum);
-            excluded = List.copyOf(excluded);
+            problems = List.copyOf(problems);
         }
     }
 
@@ -67,7 +53,7 @@ public record RestorePreflightModule(MemberDiscovery discovery, SnapshotReader s
                     Checks that a snapshot can be restored on the hosts of the play: the snapshot is \
                     intact and readable, each host has a matching etcd version and enough free space, \
                     each member would start and be reachable by its peers, and no quorum is serving, including among members outside the play. The hosts and \
-                    the snapshot must belong to one cluster. Reports the snapshot's contents and the \
+                    the snapshot must belong to one cluster, and no member may have newer data. Reports the snapshot's contents and the \
                     data loss. The result holds the arguments for `etcd.restore`; after an interrupted \
                     run, it describes the same cluster again.\
                     """, """
@@ -90,7 +76,12 @@ public record RestorePreflightModule(MemberDiscovery discovery, SnapshotReader s
                             "other_minor", "The minor version that a host has installed instead; empty if none has."),
                     Outputs.bool("static_pods", "Whether any member is a static pod."),
                     Outputs.bool("shared_machine", "Whether two members run on one machine."),
-                    Outputs.bool("auth", "Whether authentication is enabled in the snapshot."));
+                    Outputs.bool("auth", "Whether authentication is enabled in the snapshot."),
+                    Outputs.bool(
+                            "may_serve", "Whether the cluster was serving, or may have been, when the restore began."),
+                    Outputs.bool("disarms", "Whether the snapshot has alarms that `etcd.restored_alarms` can disarm."),
+                    Outputs.text("survivor", "The host whose data is restored; empty without `snapshot_from`."),
+                    Outputs.text(RestoreSource.RESULT, "The file in which `etcd.salvage` is to save that data."));
 
     @Override
     public ModuleSpec<RestorePreflightArguments> spec() {
@@ -99,71 +90,13 @@ public record RestorePreflightModule(MemberDiscovery discovery, SnapshotReader s
 
     @Override
     public ObservationMethod<State> observe(ModuleCall<RestorePreflightArguments> call) {
-        return new ObservationMethod.Direct<>(host -> inspect(host, call));
+        return new ObservationMethod.Direct<>(
+                host -> new RestoreInspection(host, call, discovery, snapshots).inspect());
     }
 
     @Override
     public boolean choosesPhase() {
         return true;
-    }
-
-    private State inspect(HostAccess host, ModuleCall<RestorePreflightArguments> call)
-            throws Failure, InterruptedException {
-        MemberAccessByHost connections = MemberAccessByHost.of(call, RestorePreflightArguments::access);
-        SnapshotSummary snapshot = RestoreVersion.choose(
-                SnapshotArgument.open(
-                        snapshots, call, call.args().snapshot(), call.args().downloadTimeout()),
-                host.partitionHosts(),
-                discovery,
-                h -> connections.of(h).unit());
-        List<MemberToRestore> found = Parallel.all(
-                host.partitionHosts(),
-                h -> MemberToRestore.on(h, discovery, connections.of(h).unit(), snapshot.minor()));
-        List<MemberToRestore> members =
-                PeerNetwork.assignUrls(host.partitionHosts(), found, snapshot, call.resumedText("members"));
-        // The play may cover only some of the hosts, so one member with a quorum means that the cluster serves.
-        List<QuorumProbe> quorum = Parallel.all(
-                host.partitionHosts(), h -> QuorumProbe.at(h, connections.of(h), QuorumProbe.FULL_TIMEOUT));
-        RestoredCluster cluster = RestoredCluster.of(
-                        snapshot,
-                        members,
-                        quorum.stream().anyMatch(QuorumProbe::serves),
-                        call.args().whileServing(),
-                        Instant.now())
-                .withRequestedBump(call.args().bumpRevision());
-        Map<String, String> inventory = call.excludedHosts().get();
-        Predicate<ListedMember> included =
-                listed -> ExcludedMember.isIncluded(listed, members, cluster.initialCluster());
-        List<ExcludedMemberProbe> probes = ExcludedMemberProbe.all(
-                ExcludedMember.of(
-                        members, cluster.initialCluster(), snapshot.backend().members(), inventory),
-                host.partitionHosts(),
-                connections,
-                included,
-                QuorumProbe.FULL_TIMEOUT);
-        boolean sameSnapshot = call.resumed()
-                .filter(earlier -> new Value.Int(snapshot.revision())
-                        .equals(earlier.fields().get("revision")))
-                .isPresent();
-        RestoredCluster restored = call.resumedText("token")
-                .map(RestoreToken::new)
-                .map(earlier -> cluster.resuming(earlier, sameSnapshot))
-                .orElse(cluster);
-        return new State(
-                restored,
-                quorum,
-                new ExcludedHostCheck(discovery, members.getFirst(), connections, included, QuorumProbe.FULL_TIMEOUT)
-                        .refine(probes, host, inventory),
-                RestoredStartCheck.of(host.partitionHosts(), restored, call),
-                isFromOtherMachines(snapshot, host.partitionHosts()),
-                V2KeysNotice.of(host.partitionHosts(), restored));
-    }
-
-    private static boolean isFromOtherMachines(SnapshotSummary snapshot, List<HostAccess> hosts)
-            throws Failure, InterruptedException {
-        return !snapshot.machines().isEmpty()
-                && Parallel.all(hosts, MachineIdentity::of).stream()
-                        .noneMatch(machine -> snapshot.machines().stream().anyMatch(machine::mayBe));
     }
 
     @Override
@@ -172,52 +105,22 @@ public record RestorePreflightModule(MemberDiscovery discovery, SnapshotReader s
         if (cluster.isDone() || call.done().isPresent()) {
             return new Change.None<>();
         }
-        List<ClusterProblem> problems = new ArrayList<>();
-        ClusterLineage lineage = new ClusterLineage(cluster.members());
-        lineage.split(state.quorum)
-                .or(() -> lineage.problem(cluster.snapshot(), call.args().fromCluster()))
-                .ifPresent(problems::add);
-        state.excluded.forEach(probe -> probe.problem(cluster.members()).ifPresent(problems::add));
-        problems.addAll(cluster.problems());
-        problems.addAll(state.start.problems());
-        if (!call.args().keptVersion()) {
-            problems.addAll(cluster.keptVersionProblems());
+        if (!state.problems.isEmpty()) {
+            return new Change.Blocked<>(ClusterProblem.seen(state.problems), ClusterProblem.help(state.problems));
         }
-        if (call.resumed().isPresent()) {
-            problems.addAll(cluster.resumeProblems());
-        }
-        if (!problems.isEmpty()) {
-            return new Change.Blocked<>(ClusterProblem.seen(problems), ClusterProblem.help(problems));
-        }
-        if (cluster.lacksMembers()) {
-            return new Change.None<>();
-        }
-        if (cluster.serves() && !call.args().whileServing()) {
-            return new Change.Blocked<>(
-                    "the cluster is serving on %s: a restore would stop it, and lose all writes since the snapshot was taken"
-                            .formatted(state.quorum.stream()
-                                    .filter(QuorumProbe::serves)
-                                    .map(QuorumProbe::host)
-                                    .collect(Collectors.joining(", "))),
-                    QuorumProbe.OVERRIDE_HELP);
-        }
-        List<QuorumProbe> inconclusive = QuorumProbe.inconclusive(state.quorum);
-        if (!inconclusive.isEmpty() && !call.args().whileServing()) {
-            return new Change.Blocked<>(
-                    QuorumProbe.explain(inconclusive), "see etcd-health.yml; " + QuorumProbe.OVERRIDE_HELP);
-        }
-        List<Act> notices = new ArrayList<>(RestoreNotices.of(cluster, state.excluded, state.otherMachines));
-        state.v2Notice.ifPresent(notices::add);
-        return new Change.Some<>(notices, state, Set.of());
+        return cluster.lacksMembers()
+                ? new Change.None<>()
+                : new Change.Some<>(RestoreSummary.of(cluster), state, Set.of());
     }
 
     @Override
     public Notices notices(State state, ModuleCall<RestorePreflightArguments> call) {
-        return state.cluster.isDone() ? Notices.NONE : state.start.notices();
+        return state.notices;
     }
 
     @Override
     public Value.MapValue result(State state, ModuleCall<RestorePreflightArguments> call) {
+        Optional<Path> file = state.source.file(call.args().directory(), state.cluster.token());
         return new ResultBuilder()
                 .put("members", state.cluster.initialCluster())
                 .put("token", state.cluster.token().text())
@@ -248,6 +151,22 @@ public record RestorePreflightModule(MemberDiscovery discovery, SnapshotReader s
                                         .count()
                                 < state.cluster.members().size())
                 .put("auth", state.cluster.snapshot().backend().auth())
+                .put("may_serve", state.mayServe)
+                // A resumed run may find all members restored before it has disarmed the alarms.
+                .put(
+                        "disarms",
+                        RestoreNotices.canDisarm(state.cluster, call.args())
+                                && (!state.cluster.isDone() || call.resumed().isPresent()))
+                .put(
+                        "survivor",
+                        file.isEmpty()
+                                ? ""
+                                : state.cluster
+                                        .snapshot()
+                                        .salvage()
+                                        .map(SnapshotSummary.Salvage::host)
+                                        .orElse(""))
+                .put(RestoreSource.RESULT, file.map(Path::toString).orElse(""))
                 .fields();
     }
 
@@ -260,9 +179,13 @@ public record RestorePreflightModule(MemberDiscovery discovery, SnapshotReader s
         if (state.cluster.isDone()) {
             return call.resumed().isPresent()
                     ? Optional.empty()
-                    : Optional.of(new Message(new Value.Text(RestoreNotices.alreadyRestored(state.cluster)), 0));
+                    : Optional.of(new Message(new Value.Text(RestoreSummary.alreadyRestored(state.cluster)), 0));
         }
         SnapshotSummary snapshot = state.cluster.snapshot();
+        if (snapshot.salvage().isPresent()) {
+            return Optional.of(
+                    new Message(new Value.Text(snapshot.describe() + " ends at " + state.source.describeEnd()), 0));
+        }
         String age = snapshot.time()
                 .map(time -> "the snapshot is " + age(time) + " old")
                 .orElse("the snapshot's age is unknown");

@@ -16,7 +16,7 @@ record RestoreToken(String text) {
     private static final int DIGITS = 12;
 
     /**
-     * @param snapshot the hash of the snapshot
+     * @param snapshot the identity of the snapshot
      * @param members the members in {@code --initial-cluster} format
      */
     static RestoreToken of(String snapshot, String members, Instant now) {

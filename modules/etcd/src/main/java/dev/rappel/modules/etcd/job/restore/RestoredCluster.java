@@ -37,8 +37,8 @@ record RestoredCluster(
             SnapshotSummary snapshot, List<MemberToRestore> members, boolean serves, boolean replaces, Instant now) {
         String all = initialCluster(members);
         RestoreToken token = unfinished(members, serves && !replaces)
-                .filter(t -> t.isOf(snapshot.sha256(), all))
-                .orElseGet(() -> RestoreToken.of(snapshot.sha256(), all, now));
+                .filter(t -> t.isOf(snapshot.identity(), all))
+                .orElseGet(() -> RestoreToken.of(snapshot.identity(), all, now));
         return new RestoredCluster(snapshot, members, serves, token, Optional.empty());
     }
 
@@ -76,7 +76,7 @@ record RestoredCluster(
      */
     RestoredCluster resuming(RestoreToken earlier, boolean sameSnapshot) {
         boolean started = sameSnapshot && members.stream().anyMatch(member -> member.wasStarted(earlier));
-        return started || earlier.isOf(snapshot.sha256(), initialCluster())
+        return started || earlier.isOf(snapshot.identity(), initialCluster())
                 ? new RestoredCluster(snapshot, members, serves, earlier, requestedBump)
                 : this;
     }
@@ -123,7 +123,7 @@ record RestoredCluster(
 
     /** The revision at which the restored cluster starts. */
     long firstRevision() {
-        return snapshot.backend().lastKeyRevision() + bumpRevision();
+        return snapshot.revisionAfter(bumpRevision());
     }
 
     /** The highest revision that clients are known to have seen. */
@@ -141,6 +141,16 @@ record RestoredCluster(
                 .mapToLong(BackendSummary::revision)
                 .filter(revision -> revision > 1)
                 .max();
+    }
+
+    /** Whether an earlier run has begun to replace the members' data, so that the decision to restore is behind. */
+    boolean isUnderWay() {
+        return members.stream().anyMatch(m -> m.replacingToken().equals(Optional.of(token)));
+    }
+
+    /** Whether an earlier run has staged this restore on any host. */
+    boolean isStaged() {
+        return members.stream().anyMatch(m -> m.isPrepared(token.text()));
     }
 
     /** Whether all members are restored and running. */

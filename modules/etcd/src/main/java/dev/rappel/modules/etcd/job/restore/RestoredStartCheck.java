@@ -36,7 +36,6 @@ import java.util.stream.Stream;
  * says so, the old cluster has been stopped.
  */
 final class RestoredStartCheck {
-    private static final long DEFAULT_QUOTA = 2L << 30;
 
     private record Findings(
             MemberToRestore member, List<HostProblem> problems, Notices notices, Optional<PeerHandshake> peerTls) {}
@@ -77,7 +76,7 @@ final class RestoredStartCheck {
         boolean hasPeers = cluster.members().size() > 1;
         MemberStart start = MemberStart.ofRestore(member, hasPeers);
         if (restored.otherMinor().isEmpty()) {
-            quota(member, cluster.snapshot()).ifPresent(problems::add);
+            quota(restored, cluster.snapshot()).ifPresent(problems::add);
         } else {
             start = start.withKeptVersion();
         }
@@ -115,14 +114,10 @@ final class RestoredStartCheck {
                 .toList();
     }
 
-    /** A database at its quota raises the NOSPACE alarm at the first write. The plan warns of one that the snapshot has. */
-    private static Optional<HostProblem> quota(Member member, SnapshotSummary snapshot) {
-        String written = member.option("quota-backend-bytes").orElse("0");
-        if (!written.matches("\\d{1,18}") || !snapshot.backend().alarms().isEmpty()) {
-            return Optional.empty();
-        }
-        long quota = Long.parseLong(written) == 0 ? DEFAULT_QUOTA : Long.parseLong(written);
-        return snapshot.content().size() < quota
+    /** A database at its quota raises the NOSPACE alarm at the first write. One that the snapshot has is a hazard. */
+    private static Optional<HostProblem> quota(MemberToRestore member, SnapshotSummary snapshot) {
+        long quota = member.quota().orElse(Long.MAX_VALUE);
+        return snapshot.content().size() < quota || !snapshot.backend().alarms().isEmpty()
                 ? Optional.empty()
                 : Optional.of(new HostProblem(
                         "the snapshot has %s, but quota-backend-bytes is %s: the restored cluster would reject writes"

@@ -1,17 +1,15 @@
 package dev.rappel.modules.etcd.job.restore;
 
-import com.google.protobuf.ByteString;
-import com.google.protobuf.UnknownFieldSet;
 import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.modules.etcd.access.database.BackendSummary;
 import dev.rappel.modules.etcd.access.database.HostDatabase;
+import dev.rappel.modules.etcd.access.database.WalRecord;
 import dev.rappel.modules.etcd.access.rpc.ListedMember;
 import dev.rappel.modules.etcd.access.rpc.MemberStatus;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
-import java.nio.BufferUnderflowException;
-import java.nio.ByteBuffer;
-import java.nio.ByteOrder;
+import java.io.InputStream;
 import java.util.Base64;
 import java.util.HashSet;
 import java.util.List;
@@ -39,7 +37,6 @@ record StoredData(
     static final StoredData NONE =
             new StoredData(Optional.empty(), Optional.empty(), Set.of(), Set.of(), Optional.empty());
 
-    private static final int WAL_METADATA = 1;
     private static final int NODE_ID = 1;
     private static final int CLUSTER_ID = 2;
 
@@ -84,6 +81,11 @@ record StoredData(
         return replaced.contains(id) || origins.contains(id);
     }
 
+    /** A member ID is a hash of the member's URLs and the cluster's token. */
+    boolean sharesMemberWith(BackendSummary other) {
+        return members().stream().anyMatch(own -> other.members().stream().anyMatch(listed -> listed.id() == own.id()));
+    }
+
     List<ListedMember> members() {
         return backend.map(BackendSummary::members).orElse(List.of());
     }
@@ -93,31 +95,21 @@ record StoredData(
     }
 
     /**
-     * Reads a field of a WAL segment's metadata record, which follows the initial CRC record. Each frame consists of
-     * a little-endian length, whose top byte holds the padding, and a {@code walpb.Record} (server/storage/wal).
+     * Reads a field of a WAL segment's metadata record, which follows the initial CRC record.
      *
      * @param head the first bytes of a segment, in Base64
      */
     private static Optional<Long> walMetadata(String head, int field) {
-        ByteBuffer frames = ByteBuffer.wrap(Base64.getDecoder().decode(head)).order(ByteOrder.LITTLE_ENDIAN);
+        InputStream frames = new ByteArrayInputStream(Base64.getDecoder().decode(head));
         try {
             for (int frame = 0; frame < 2; frame++) {
-                long header = frames.getLong();
-                int length = (int) header;
-                UnknownFieldSet record =
-                        UnknownFieldSet.parseFrom(ByteString.copyFrom(frames.slice(frames.position(), length)));
-                if (record.getField(1).getVarintList().contains((long) WAL_METADATA)) {
-                    ByteString metadata = ByteString.copyFrom(record.getField(3).getLengthDelimitedList());
-                    return UnknownFieldSet.parseFrom(metadata).getField(field).getVarintList().stream()
-                            .findFirst();
+                Optional<WalRecord> record = WalRecord.read(frames);
+                if (record.isPresent() && record.get().type() == WalRecord.METADATA) {
+                    return Optional.of(record.get().fields().number(field));
                 }
-                frames.position(frames.position() + length + (int) (header >>> 56 & 7));
             }
             return Optional.empty();
-        } catch (IOException
-                | BufferUnderflowException
-                | IndexOutOfBoundsException
-                | IllegalArgumentException damaged) {
+        } catch (IOException damaged) {
             return Optional.empty();
         }
     }

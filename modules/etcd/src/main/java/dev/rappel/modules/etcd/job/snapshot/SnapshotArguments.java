@@ -75,6 +75,11 @@ public record SnapshotArguments(
         @ExampleValue("true")
         boolean testRestore,
 
+        @Doc("Fail once the snapshot is saved if it is no full backup: the cluster has lost data, or serves v2 keys.")
+        @DefaultValue("false")
+        @ExampleValue("true")
+        boolean requireComplete,
+
         @Doc("The timeout for taking the snapshot, for the test restore, and for each call of rclone.")
         @DefaultFromVariable("etcd_snapshot_timeout")
         @DefaultValue("10m")
@@ -131,6 +136,7 @@ public record SnapshotArguments(
                 preferFollower,
                 compare,
                 testRestore,
+                requireComplete,
                 timeout,
                 hashTimeout,
                 access);

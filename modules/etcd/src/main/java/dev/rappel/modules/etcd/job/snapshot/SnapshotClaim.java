@@ -11,11 +11,13 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * Reserves the name of a snapshot while it is written, against other processes that use the directory.
@@ -61,7 +63,8 @@ final class SnapshotClaim implements AutoCloseable {
         }
     }
 
-    private static Optional<SnapshotClaim> tryAcquire(Path file) throws IOException {
+    /** Claims a name; empty if it is taken. */
+    static Optional<SnapshotClaim> tryAcquire(Path file) throws IOException {
         FileChannel channel;
         try {
             channel = FileChannel.open(sibling(file, LOCK), StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE);
@@ -137,6 +140,14 @@ final class SnapshotClaim implements AutoCloseable {
         return sibling(file, PART);
     }
 
+    /** Creates the partial file, which only its owner can read. */
+    FileChannel createPartialFile() throws IOException {
+        return FileChannel.open(
+                partialFile(),
+                Set.of(StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE),
+                PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
+    }
+
     /** Gives the partial file its final name, durably. */
     void publish() throws IOException {
         DurableFiles.replace(partialFile(), file);
@@ -150,7 +161,7 @@ final class SnapshotClaim implements AutoCloseable {
         }
     }
 
-    private static String prefix(String cluster) {
+    static String prefix(String cluster) {
         return "etcd-" + cluster + "-";
     }
 

@@ -4,6 +4,7 @@ import dev.rappel.engine.module.Sha256;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.modules.etcd.access.database.BackendSummary;
 import dev.rappel.modules.etcd.access.database.BoltTree;
+import dev.rappel.modules.etcd.access.database.HostDatabase;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.RandomAccessFile;
@@ -85,8 +86,12 @@ public record SnapshotFile(Path file, long size, String sha256) {
      * @throws Failure of kind FAILED if the file is not a valid database
      */
     public BackendSummary backend() throws Failure {
+        return read(BackendSummary::read);
+    }
+
+    <T> T read(HostDatabase.Decoder<T> decoder) throws Failure {
         try (var in = new RandomAccessFile(file.toFile(), "r")) {
-            return BackendSummary.read(source(in), size - size % SECTOR);
+            return decoder.read(source(in), size - size % SECTOR);
         } catch (IOException e) {
             throw notDatabase(file, e);
         }

@@ -62,7 +62,7 @@ record SnapshotHistory(List<StoredSnapshot> own, List<StoredSnapshot> others, Li
                         .max(Comparator.naturalOrder()));
     }
 
-    /** Returns the job's last snapshot from before each loss of data. */
+    /** Returns the job's snapshots from before a loss of data; of the related ones, the last. */
     List<StoredSnapshot> beforeDataLoss(StoredSnapshot taken) {
         Optional<Instant> until = taken.losses().relatedUntil();
         Optional<StoredSnapshot> lastRelated = SnapshotRetention.ofJob(related, taken)

@@ -2,6 +2,8 @@ package dev.rappel.modules.etcd.job.snapshot;
 
 import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.module.ModuleCall;
+import dev.rappel.engine.module.NoteKind;
+import dev.rappel.engine.module.Notices;
 import dev.rappel.engine.module.Parallel;
 import dev.rappel.engine.module.RemotePath;
 import dev.rappel.engine.module.Variables;
@@ -23,19 +25,18 @@ import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** One run of a job: compares the members, saves and verifies a snapshot, tests and uploads it, and only then prunes older ones. */
 final class SnapshotJob {
+    private static final NoteKind MEMBER_DOWN = new NoteKind("etcd-backup-member-down");
+    private static final NoteKind RELATED_LOSS = new NoteKind("etcd-backup-related-cluster");
+
     private final HostAccess host;
     private final SnapshotArguments args;
     private final Variables variables;
@@ -46,7 +47,7 @@ final class SnapshotJob {
 
     private final Optional<RemoteSnapshots> remote;
 
-    private record Download(StoredSnapshot stored, SnapshotFile content, List<String> warnings) {}
+    private record Download(StoredSnapshot stored, SnapshotFile content, Notices notices) {}
 
     /** The member to take the snapshot from, and the hosts of its cluster. */
     private record Source(MemberReport.Answered member, List<SnapshotHost> hosts) {
@@ -114,7 +115,8 @@ final class SnapshotJob {
                     earlier.lossesBefore(revision),
                     revision,
                     Instant.now());
-            earlier.remoteFailure.ifPresent(failure -> lines.add("warning: " + failure.getMessage()));
+            earlier.remoteFailure.ifPresent(failure ->
+                    lines.add("fails once it is saved, unless the remote answers by then: " + failure.getMessage()));
             earlier.others(name).describe().ifPresent(others -> lines.add("keeps " + others));
             retention.expired(earlier.local.own(), next).forEach(old -> lines.add("deletes " + old.name()));
             expiredOnRemote(earlier, next)
@@ -148,10 +150,8 @@ final class SnapshotJob {
             starting.run();
             return take(source, testRestore);
         });
-        host.reportOutcome(result.describe()
-                + cluster.unresponsive().stream()
-                        .map(down -> "; warning: " + down.host() + " did not answer")
-                        .collect(Collectors.joining()));
+        host.reportOutcome(result.describe());
+        cluster.unresponsive().forEach(down -> host.reportNote(MEMBER_DOWN.of(down.host() + " did not answer")));
         return result;
     }
 
@@ -212,7 +212,22 @@ final class SnapshotJob {
                 uploadFailure.isPresent() ? SnapshotResult.Pruning.NONE : prune(earlier, taken),
                 preserved,
                 earlier.others(name),
-                download.warnings());
+                download.notices().and(dataLoss(earlier, taken, preserved)));
+    }
+
+    /** @param preserved the locations of the snapshots from before the loss */
+    private static Notices dataLoss(Earlier earlier, StoredSnapshot taken, List<String> preserved) {
+        if (preserved.isEmpty()) {
+            return Notices.NONE;
+        }
+        String text = "the cluster's revision has decreased, so it has lost data; kept until you delete it: "
+                + SnapshotResult.names(preserved);
+        boolean isCertain = Stream.of(earlier.local, earlier.remote)
+                .anyMatch(history ->
+                        !SnapshotRetention.beforeDataLoss(history.own(), taken).isEmpty());
+        // Snapshots that share only a machine ID or an address with it may be those of a clone.
+        return Notices.of(
+                isCertain ? BackupHazards.AFTER_DATA_LOSS.of(text) : RELATED_LOSS.of("unless it is a clone, " + text));
     }
 
     /** A remote that fails does not prevent the local snapshot. */
@@ -249,8 +264,8 @@ final class SnapshotJob {
         Optional<String> tag = remote.map(_ -> source.host().tag());
         try (EtcdClient rpc = MemberConnector.open(member, connections);
                 Parallel.Pending<String> version = Parallel.start(rpc::clusterVersion);
-                Parallel.Pending<SourceWarnings> warnings = Parallel.start(
-                        () -> SourceWarnings.of(member, connections, source.member.status(), rpc.endpoint()))) {
+                Parallel.Pending<SourceNotices> notices = Parallel.start(
+                        () -> SourceNotices.of(member, connections, source.member.status(), rpc.endpoint()))) {
             // The snapshot contains every write that completed before this read.
             long revision = rpc.linearizableRead(EtcdClient.CALL_TIMEOUT);
             MemberStatus status = rpc.status();
@@ -263,7 +278,7 @@ final class SnapshotJob {
             String clusterVersion = version.get();
             Instant now = Instant.now().truncatedTo(ChronoUnit.SECONDS);
             try (SnapshotClaim claim = SnapshotClaim.acquire(directory, cluster, now, revision, tag)) {
-                SnapshotFile content = receive(rpc, claim.partialFile());
+                SnapshotFile content = receive(rpc, claim);
                 StoredSnapshot stored = new StoredSnapshot(
                         claim.file(),
                         name,
@@ -274,21 +289,19 @@ final class SnapshotJob {
                         revision,
                         now);
                 new SnapshotMetadataFile(claim.file())
-                        .write(content, status, stored, warnings.get().hasV2Keys());
+                        .write(content, status, stored, notices.get().hasV2Keys());
                 claim.publish();
                 return new Download(
                         stored,
                         new SnapshotFile(claim.file(), content.size(), content.sha256()),
-                        warnings.get().messages());
+                        notices.get().notices());
             }
         }
     }
 
-    private SnapshotFile receive(EtcdClient rpc, Path part) throws Failure, InterruptedException, IOException {
-        try (FileChannel channel = FileChannel.open(
-                part,
-                Set.of(StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE),
-                PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")))) {
+    private SnapshotFile receive(EtcdClient rpc, SnapshotClaim claim)
+            throws Failure, InterruptedException, IOException {
+        try (FileChannel channel = claim.createPartialFile()) {
             SnapshotDigest digest = new SnapshotDigest();
             SyncingOutput out = new SyncingOutput(channel);
             try {
@@ -302,7 +315,7 @@ final class SnapshotJob {
                 throw TimeLimitHelp.of(failure, args.timeout(), "etcd_snapshot_timeout");
             }
             channel.force(true);
-            return SnapshotFile.verified(part, digest);
+            return SnapshotFile.verified(claim.partialFile(), digest);
         }
     }
 

@@ -8,6 +8,7 @@ import dev.rappel.engine.module.MachineIdentity;
 import dev.rappel.engine.platform.DurableFiles;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.text.SavedText;
+import dev.rappel.modules.etcd.access.database.LogPosition;
 import dev.rappel.modules.etcd.access.rpc.MemberStatus;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -72,6 +73,38 @@ record SnapshotMetadataFile(Path snapshot) {
                                         + " is enabled, as it was here: etcdctl downgrade"
                                         + " cancel")
                                 .orElse(""));
+        write(tree);
+    }
+
+    /** Describes a snapshot that was made from a member's files. When its last write happened is unknown. */
+    void write(SnapshotFile made, SnapshotSummary.Salvage origin, Optional<String> cluster, String version)
+            throws IOException {
+        Map<String, Object> tree = new LinkedHashMap<>();
+        String name = String.valueOf(snapshot.getFileName());
+        tree.put("file", name);
+        tree.put("size", made.size());
+        tree.put("sha256", made.sha256());
+        cluster.ifPresent(id -> tree.put("cluster", id));
+        tree.put("salvaged_from", origin.host());
+        tree.put("raft_term", origin.end().term());
+        tree.put("raft_index", origin.end().index());
+        tree.put("server_version", version);
+        tree.put("restore", RestoreCommand.of(name, version));
+        write(tree);
+    }
+
+    Optional<SnapshotSummary.Salvage> salvage() {
+        JsonNode json = read();
+        if (!json.has("salvaged_from")) {
+            return Optional.empty();
+        }
+        return Optional.of(new SnapshotSummary.Salvage(
+                json.path("salvaged_from").asText(),
+                new LogPosition(
+                        json.path("raft_term").asLong(), json.path("raft_index").asLong())));
+    }
+
+    private void write(Map<String, Object> tree) throws IOException {
         Files.write(
                 file(),
                 new ObjectMapper().enable(SerializationFeature.INDENT_OUTPUT).writeValueAsBytes(tree),

@@ -4,6 +4,7 @@ import dev.rappel.engine.module.Act;
 import dev.rappel.engine.module.Change;
 import dev.rappel.engine.module.ControlMachineWrite;
 import dev.rappel.engine.module.Gauge;
+import dev.rappel.engine.module.Hazard;
 import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.module.LocalFileWriter;
 import dev.rappel.engine.module.ModuleCall;
@@ -18,6 +19,7 @@ import dev.rappel.modules.etcd.cluster.diagnosis.SplitCheck;
 import dev.rappel.modules.etcd.cluster.impact.NoticeableStep;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
@@ -161,7 +163,17 @@ public final class SnapshotModule implements LocalFileWriter<SnapshotArguments, 
     @Override
     public Value.MapValue act(HostAccess host, ModuleCall<SnapshotArguments> call, Act act)
             throws Failure, InterruptedException {
-        return new SnapshotJob(host, call).run(shared, testRestore).fields();
+        SnapshotResult result = new SnapshotJob(host, call).run(shared, testRestore);
+        result.notices().notes().forEach(host::reportNote);
+        List<Hazard> unaccepted = new ArrayList<>();
+        for (Hazard hazard : result.notices().hazards()) {
+            if (!call.args().requireComplete()) {
+                host.reportNote(hazard.asNote());
+            } else if (!host.proceedsDespite(hazard)) {
+                unaccepted.add(hazard);
+            }
+        }
+        return result.fields(unaccepted);
     }
 
     @Override

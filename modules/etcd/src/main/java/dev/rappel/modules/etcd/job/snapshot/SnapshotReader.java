@@ -46,6 +46,7 @@ public final class SnapshotReader {
     private final Path directory;
     private final Map<FileContent.Local, SnapshotSummary> opened = new HashMap<>();
     private final Map<RemotePath, FileContent.Local> downloaded = new HashMap<>();
+    private final Map<Path, FileContent.Local> written = new HashMap<>();
 
     /**
      * Creates a reader.
@@ -73,6 +74,21 @@ public final class SnapshotReader {
             opened.put(file, summary);
         }
         return summary;
+    }
+
+    /** Like {@link #open(FileContent.Local)}, for a file that a task has written, and that never changes. */
+    public synchronized SnapshotSummary open(Path file) throws Failure {
+        FileContent.Local content = written.get(file);
+        if (content == null) {
+            try {
+                content = new FileContent.Local(file, Sha256.of(file), Files.size(file));
+            } catch (IOException e) {
+                throw Failure.of(Failure.Kind.FAILED, "cannot read the snapshot " + file)
+                        .because(e);
+            }
+            written.put(file, content);
+        }
+        return open(content);
     }
 
     /** Downloads a snapshot and its metadata, and opens it like a local one. */

@@ -1,6 +1,9 @@
 package dev.rappel.modules.etcd.job.snapshot;
 
 import dev.rappel.engine.module.DeclaredOutput;
+import dev.rappel.engine.module.Hazard;
+import dev.rappel.engine.module.Notice;
+import dev.rappel.engine.module.Notices;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.text.LocalPaths;
 import dev.rappel.engine.text.QuantityText;
@@ -30,7 +33,7 @@ record SnapshotResult(
         Pruning pruning,
         List<String> beforeDataLoss,
         OtherSnapshots others,
-        List<String> warnings) {
+        Notices notices) {
     /** @param failure why the snapshot is not at that location */
     record RemoteCopy(String location, Optional<Failure> failure) {}
 
@@ -66,7 +69,8 @@ record SnapshotResult(
             Outputs.texts(
                     "before_data_loss", "The snapshots that are not pruned, because the revision has decreased since."),
             Outputs.texts(
-                    "warnings", "About v2 keys, which no snapshot holds, and expired certificates of `auto-tls`."),
+                    "warnings",
+                    "About lost data, v2 keys, which no snapshot holds, and expired certificates of `auto-tls`."),
             Outputs.integer(
                     "of_other_hosts",
                     "The number of snapshots with this job and cluster ID that are not pruned, because they are from other hosts.")
@@ -85,12 +89,17 @@ record SnapshotResult(
                         Pruning.NONE,
                         List.of(),
                         OtherSnapshots.NONE,
-                        List.of())
+                        Notices.NONE)
                 .fields();
     }
 
     /** A failed upload or deletion fails the task through its result, which still has the figures for the metrics. */
     Value.MapValue fields() {
+        return fields(List.of());
+    }
+
+    /** @param unaccepted the hazards that fail the task in the same way */
+    Value.MapValue fields(List<Hazard> unaccepted) {
         ResultBuilder result = new ResultBuilder()
                 .put("path", stored.file().toString())
                 .put("sha256", content.sha256())
@@ -104,8 +113,15 @@ record SnapshotResult(
                 .put("remote", copy.map(RemoteCopy::location).orElse(""))
                 .put("uploaded", isUploaded())
                 .put("before_data_loss", beforeDataLoss)
-                .put("warnings", warnings)
+                .put("warnings", notices.all().stream().map(Notice::text).toList())
                 .put("of_other_hosts", others.count());
+        if (!unaccepted.isEmpty()) {
+            Failure incomplete = Failure.of(
+                            Failure.Kind.FAILED,
+                            unaccepted.stream().map(Hazard::text).collect(Collectors.joining("; ")))
+                    .help(unaccepted.stream().map(Hazard::help).collect(Collectors.joining("\n")));
+            fail(result, incomplete, "saved " + describe());
+        }
         copy.flatMap(RemoteCopy::failure)
                 .ifPresent(failure -> fail(result, failure, stored.file() + " is kept, and nothing was pruned"));
         pruning.failure.ifPresent(failure -> fail(result, failure, "saved " + describe()));
@@ -128,16 +144,11 @@ record SnapshotResult(
                 + (tested ? "; test restore passed" : "")
                 + (isUploaded() ? "; copied to " + copy.orElseThrow().location : "")
                 + (pruning.deleted.isEmpty() ? "" : "; deleted " + names(pruning.deleted))
-                + others.describe().map("; kept "::concat).orElse("")
-                + warnings.stream().map("; warning: "::concat).collect(Collectors.joining())
-                + (beforeDataLoss.isEmpty()
-                        ? ""
-                        : "; warning: the cluster's revision has decreased, so it has lost data; kept until you delete it: "
-                                + names(beforeDataLoss));
+                + others.describe().map("; kept "::concat).orElse("");
     }
 
     /** Omits the local directory, which the line has named before. */
-    private static String names(List<String> locations) {
+    static String names(List<String> locations) {
         return locations.stream()
                 .map(location -> location.replaceFirst("^/.*/", ""))
                 .collect(Collectors.joining(", "));

@@ -90,11 +90,10 @@ record SnapshotRetention(int keep, Duration maxAge, Map<Period, Integer> periods
         return expired.reversed();
     }
 
-    /** Returns the job's last snapshot from before each loss of data, newest first. */
+    /** Returns the job's snapshots from before a loss of data, newest first. */
     static List<StoredSnapshot> beforeDataLoss(List<StoredSnapshot> earlier, StoredSnapshot taken) {
-        Set<Integer> generations = new HashSet<>(Set.of(taken.generation()));
         return ofJob(earlier, taken)
-                .filter(old -> generations.add(old.generation()))
+                .filter(old -> old.generation() != taken.generation())
                 .toList();
     }
 

@@ -24,7 +24,7 @@ final class SnapshotSource {
             MemberReason.PROCESS_NOT_FOUND);
 
     private static final String RESCUE_HELP = "a snapshot needs a quorum, and the host of a voter that serves."
-            + " To save the data of a stopped member, copy `member` from its data directory: member/snap/db can stand in for a snapshot";
+            + " If the quorum is lost for good, etcd-restore.yml saves and restores the data of a member: see etcd-health.yml";
 
     private SnapshotSource() {}
 

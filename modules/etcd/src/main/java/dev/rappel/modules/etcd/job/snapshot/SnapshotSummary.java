@@ -3,7 +3,9 @@ package dev.rappel.modules.etcd.job.snapshot;
 import dev.rappel.engine.module.FileContent;
 import dev.rappel.engine.module.MachineIdentity;
 import dev.rappel.engine.text.Failure;
+import dev.rappel.modules.etcd.access.database.BackendProgress;
 import dev.rappel.modules.etcd.access.database.BackendSummary;
+import dev.rappel.modules.etcd.access.database.LogPosition;
 import dev.rappel.modules.etcd.format.version.EtcdVersions;
 import dev.rappel.modules.etcd.format.version.MinorVersion;
 import java.io.IOException;
@@ -26,6 +28,8 @@ import java.util.Optional;
  * @param cluster the ID of the cluster that it was taken from; empty without a metadata file
  * @param machines those of its members' hosts; empty if they were not recorded
  * @param omitsV2Keys whether its cluster is known to have had v2 keys
+ * @param position that of the last entry of its cluster's log that it contains
+ * @param salvage present if it is made from the files of a member
  */
 public record SnapshotSummary(
         FileContent.Local content,
@@ -38,7 +42,50 @@ public record SnapshotSummary(
         Optional<String> cluster,
         List<MachineIdentity> machines,
         boolean omitsV2Keys,
-        BackendSummary backend) {
+        BackendSummary backend,
+        LogPosition position,
+        Optional<Salvage> salvage) {
+    /** @param end that of the member's log */
+    public record Salvage(String host, LogPosition end) {}
+
+    /** Describes a snapshot that has yet to be made. Its content has only a size. */
+    public static SnapshotSummary beforeSalvage(
+            Salvage salvage,
+            long size,
+            Optional<MinorVersion> minor,
+            Optional<String> cluster,
+            BackendSummary backend) {
+        return new SnapshotSummary(
+                new FileContent.Local(Path.of(""), "", size),
+                true,
+                "",
+                backend.revision(),
+                Optional.empty(),
+                Instant.EPOCH,
+                minor,
+                cluster,
+                List.of(),
+                false,
+                backend,
+                salvage.end(),
+                Optional.of(salvage));
+    }
+
+    /** Identifies its data. That of a salvaged snapshot is known before the file exists. */
+    public String identity() {
+        return salvage.isEmpty() ? sha256 : "%s %d %d".formatted(cluster.orElse(""), position.term(), position.index());
+    }
+
+    /** Returns the revision at which a cluster starts if it is restored with this bump. */
+    public long revisionAfter(long bump) {
+        return Math.max(revision, backend.lastKeyRevision() + bump);
+    }
+
+    /** Returns what a message calls it. */
+    public String describe() {
+        return salvage.map(origin -> "the data of " + origin.host()).orElse("the snapshot");
+    }
+
     /**
      * Returns the minor version of its data, which is older than that of its member during a version change; empty
      * without a metadata file.
@@ -55,7 +102,19 @@ public record SnapshotSummary(
     /** Returns a copy that counts as a snapshot of this version. */
     public SnapshotSummary restoredBy(Optional<MinorVersion> version) {
         return new SnapshotSummary(
-                content, hasHash, sha256, revision, time, modified, version, cluster, machines, omitsV2Keys, backend);
+                content,
+                hasHash,
+                sha256,
+                revision,
+                time,
+                modified,
+                version,
+                cluster,
+                machines,
+                omitsV2Keys,
+                backend,
+                position,
+                salvage);
     }
 
     /** Verifies and reads a snapshot.
@@ -75,6 +134,9 @@ public record SnapshotSummary(
                 : SnapshotFile.verified(content.file());
         BackendSummary backend = file.backend();
         boolean describesIt = metadata.sha256().equals(file.sha256());
+        Optional<Salvage> salvage = describesIt ? metadata.salvage() : Optional.empty();
+        LogPosition applied =
+                new LogPosition(0, file.read(BackendProgress::read).index());
         return new SnapshotSummary(
                 content,
                 file.hasHash(),
@@ -86,6 +148,8 @@ public record SnapshotSummary(
                 metadata.cluster().filter(_ -> describesIt),
                 describesIt ? metadata.machines() : List.of(),
                 describesIt && metadata.omitsV2Keys(),
-                backend);
+                backend,
+                salvage.map(Salvage::end).orElse(applied),
+                salvage);
     }
 }

@@ -21,6 +21,7 @@ t=
 { read -r t < "$d/restoring/data/member/restored"; } 2>/dev/null
 say ready "$t"
 say live_bump "$(cat -- "$d/member/restored-bump" 2>/dev/null)"
+say live_revision "$(cat -- "$d/member/restored-revision" 2>/dev/null)"
 say ready_bump "$(cat -- "$d/restoring/data/member/restored-bump" 2>/dev/null)"
 say origins "$(cat -- "$d/member/restored-from" 2>/dev/null)"
 say replaced "$(cat -- "$d/member/restored-over" 2>/dev/null)"
@@ -34,5 +35,8 @@ wal_head() {
 say wal "$(wal_head "${3:-$d/member/wal}")"
 say old_wals "$(for old in "$d"/member.before-*/wal "${3:-$d}"/member.before-*; do printf '%s ' "$(wal_head "$old")"; done)"
 [ -z "$t" ] || [ -n "$(wal_head "$d/restoring/data/member/wal")" ] || say replacing yes
+for old in "$d/member.before-${t##*-}" "${3:-$d}/member.before-${t##*-}"; do
+  [ -z "$t" ] || [ ! -d "$old" ] || say replacing yes
+done
 if [ -n "$2" ] && "$2" snapshot restore --help 2>&1 | grep -q -e --bump-revision; then say bumps yes; fi
 exit 0

@@ -1,12 +1,18 @@
 # shellcheck shell=sh disable=SC2154 # the variables are those of pods.sh and find_pod
 # Finds a restore tool for a static pod: in the running container, on the host, or in the image.
 image_root=/run/rappel-etcd-image
+# Sets tool_names to the restore tools of minor version $1, or with $runs_server to etcd itself.
+choose_tools() {
+  case $1 in 3.[45]) tool_names='etcdutl etcdctl' ;; *) tool_names=etcdutl ;; esac
+  version_argument=version
+  [ -z "$runs_server" ] || tool_names=etcd version_argument=--version
+}
 # Sets tool to a restore tool of minor version $1, below the root directory $2.
 tool_below() {
-  case $1 in 3.[45]) tool_names='etcdutl etcdctl' ;; *) tool_names=etcdutl ;; esac
+  choose_tools "$1"
   for tool_name in $tool_names; do
     for tool in "$2/usr/local/bin/$tool_name" "$2/usr/bin/$tool_name"; do
-      case $(ETCDCTL_API=3 "$tool" version 2>/dev/null) in "$tool_name version: $1".*) return 0 ;; esac
+      case $(ETCDCTL_API=3 "$tool" "$version_argument" 2>/dev/null) in "$tool_name "[Vv]"ersion: $1".*) return 0 ;; esac
     done
   done
   return 1
@@ -33,7 +39,7 @@ pod_tool() (
     mkdir -p "$image_root" || exit
     containerd_cli 0 images mount ${snapshotter:+--snapshotter "$snapshotter"} "$(qualified "$image")" "$image_root" > /dev/null || exit
     if ! tool_below "$minor" "$image_root"; then
-      echo "the image $image has no etcdutl $minor; copy it from the release archive to /usr/local/bin"
+      echo "the image $image has no ${tool_names%% *} $minor; copy it from the release archive to /usr/local/bin"
       exit 1
     fi
   fi

@@ -2,6 +2,7 @@ package dev.rappel.modules.etcd.cluster.diagnosis;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.rappel.engine.module.HazardSource;
 import dev.rappel.engine.module.Remedy;
 import dev.rappel.engine.module.RollbackRecipe;
 import dev.rappel.modules.etcd.cluster.consistency.Comparisons;
@@ -18,6 +19,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 final class DiagnosisTest {
+    private static final List<String> WAIVERS = HazardSource.installed().stream()
+            .flatMap(kind -> kind.waiver().stream())
+            .toList();
+
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             UP UP UP                   | HEALTHY   | ''
@@ -35,17 +40,17 @@ final class DiagnosisTest {
             UP WIPED MOVED             | NO_QUORUM | person; h3 start; or health etcd_lost_hosts=h3
             UP WIPED COVERED           | NO_QUORUM | person; h3 start; or health etcd_lost_hosts=h3
             UP WIPED NOT_SEARCHED      | NO_QUORUM | person; h3 start; or health etcd_lost_hosts=h3
-            UP WIPED DAMAGED           | NO_QUORUM | h1 stop; restore etcd_snapshot=SNAPSHOT
+            UP WIPED DAMAGED           | NO_QUORUM | restore etcd_snapshot_from=h1
             WIPED                      | NO_QUORUM | restore etcd_snapshot=SNAPSHOT
             UP UP UNREACHABLE          | DEGRADED  | person; or replace-member etcd_remove=h3
             UP UNREACHABLE UNREACHABLE | NO_QUORUM | person; or health etcd_lost_hosts=h2,h3
-            UP GONE GONE               | NO_QUORUM | h1 stop; restore etcd_snapshot=SNAPSHOT -l h1
-            STOPPED GONE GONE          | NO_QUORUM | restore etcd_snapshot=SNAPSHOT -l h1
+            UP GONE GONE               | NO_QUORUM | restore etcd_snapshot_from=h1 -l h1
+            STOPPED GONE GONE          | NO_QUORUM | restore etcd_snapshot_from=h1 -l h1
             WIPED EXCLUDED EXCLUDED    | UNKNOWN   | health -l h1,h2,h3
             LOGIN LOGIN STOPPED        | UNKNOWN   | again @LOGIN_FILE
             WIPED UNREADABLE UNREADABLE | UNKNOWN  | ''
             UP UP AHEAD                | DEGRADED  | person; or health etcd_lost_hosts=h1,h2; or health etcd_lost_hosts=h3
-            UP EXPIRED EXPIRED         | NO_QUORUM | issue-certificates etcd_ca_cert=CA_CERT etcd_ca_key=CA_KEY; renew-certificates; or issue-certificates etcd_rotate_ca=true; renew-certificates etcd_replace_ca_at_once=true
+            UP EXPIRED EXPIRED         | NO_QUORUM | issue-certificates etcd_ca_cert=CA_CERT etcd_ca_key=CA_KEY; renew-certificates; or issue-certificates etcd_rotate_ca=true; renew-certificates
             """)
     void the_evidence_decides_the_condition_and_the_remedy(String hosts, ClusterCondition condition, String remedy) {
         Diagnosis diagnosis = Diagnosis.of(TestEvidence.parse(hosts));
@@ -57,7 +62,7 @@ final class DiagnosisTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             UP UP UP      | baa | replace-member etcd_remove=h1; replace-member
-            UP UP UP      | abc | person; restore etcd_snapshot=SNAPSHOT etcd_restore_while_serving=true
+            UP UP UP      | abc | person; h1 stop; h2 stop; h3 stop; restore etcd_snapshot_from=CORRECT_HOST
             UP UP UP      | ab- | person
             UP UP STOPPED | ab  | h3 start
             """)
@@ -90,7 +95,7 @@ final class DiagnosisTest {
     private static void assertHarmless(List<Host> hosts) {
         TestEvidence evidence = new TestEvidence(hosts);
         Diagnosis diagnosis = Diagnosis.of(evidence.build());
-        List<String> forbidden = new ArrayList<>(List.of("etcd_restore_while_serving"));
+        List<String> forbidden = new ArrayList<>(WAIVERS);
         if (hosts.stream().filter(Host::hasLostData).count() <= hosts.size() / 2) {
             forbidden.add("restore");
         }

@@ -8,7 +8,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.rappel.modules.etcd.access.survey.ClusterProblem;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
@@ -17,11 +16,9 @@ final class ClusterLineageTest {
     private final MemberToRestore b = host("b", data("c1", Set.of(), 9, "a", "b"));
 
     @Test
-    void hosts_of_two_clusters_are_blocked_whatever_is_accepted() {
-        assertThat(problem("c1", Optional.of("c1"), a, b, host("x", data("c2", Set.of(), 3, "x"))))
-                .contains("a, b to c1; x to c2");
-        assertThat(problem("c1", Optional.empty(), a, b, host("empty", StoredData.NONE)))
-                .isEmpty();
+    void hosts_of_two_clusters_are_blocked() {
+        assertThat(problem(a, b, host("x", data("c2", Set.of(), 3, "x")))).contains("a, b to c1; x to c2");
+        assertThat(problem(a, b, host("empty", StoredData.NONE))).isEmpty();
     }
 
     @Test
@@ -32,10 +29,10 @@ final class ClusterLineageTest {
         MemberToRestore midway = host("a", data("c2", Set.of(), 9), Map.of("ready", "t", "replacing", "yes"), "");
         MemberToRestore alone = host("a", data("c2", Set.of("c1"), 9, "a")).restored("t");
 
-        assertThat(problem("c1", Optional.empty(), wasEmpty, b.prepared("t"))).isEmpty();
-        assertThat(problem("c1", Optional.empty(), b, replaced)).isEmpty();
-        assertThat(problem("c1", Optional.empty(), midway, b.prepared("t"))).isEmpty();
-        assertThat(problem("c1", Optional.empty(), alone, b)).contains("several clusters");
+        assertThat(problem(wasEmpty, b.prepared("t"))).isEmpty();
+        assertThat(problem(b, replaced)).isEmpty();
+        assertThat(problem(midway, b.prepared("t"))).isEmpty();
+        assertThat(problem(alone, b)).contains("several clusters");
     }
 
     @Test
@@ -56,23 +53,14 @@ final class ClusterLineageTest {
     }
 
     @Test
-    void a_snapshot_of_another_cluster_needs_its_id() {
-        assertThat(problem("c9", Optional.empty(), a, b)).contains("from cluster c9");
-        assertThat(problem("c9", Optional.of("c8"), a, b)).contains("from cluster c9");
-        assertThat(problem("c9", Optional.of("c9"), a, b)).isEmpty();
-        assertThat(problem("c9", Optional.empty(), host("a", data("c1", Set.of("c9"), 9))))
-                .isEmpty();
-    }
-
-    @Test
     void hosts_without_data_leave_the_origin_unknown() {
         assertThat(new ClusterLineage(List.of(host("a", StoredData.NONE))).originOf(snapshotOf("c9")))
                 .isEqualTo(ClusterLineage.Origin.UNKNOWN);
     }
 
-    private static String problem(String origin, Optional<String> accepted, MemberToRestore... hosts) {
+    private static String problem(MemberToRestore... hosts) {
         return new ClusterLineage(List.of(hosts))
-                .problem(snapshotOf(origin), accepted)
+                .problem()
                 .map(ClusterProblem::seen)
                 .orElse("");
     }

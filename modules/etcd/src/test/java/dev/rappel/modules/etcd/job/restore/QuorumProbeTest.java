@@ -203,8 +203,8 @@ final class QuorumProbeTest {
 
     private GuardVerdict verdict() throws Exception {
         MemberAccess access = access("http://127.0.0.1:" + server.getPort());
-        RestoreArguments args =
-                new RestoreArguments("s.db", "", "", 0, "", false, false, false, Duration.ofSeconds(9), access);
+        RestoreArguments args = new RestoreArguments(
+                Optional.of("s.db"), "", "", "", 0, "", false, false, false, Duration.ofSeconds(9), access);
         return new RestoreModule(TestMember.discovery(), new SnapshotReader(Path.of("unused")))
                 .guard(new VirtualTimeHost(), ModuleCall.of(args), Act.quiet(Act.Kind.INTERRUPT, "etcd", "stop"));
     }

@@ -2,6 +2,7 @@ package dev.rappel.modules.etcd.job.restore;
 
 import dev.rappel.engine.module.FileContent;
 import dev.rappel.modules.etcd.access.database.BackendSummary;
+import dev.rappel.modules.etcd.access.database.LogPosition;
 import dev.rappel.modules.etcd.access.rpc.ListedMember;
 import dev.rappel.modules.etcd.change.TestMember;
 import dev.rappel.modules.etcd.format.version.MinorVersion;
@@ -23,6 +24,16 @@ final class RestoreFixtures {
     /** A snapshot at revision 7. */
     static SnapshotSummary snapshot(
             Optional<MinorVersion> minor, Optional<MinorVersion> storage, Optional<String> cluster) {
+        return snapshot(
+                minor, cluster, new BackendSummary(7, 7, storage, List.of(), List.of(), false, Optional.empty()));
+    }
+
+    static SnapshotSummary snapshotWith(Optional<String> cluster, BackendSummary backend) {
+        return snapshot(Optional.empty(), cluster, backend);
+    }
+
+    private static SnapshotSummary snapshot(
+            Optional<MinorVersion> minor, Optional<String> cluster, BackendSummary backend) {
         return new SnapshotSummary(
                 new FileContent.Local(Path.of("s.db"), "cd", 4128),
                 true,
@@ -34,7 +45,9 @@ final class RestoreFixtures {
                 cluster,
                 List.of(),
                 false,
-                new BackendSummary(7, 7, storage, List.of(), List.of(), false, Optional.empty()));
+                backend,
+                new LogPosition(0, 20),
+                Optional.empty());
     }
 
     static SnapshotSummary snapshotOf(String cluster) {

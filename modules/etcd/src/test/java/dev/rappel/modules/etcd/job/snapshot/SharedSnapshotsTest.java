@@ -2,6 +2,7 @@ package dev.rappel.modules.etcd.job.snapshot;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.rappel.engine.module.Notices;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
@@ -24,7 +25,7 @@ final class SharedSnapshotsTest {
                 SnapshotResult.Pruning.NONE,
                 List.of(),
                 OtherSnapshots.NONE,
-                List.of());
+                Notices.NONE);
     }
 
     /** Returns the source of the snapshot that a second host gets if it asks while the first is at work. */

@@ -2,6 +2,7 @@ package dev.rappel.modules.etcd.job.snapshot;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.rappel.engine.module.Notices;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.value.Value;
 import java.nio.file.Path;
@@ -27,7 +28,7 @@ final class SnapshotMetricsTest {
                                         .help("turn it off"))),
                         List.of(),
                         OtherSnapshots.NONE,
-                        List.of())
+                        Notices.NONE)
                 .fields();
 
         assertThat(fields.fields())
@@ -53,7 +54,7 @@ final class SnapshotMetricsTest {
                 new SnapshotResult.Pruning(List.of("b.db"), Optional.empty()),
                 List.of("c.db"),
                 OtherSnapshots.NONE,
-                List.of());
+                Notices.NONE);
 
         assertThat(SnapshotMetrics.of(result.fields()))
                 .map(sample -> sample.gauge().name() + sample.labels() + " " + sample.value())

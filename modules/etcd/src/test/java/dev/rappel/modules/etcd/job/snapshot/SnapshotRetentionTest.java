@@ -64,14 +64,14 @@ final class SnapshotRetentionTest {
     }
 
     @Test
-    void the_last_snapshot_before_each_loss_outlasts_every_limit_after_the_revision_has_passed_it() throws Exception {
-        Path first = snapshot(99, 5);
+    void the_snapshots_before_a_loss_outlast_every_limit_after_the_revision_has_passed_them() throws Exception {
+        snapshot(99, 5);
         snapshot(98, 6);
-        Path empty = snapshot(97, 1, json -> json.put("generation", 1));
+        snapshot(97, 1, json -> json.put("generation", 1));
         snapshot(96, 2, json -> json.put("generation", 1));
         Path recent = snapshot(0, 1, json -> json.put("generation", 2));
 
-        assertThat(expired(1, 1)).containsExactly(first, empty, recent);
+        assertThat(expired(1, 1)).containsExactly(recent);
     }
 
     @Test

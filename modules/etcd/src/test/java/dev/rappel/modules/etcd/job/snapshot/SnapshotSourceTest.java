@@ -51,7 +51,7 @@ final class SnapshotSourceTest {
                         "h1: it has no leader",
                         "h2: it serves no reads",
                         "h3: etcd is not running");
-        assertThat(refusal.help()).contains("member/snap/db");
+        assertThat(refusal.help()).contains("etcd-restore.yml");
     }
 
     @Test

@@ -1,6 +1,9 @@
 package dev.rappel.modules.etcd.job.snapshot;
 
 import dev.rappel.engine.module.HostAccess;
+import dev.rappel.engine.module.NoteKind;
+import dev.rappel.engine.module.Notice;
+import dev.rappel.engine.module.Notices;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.modules.etcd.access.rpc.Endpoint;
 import dev.rappel.modules.etcd.access.rpc.MemberStatus;
@@ -8,6 +11,7 @@ import dev.rappel.modules.etcd.access.survey.CertificateExpiryCheck;
 import dev.rappel.modules.etcd.access.survey.MemberAccess;
 import dev.rappel.modules.etcd.access.survey.MemberAccessByHost;
 import dev.rappel.modules.etcd.access.survey.MemberConnector;
+import dev.rappel.modules.etcd.format.config.EtcdOptions;
 import dev.rappel.modules.etcd.format.tls.ExpiringCertificate;
 import dev.rappel.modules.etcd.format.version.EtcdVersions;
 import dev.rappel.modules.etcd.format.version.MinorVersion;
@@ -18,11 +22,15 @@ import java.util.List;
 import java.util.Optional;
 
 /** What the operator must know about the member that a snapshot is taken from. */
-record SourceWarnings(boolean hasV2Keys, List<String> messages) {
+record SourceNotices(boolean hasV2Keys, Notices notices) {
+    private static final NoteKind UNUSED_V2_KEYS = new NoteKind("etcd-backup-unused-v2-keys");
+    private static final NoteKind V2_KEYS_UNKNOWN = new NoteKind("etcd-backup-v2-keys-unknown");
+    private static final NoteKind EXPIRED_AUTO_TLS = new NoteKind("etcd-backup-expired-auto-tls");
+
     /** Queries the host only if its version can have v2 keys, or a certificate has expired. */
-    static SourceWarnings of(HostAccess host, MemberAccessByHost connections, MemberStatus status, Endpoint endpoint)
+    static SourceNotices of(HostAccess host, MemberAccessByHost connections, MemberStatus status, Endpoint endpoint)
             throws Failure, InterruptedException {
-        List<String> messages = new ArrayList<>();
+        List<Notice> notices = new ArrayList<>();
         boolean hasV2Keys = false;
         try {
             hasV2Keys = MinorVersion.parse(status.version())
@@ -33,10 +41,18 @@ record SourceWarnings(boolean hasV2Keys, List<String> messages) {
                             MemberConnector.dataDir(host, connections),
                             MemberConnector.walDir(host, connections));
         } catch (Failure unknown) {
-            messages.add("cannot check for v2 keys, which no snapshot holds: " + unknown.getMessage());
+            notices.add(
+                    V2_KEYS_UNKNOWN.of("cannot check for v2 keys, which no snapshot holds: " + unknown.getMessage()));
         }
         if (hasV2Keys) {
-            messages.add("the cluster has v2 keys, which the snapshot does not hold: back them up separately");
+            boolean isServed = EtcdOptions.isOn(
+                    MemberConnector.runningOptions(host, connections).getOrDefault("enable-v2", ""));
+            notices.add(
+                    isServed
+                            ? BackupHazards.OMITS_V2_KEYS.of(
+                                    "the cluster serves v2 keys, which the snapshot does not hold")
+                            : UNUSED_V2_KEYS.of(
+                                    "the member has v2 keys, which the snapshot does not hold; its v2 API is off"));
         }
         Instant now = Instant.now();
         if (endpoint.tls().stream()
@@ -49,9 +65,9 @@ record SourceWarnings(boolean hasV2Keys, List<String> messages) {
                     .filter(ExpiringCertificate::hasExpired)
                     .forEach(expired -> certificates
                             .autoTlsDirectory(expired)
-                            .ifPresent(directory -> messages.add(
-                                    expired + "; " + CertificateExpiryCheck.autoTlsHelp(directory, unit))));
+                            .ifPresent(directory -> notices.add(EXPIRED_AUTO_TLS.of(
+                                    expired + "; " + CertificateExpiryCheck.autoTlsHelp(directory, unit)))));
         }
-        return new SourceWarnings(hasV2Keys, messages);
+        return new SourceNotices(hasV2Keys, Notices.of(notices));
     }
 }

@@ -1,7 +1,8 @@
 package dev.rappel.modules.etcd.job.restore;
 
-import dev.rappel.engine.module.Act;
 import dev.rappel.engine.module.HostAccess;
+import dev.rappel.engine.module.NoteKind;
+import dev.rappel.engine.module.Notices;
 import dev.rappel.engine.module.Parallel;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.modules.Failures;
@@ -11,19 +12,21 @@ import dev.rappel.modules.etcd.member.discovery.V2KeysCheck;
 import java.util.List;
 import java.util.Optional;
 
-/** Warns that a restore loses the keys of the v2 API. */
-final class V2KeysNotice {
-    private V2KeysNotice() {}
+/** Finds the keys of the v2 API, which no restore keeps. */
+final class LostV2Keys {
+    private static final NoteKind ALREADY_LOST = new NoteKind("etcd-restore-v2-keys-already-lost");
 
-    static Optional<Act> of(List<HostAccess> hosts, RestoredCluster cluster) throws Failure, InterruptedException {
-        boolean found = cluster.snapshot().omitsV2Keys()
-                || Parallel.all(hosts, host -> hasKeys(host, cluster)).contains(true);
-        return Optional.of(
-                        Act.quiet(
-                                Act.Kind.CHECK,
-                                "v2 data",
-                                "warning: the cluster has v2 keys, which the snapshot does not hold; the restored cluster has none of them"))
-                .filter(_ -> found);
+    private LostV2Keys() {}
+
+    static Notices of(List<HostAccess> hosts, RestoredCluster cluster) throws Failure, InterruptedException {
+        if (Parallel.all(hosts, host -> hasKeys(host, cluster)).contains(true)) {
+            return Notices.of(RestoreHazards.V2_KEYS.of(
+                    "the cluster has v2 keys, which no snapshot holds: the restored cluster would have none of them"));
+        }
+        return cluster.snapshot().omitsV2Keys()
+                ? Notices.of(ALREADY_LOST.of(
+                        "the snapshot's cluster had v2 keys, which neither the snapshot nor these hosts have"))
+                : Notices.NONE;
     }
 
     private static boolean hasKeys(HostAccess host, RestoredCluster cluster) throws Failure, InterruptedException {
@@ -38,10 +41,8 @@ final class V2KeysNotice {
         if (member.isEmpty()) {
             return false;
         }
-        String data = member.get().dataDir();
-        String wal = member.get().walDir();
         try {
-            return V2KeysCheck.isIn(host, data, wal.isEmpty() ? data + "/member/wal" : wal);
+            return V2KeysCheck.isIn(host, member.get().dataDir(), member.get().segmentDirectory());
         } catch (Failure damaged) {
             Failures.throwIfUnreachable(damaged);
             return false; // Unreadable data may be the reason for the restore.
