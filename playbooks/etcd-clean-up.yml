@@ -1,8 +1,11 @@
 # Removes the leftovers of earlier etcd changes from the hosts: binaries of other versions, staged releases, backups of
-# configuration files and certificates, and data replaced by a restore. The plan lists each with its size. Rollbacks
+# configuration files and certificates, and data that a restore has staged. The plan lists each with its size. Rollbacks
 # need these files, so clean up only once the change is final.
 #
 #   rappel plan etcd-clean-up.yml -i INVENTORY
+#
+# A member's former data, which a restore, a removal or a failed creation has moved aside, may hold the only copy of some
+# writes. It is listed and kept, unless you add -e etcd_delete_old_data=true.
 #
 # Connection settings are read from each member's configuration. The example inventory documents variables such as
 # etcd_unit: rappel playbooks --copy etcd-tls.yml

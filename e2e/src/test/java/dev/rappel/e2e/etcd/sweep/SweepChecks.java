@@ -179,8 +179,13 @@ final class SweepChecks {
         }
         Path inventory =
                 site.inventory(members, Files.createDirectory(roll.directory().resolve("members")));
-        Outcome outcome = operator.run(
-                List.of("run", Command.PLAYBOOKS.resolve("etcd-clean-up.yml").toString(), "-i", inventory.toString()));
+        Outcome outcome = operator.run(List.of(
+                "run",
+                Command.PLAYBOOKS.resolve("etcd-clean-up.yml").toString(),
+                "-i",
+                inventory.toString(),
+                "-e",
+                "etcd_delete_old_data=true"));
         verify("clean-up", () -> {
             assertThat(outcome.exit()).withFailMessage(outcome::toString).isZero();
             List<String> left = new ArrayList<>();

@@ -12,4 +12,12 @@ public record CleanUpArguments(
         @DefaultFromVariable(MemberAccess.UNIT_VARIABLE)
         @DefaultValue("etcd")
         @ExampleValue("etcd-main")
-        String unit) {}
+        String unit,
+
+        @Doc("Also delete the data that a restore, a member's removal or a failed creation has moved aside.")
+        @DefaultFromVariable(CleanUpArguments.OLD_DATA_VARIABLE)
+        @DefaultValue("false")
+        @ExampleValue("true")
+        boolean oldData) {
+    static final String OLD_DATA_VARIABLE = "etcd_delete_old_data";
+}

@@ -5,6 +5,8 @@ import dev.rappel.engine.module.Change;
 import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.module.ModuleCall;
 import dev.rappel.engine.module.ModuleSpec;
+import dev.rappel.engine.module.NoteKind;
+import dev.rappel.engine.module.Notices;
 import dev.rappel.engine.module.ObservationMethod;
 import dev.rappel.engine.module.Remover;
 import dev.rappel.engine.module.ScriptResult;
@@ -31,13 +33,26 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import net.schmizz.sshj.common.Message;
 
 /** Removes old binaries and configuration backups that earlier changes left on a host. */
 final class CleanUpModule implements Remover<CleanUpArguments, CleanUpModule.State> {
+    private static final NoteKind KEPT_DATA = new NoteKind("etcd-old-data-kept");
+
+    /** What a restore, a removal or a failed creation has moved aside; see leftovers.sh. */
+    private static final Pattern FORMER_DATA =
+            Pattern.compile(".*/(member\\.(before|removed)-|removed-\\d|[^/]*\\.failed-\\d)[^/]*");
+
     /** A file or directory, with its size. */
     record Leftover(String path, long bytes) {
+        /** Whether it is a member's former data, which may hold the only copy of some writes. */
+        boolean isFormerData() {
+            return FORMER_DATA.matcher(path).matches();
+        }
+
         boolean isRemovedData() {
             return path.contains("/member.removed-");
         }
@@ -47,13 +62,19 @@ final class CleanUpModule implements Remover<CleanUpArguments, CleanUpModule.Sta
         State {
             leftovers = List.copyOf(leftovers);
         }
+
+        List<Leftover> kept(CleanUpArguments args) {
+            return leftovers.stream()
+                    .filter(old -> old.isFormerData() && !args.oldData())
+                    .toList();
+        }
     }
 
     static final ModuleSpec<CleanUpArguments> SPEC = ModuleSpec.of("etcd.clean_up", CleanUpArguments.class, """
         Removes files left on the host by earlier etcd changes: backups of binaries, staged \
         releases, backups of configuration files and certificates, data that a restore \
-        staged or replaced, data of a removed member, and temporary files of interrupted \
-        runs. Rollbacks need these files, so clean up only once the change is final.\
+            staged, and temporary files of interrupted runs. Rollbacks need these files, so clean \
+            up only once the change is final. A member's former data stays, unless `old_data` is set.\
         """, """
         - name: Remove the leftovers of earlier runs
           etcd.clean_up:
@@ -114,9 +135,7 @@ final class CleanUpModule implements Remover<CleanUpArguments, CleanUpModule.Sta
                 .ifPresent(path -> parameters.add(path.replaceFirst("etcd/[^/]+$", "apiserver-etcd-client.crt")));
         parameters.add("--");
         member.data().stream().map(DataDirectory::path).forEach(parameters::add);
-        config.flatMap(c -> c.value("wal-dir"))
-                .filter(path -> path.startsWith("/"))
-                .ifPresent(parameters::add);
+        member.hostPath("wal-dir").filter(path -> path.startsWith("/")).ifPresent(parameters::add);
         ScriptResult reply = host.run(ScriptFactory.reading(
                 MemberScripts.withEditedFiles("leftovers.sh"), parameters.toArray(String[]::new)));
         if (!reply.ok()) {
@@ -138,7 +157,8 @@ final class CleanUpModule implements Remover<CleanUpArguments, CleanUpModule.Sta
 
     @Override
     public Change<State> diff(State state, ModuleCall<CleanUpArguments> call) {
-        if (state.leftovers.isEmpty()) {
+        List<Leftover> kept = state.kept(call.args());
+        if (kept.equals(state.leftovers)) {
             return new Change.None<>();
         }
         if (state.member.isDeployed() && !state.member.isRunning() && !isRetired(state)) {
@@ -154,14 +174,28 @@ final class CleanUpModule implements Remover<CleanUpArguments, CleanUpModule.Sta
                 // The data of a removed member goes last: a second run recognizes a retired host by
                 // it.
                 state.leftovers.stream()
+                        .filter(old -> !kept.contains(old))
                         .sorted(Comparator.comparing(Leftover::isRemovedData))
                         .map(old -> Act.quiet(
                                 Act.Kind.REMOVE,
                                 old.path(),
-                                QuantityText.size(old.bytes()),
+                                QuantityText.size(old.bytes())
+                                        + (old.isFormerData() ? " of a member's former data" : ""),
                                 ScriptFactory.step(MemberDiscovery.text("remove-leftover.sh"), old.path())))
                         .toList();
-        return new Change.Some<>(acts, new State(state.member, List.of()), Set.of());
+        return new Change.Some<>(acts, new State(state.member, kept), Set.of());
+    }
+
+    @Override
+    public Notices notices(State state, ModuleCall<CleanUpArguments> call) {
+        String kept = state.kept(call.args()).stream()
+                .map(old -> old.path() + " (" + QuantityText.size(old.bytes()) + ")")
+                .collect(Collectors.joining(", "));
+        return kept.isEmpty()
+                ? Notices.NONE
+                : Notices.of(KEPT_DATA.of(
+                        "the member's former data is kept, because it may have writes that the cluster lacks: " + kept
+                                + "; to delete it too, add -e " + CleanUpArguments.OLD_DATA_VARIABLE + "=true"));
     }
 
     /**

@@ -34,6 +34,8 @@ final class CleanUpModuleTest {
                 "data/member.removed-20261224-013028",
                 "wal/member.before-20261224T013028Z",
                 "wal/removed-20261224-013028",
+                "data/member.failed-20261224T013028Z",
+                "wal.failed-20261224T013028Z",
                 "peer/.key.pem.rappel-before",
                 "peer/.key.pem.rappel-new",
                 "peer/.rappel.99999999",
@@ -57,6 +59,14 @@ final class CleanUpModuleTest {
         assertThat(CleanUpModule.leftovers(new LocalHost(root.resolve("own")), member))
                 .map(leftover -> root.relativize(Path.of(leftover.path())).toString())
                 .containsExactlyInAnyOrderElementsOf(leftovers);
+        var state =
+                new CleanUpModule.State(member, CleanUpModule.leftovers(new LocalHost(root.resolve("own")), member));
+        assertThat(state.kept(new CleanUpArguments("etcd", false)))
+                .map(leftover -> root.relativize(Path.of(leftover.path())).toString())
+                .containsExactlyInAnyOrderElementsOf(leftovers.stream()
+                        .filter(name -> name.contains("20261224"))
+                        .toList());
+        assertThat(state.kept(new CleanUpArguments("etcd", true))).isEmpty();
     }
 
     @Test

@@ -90,6 +90,7 @@ done
 shift
 for d do
   size "$d"/member.before-* "$d"/member.removed-* "$d"/removed-[0-9]*-[0-9]* "$d/restoring"
+  size "$d"/member.failed-[0-9]*T[0-9]*Z "${d%/}".failed-[0-9]*T[0-9]*Z
 done
 own=/var/lib/rappel/etcd
 # A release in etcd_staging_dir goes before the link by which it is found.
