@@ -73,9 +73,12 @@
   hosts: etcd
   become: true
   ignore_unreachable: true
+  defaults:
+    etcd_before_member: "" # etcd_after_member does not run, because the member does not return
   strategy:
     serial: 1
     last: etcd.is_leader
+    before: "{{etcd_before_member}}"
   tasks:
     - name: Remove the departing member
       etcd.leave:

@@ -151,7 +151,7 @@ public final class NextCommands {
         // A rollback or a repair is another job, for which the operator has neither accepted nor waived anything.
         List<String> dropped = Stream.concat(
                         rollback.dropped().stream(),
-                        HazardSource.installed().stream().flatMap(kind -> kind.waiver().stream()))
+                        HazardSource.installed().stream().flatMap(kind -> kind.waiverVariable().stream()))
                 .distinct()
                 .toList();
         List<String> extra = Stream.concat(

@@ -33,6 +33,11 @@ public record HazardKind(
         return new HazardKind(name, harm, reason, remedy, Optional.of(variable), false);
     }
 
+    /** Returns the waiver without the value that it may name. */
+    public Optional<String> waiverVariable() {
+        return waiver.map(assignment -> assignment.split("=", 2)[0]);
+    }
+
     /** @param evidence what was seen, with the actual values, and what would follow from it */
     public Hazard of(String evidence) {
         return new Hazard(name, harm, List.of(), "", evidence, remedy, Optional.empty());

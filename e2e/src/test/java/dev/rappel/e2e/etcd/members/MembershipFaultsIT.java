@@ -108,7 +108,10 @@ final class MembershipFaultsIT {
     void clean_up_covers_a_retired_host_and_spares_a_stopped_member() throws Exception {
         TestRoll roll = site.cluster(ClusterSpec.of(3, TestSite.NEW).withLearner());
         Path cleanUp = Command.PLAYBOOKS.resolve("etcd-clean-up.yml");
-        run(roll, 0, "-e", "etcd_remove=etcd4");
+        Path drain = roll.written("drain.yml", "- shell: systemctl is-active etcd > /run/drained");
+        run(roll, 0, "-e", "etcd_remove=etcd4", "-e", "etcd_before_member=" + drain);
+        assertThat(exec("etcd4", "cat /run/drained").strip()).isEqualTo("active");
+        assertThat(roll.host("etcd1").exec("test -e /run/drained").ok()).isFalse();
         exec("etcd1", """
             mkdir -p /run/systemd/system/etcd.service.d
             printf '[Service]\\nTimeoutStartSec=190s\\n' > /run/systemd/system/etcd.service.d/99-rappel-start.conf
@@ -120,7 +123,9 @@ final class MembershipFaultsIT {
         assertThat(exec("etcd4", "ls /var/lib/etcd")).contains("member.removed-");
 
         exec("etcd2", "systemctl start etcd");
-        LocalCommand.Result cleaned = roll.rappel("run", cleanUp, "-y");
+        assertThat(roll.rappel("run", cleanUp, "-y").status()).isZero();
+        assertThat(exec("etcd4", "ls /var/lib/etcd")).contains("member.removed-");
+        LocalCommand.Result cleaned = roll.rappel("run", cleanUp, "-y", "-e", "etcd_delete_old_data=true");
         assertThat(cleaned.status()).as(cleaned.out() + cleaned.err()).isZero();
         assertThat(exec("etcd4", "ls /var/lib/etcd")).isEmpty();
         assertThat(exec("etcd1", "systemctl show -p DropInPaths etcd")).doesNotContain("rappel-start");

@@ -280,6 +280,7 @@ final class CreateIT {
         assertThat(failed.out() + failed.err()).contains("PEM", "run etcd-create.yml again");
         run(roll, 0, CREATE);
         exec(roll, "etcd2", "test -d /var/lib/etcd/member.failed-*/wal && grep -q ALLOWED_CN /etc/etcd/etcd.env");
+        exec(roll, "etcd2", "grep -q AUTO_COMPACTION_RETENTION=8h /etc/etcd/etcd.env");
         urls.etcdctl("etcd1", "put k kept");
         assertThat(run(
                         roll,

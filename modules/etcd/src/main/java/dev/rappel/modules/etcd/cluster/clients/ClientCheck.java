@@ -1,11 +1,16 @@
 package dev.rappel.modules.etcd.cluster.clients;
 
+import dev.rappel.engine.module.Hazard;
+import dev.rappel.engine.module.NoteKind;
+import dev.rappel.engine.module.Notice;
+import dev.rappel.engine.module.Notices;
 import dev.rappel.engine.value.Value;
 import dev.rappel.modules.etcd.access.rpc.Endpoint;
 import dev.rappel.modules.etcd.access.rpc.EtcdCredentials;
 import dev.rappel.modules.etcd.access.survey.ClusterProblem;
 import dev.rappel.modules.etcd.cluster.clients.Rejection.Cause;
 import dev.rappel.modules.etcd.member.passwords.AccessRules;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -20,6 +25,7 @@ import java.util.stream.Stream;
  * @param routes one for each endpoint and member that the change concerns
  */
 public record ClientCheck(DependentClient client, List<Route> routes) {
+    private static final NoteKind UNKNOWN_VERSION = new NoteKind("etcd-client-unknown-version");
 
     /** What a client finds at one of its endpoints. */
     public record Route(Endpoint.Url endpoint, MemberService before, MemberService after) {}
@@ -67,7 +73,7 @@ public record ClientCheck(DependentClient client, List<Route> routes) {
     /** Returns why the change must not be made yet. */
     public List<ClusterProblem> problems() {
         List<Rejection> rejections = newRejections().stream()
-                .filter(rejection -> !isWarning(rejection))
+                .filter(rejection -> !keepsRunning(rejection))
                 .toList();
         boolean needsLogin = rejections.stream().anyMatch(rejection -> rejection.cause() == Cause.NO_USER);
         Optional<Rejection> old = rejections.stream()
@@ -88,30 +94,53 @@ public record ClientCheck(DependentClient client, List<Route> routes) {
                 .toList();
     }
 
-    /** Like {@link #problems}, for a change that must also be sure that the client runs with the settings that were read. */
-    public List<ClusterProblem> problemsOrUnknownSettings() {
-        List<ClusterProblem> problems = problems();
-        if (!problems.isEmpty() || client.newerFile().isEmpty()) {
-            return problems;
+    /** Returns the {@link #problems} as hazards, for a change of users: the client may use another cluster. */
+    public Notices lockouts(boolean waived) {
+        return Notices.of(problems().stream()
+                .map(problem -> ClientHazards.LOCKED_OUT
+                        .of(problem.who() + ": " + problem.seen(), waived)
+                        .withRemedy(problem.help() + "; if it uses another cluster, set etcd_auth_ignore_clients=true")
+                        .on(client.host()))
+                .toList());
+    }
+
+    /** Returns the hazard for a change that must also be sure that the client runs with the settings that were read. */
+    public Notices changedSettings(ClientSettings settings) {
+        if (client.newerFile().isEmpty() || !problems().isEmpty()) {
+            return Notices.NONE;
         }
-        String unknown = "may be locked out: " + client.newerFile().get()
+        String evidence = client + " may be locked out: " + client.newerFile().get()
                 + " has changed since its start, so it may still use its old settings";
-        String override = "; if its etcd settings have not changed, set etcd_trust_client_files=true";
-        return List.of(failedRestart(false)
-                .map(stranded -> problem(
-                        unknown + "; do not restart it, because " + stranded.why(), ClientRules.UPGRADE + override))
-                .orElseGet(() -> problem(unknown, "restart Patroni" + override)));
+        Optional<Rejection> stranded = failedRestart(false);
+        Hazard hazard = stranded.isEmpty()
+                ? ClientHazards.OLD_SETTINGS.of(evidence, settings.trustClientFiles())
+                : ClientHazards.OLD_SETTINGS
+                        .of(
+                                evidence + "; do not restart it, because "
+                                        + stranded.get().why(),
+                                settings.trustClientFiles())
+                        .withRemedy(ClientRules.UPGRADE);
+        return Notices.of(hazard.on(client.host()));
     }
 
-    /** Returns what does not stop the change: the client goes on working, or may do so. */
-    public List<String> warnings() {
-        return newRejections().stream()
-                .filter(ClientCheck::isWarning)
-                .map(rejection -> client + ": " + rejection.why() + "; " + rejection.help())
-                .toList();
+    /** Returns what the change does to a client that goes on working for now, or may do so. */
+    public Notices notices() {
+        List<Notice> notices = new ArrayList<>();
+        for (Rejection rejection : newRejections()) {
+            String text = client + ": " + rejection.why();
+            if (rejection.cause() == Cause.NO_RESTART) {
+                notices.add(ClientHazards.CANNOT_RESTART
+                        .of(text)
+                        .withRemedy(rejection.help())
+                        .on(client.host()));
+            } else if (rejection.cause() == Cause.UNKNOWN_VERSION) {
+                notices.add(UNKNOWN_VERSION.of(text + "; " + rejection.help()));
+            }
+        }
+        return Notices.of(notices);
     }
 
-    private static boolean isWarning(Rejection rejection) {
+    private static boolean keepsRunning(Rejection rejection) {
         return rejection.cause() == Cause.NO_RESTART || rejection.cause() == Cause.UNKNOWN_VERSION;
     }
 

@@ -124,8 +124,7 @@ public record ClientFinder(String host, ClientSettings settings, Certificates ce
                 Optional.ofNullable(own.get("username")).map(user -> new EtcdCredentials(user, password)),
                 Optional.of(prefix.replaceAll("/+", "/")),
                 release(NameValueParser.pairs(lines.all("version")).getOrDefault(pid, "")),
-                Optional.ofNullable(NameValueParser.pairs(lines.all("newer")).get(pid))
-                        .filter(_ -> !settings.trustClientFiles())));
+                Optional.ofNullable(NameValueParser.pairs(lines.all("newer")).get(pid))));
     }
 
     private DependentClient.Release release(String reported) {

@@ -33,8 +33,6 @@ import javax.security.auth.x500.X500Principal;
 
 /** Finds the certificates that the hosts of a play need, and the names under which their members expect them. */
 final class CertificateSubjects {
-    /** Shared by new peer certificates, so that a member can tell them from those of clients. */
-    private static final String PEER_COMMON_NAME = "etcd-peer";
 
     private static final List<String> URL_OPTIONS =
             List.of("advertise-client-urls", "initial-advertise-peer-urls", "listen-client-urls", "listen-peer-urls");
@@ -198,7 +196,7 @@ final class CertificateSubjects {
                     .findFirst()
                     .orElse(
                             isPeer && !byKey.containsKey(keyFile)
-                                    ? PEER_COMMON_NAME
+                                    ? PeerCommonName.ISSUED
                                     : subject.host().name()));
             // Clients may use any name of the present certificate, and its subject may be a user's name.
             if (present.isPresent()) {

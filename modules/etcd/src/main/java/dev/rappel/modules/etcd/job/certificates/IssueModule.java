@@ -8,6 +8,9 @@ import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.module.LocalFileWriter;
 import dev.rappel.engine.module.ModuleCall;
 import dev.rappel.engine.module.ModuleSpec;
+import dev.rappel.engine.module.Note;
+import dev.rappel.engine.module.NoteKind;
+import dev.rappel.engine.module.Notices;
 import dev.rappel.engine.module.ObservationMethod;
 import dev.rappel.engine.module.Sha256;
 import dev.rappel.engine.module.Undo;
@@ -34,15 +37,17 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import net.schmizz.sshj.common.Message;
 
 /** Writes the local directory of certificates that the other etcd modules install. */
 public record IssueModule(MemberDiscovery discovery)
         implements ResultlessModule<IssueArguments, IssueModule.State>,
                 LocalFileWriter<IssueArguments, IssueModule.State> {
 
+    private static final NoteKind OMITTED_NAMES = new NoteKind("etcd-certificate-omits-names");
+    private static final NoteKind SAME_CA = new NoteKind("etcd-ca-not-rotated");
+
     /** @param left the acts that remain, each with its {@link Work} */
-    record State(List<Act> left, Optional<HostProblem> blocker, List<String> warnings) {
+    record State(List<Act> left, Optional<HostProblem> blocker, List<Note> notes) {
         static State blocked(HostProblem problem) {
             return new State(List.of(), Optional.of(problem), List.of());
         }
@@ -126,7 +131,7 @@ public record IssueModule(MemberDiscovery discovery)
         if (ca.isEmpty()) {
             return new State(acts, Optional.empty(), List.of());
         }
-        List<String> warnings = warnings(args, ca.get(), wanted);
+        List<Note> notes = notes(args, ca.get(), wanted);
         if (args.rotate()
                 && call.done().isEmpty()
                 && holds(subjects.caFiles().getFirst(), ca)
@@ -139,9 +144,9 @@ public record IssueModule(MemberDiscovery discovery)
             if (own.isPresent() && acts.isEmpty()) {
                 return State.blocked(unchanged);
             }
-            warnings.add(unchanged.toString());
+            notes.add(SAME_CA.of(unchanged.toString()));
         }
-        return new State(acts, Optional.empty(), warnings);
+        return new State(acts, Optional.empty(), notes);
     }
 
     /** Returns why the CA that Rappel has created can sign nothing. */
@@ -176,10 +181,9 @@ public record IssueModule(MemberDiscovery discovery)
                         "run it without -l, or set etcd_ca_cert and etcd_ca_key to the CA in use"));
     }
 
-    private static List<String> warnings(IssueArguments args, SigningCa ca, List<WantedCertificate> wanted)
-            throws Failure {
+    private static List<Note> notes(IssueArguments args, SigningCa ca, List<WantedCertificate> wanted) throws Failure {
         Path file = args.folder().resolve(MemberCertificate.CA);
-        List<String> warnings = new ArrayList<>(CaWarnings.ofSigner(
+        List<Note> notes = new ArrayList<>(CaNotes.ofSigner(
                 ca, file, holds(file, Optional.of(ca)) ? PemReader.read(file).certificates() : ca.chain()));
         List<String> omitted = wanted.stream()
                 .flatMap(certificate -> certificate.names().stream())
@@ -187,18 +191,15 @@ public record IssueModule(MemberDiscovery discovery)
                 .distinct()
                 .toList();
         if (!omitted.isEmpty()) {
-            warnings.add("the certificates omit names that the CA's name constraints do not permit: "
-                    + String.join(", ", omitted));
+            notes.add(OMITTED_NAMES.of("the certificates omit names that the CA's name constraints do not permit: "
+                    + String.join(", ", omitted)));
         }
-        return warnings;
+        return notes;
     }
 
     @Override
-    public Optional<Message> message(State state, ModuleCall<IssueArguments> call) {
-        return state.warnings().stream()
-                .map("warning: "::concat)
-                .reduce((first, second) -> first + "\n" + second)
-                .map(text -> new Message(new Value.Text(text), 0));
+    public Notices notices(State state, ModuleCall<IssueArguments> call) {
+        return Notices.of(state.notes());
     }
 
     private static Optional<HostProblem> blocker(
@@ -283,7 +284,7 @@ public record IssueModule(MemberDiscovery discovery)
         }
         return state.left().isEmpty()
                 ? new Change.None<>()
-                : new Change.Some<>(state.left(), new State(List.of(), Optional.empty(), state.warnings()), Set.of());
+                : new Change.Some<>(state.left(), new State(List.of(), Optional.empty(), state.notes()), Set.of());
     }
 
     @Override

@@ -19,6 +19,7 @@ import java.util.stream.Collectors;
  *
  * @param step the next step
  * @param restarts whether that step needs a rolling restart
+ * @param replacesValidCa whether that step replaces a CA at once that could be rotated without an outage
  * @param later whether the old CA remains to be dropped after that step
  * @param working whether all members are running with unexpired certificates that their peers trust
  * @param expired whether a member has an expired certificate
@@ -26,6 +27,7 @@ import java.util.stream.Collectors;
 record RenewalPlan(
         RenewalStep step,
         boolean restarts,
+        boolean replacesValidCa,
         boolean later,
         boolean working,
         boolean expired,
@@ -63,11 +65,10 @@ record RenewalPlan(
         if (step == RenewalStep.TRUST) {
             for (RenewedMember member : members) {
                 if (member.current().hasExpiredCertificate(now)) {
-                    problems.add(
-                            new ClusterProblem(
-                                    member.current().host(),
-                                    "a certificate has expired, so the members cannot restart one at a time to trust a new CA",
-                                    "renew it from the present CA first; or restart all members together, with an outage: -e etcd_replace_ca_at_once=true"));
+                    problems.add(new ClusterProblem(
+                            member.current().host(),
+                            "a certificate has expired, so the members cannot restart one at a time to load their CA file",
+                            "renew it from the present CA first"));
                 }
             }
         }
@@ -75,9 +76,9 @@ record RenewalPlan(
                 && trustEachOther(members)
                 && members.stream()
                         .allMatch(member -> member.current().member().process().isPresent());
+        boolean replacesValidCa = staged == RenewalStep.TRUST && step == RenewalStep.REPLACE;
         // A cluster that is already broken, or half replaced, must be repairable without a host that is down.
-        if (staged == RenewalStep.TRUST
-                && step == RenewalStep.REPLACE
+        if (replacesValidCa
                 && working
                 && members.stream().noneMatch(member -> member.current().waitsForRestart())) {
             excluded.forEach(
@@ -94,7 +95,8 @@ record RenewalPlan(
         }
         boolean restarts =
                 step == RenewalStep.TRUST || step == RenewalStep.DROP || (step == RenewalStep.CERTIFICATES && copied);
-        return new RenewalPlan(step, restarts, old && step != RenewalStep.DROP, working, expired, problems);
+        return new RenewalPlan(
+                step, restarts, replacesValidCa, old && step != RenewalStep.DROP, working, expired, problems);
     }
 
     /** If they do not, connections fail until the last member is renewed, so none can be verified on its own. */
@@ -143,12 +145,10 @@ record RenewalPlan(
     /** A rolling restart needs a healthy cluster, so it must not precede the repair of expired certificates. */
     private static RenewalStep insteadOfRoll(List<RenewedMember> members, boolean atOnce, boolean expired)
             throws Failure {
-        if (atOnce) {
+        if (atOnce || (expired && any(members, RenewalStep.TRUST))) {
             return RenewalStep.REPLACE;
         }
-        return expired && !any(members, RenewalStep.TRUST) && any(members, RenewalStep.CERTIFICATES)
-                ? RenewalStep.CERTIFICATES
-                : RenewalStep.TRUST;
+        return expired && any(members, RenewalStep.CERTIFICATES) ? RenewalStep.CERTIFICATES : RenewalStep.TRUST;
     }
 
     /**
@@ -192,7 +192,7 @@ record RenewalPlan(
 
     /** Returns a copy with the given problems. */
     RenewalPlan with(List<ClusterProblem> all) {
-        return new RenewalPlan(step, restarts, later, working, expired, all);
+        return new RenewalPlan(step, restarts, replacesValidCa, later, working, expired, all);
     }
 
     private static boolean any(List<RenewedMember> members, RenewalStep step) throws Failure {

@@ -6,6 +6,9 @@ import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.module.LocalFileReader;
 import dev.rappel.engine.module.ModuleCall;
 import dev.rappel.engine.module.ModuleSpec;
+import dev.rappel.engine.module.NoteKind;
+import dev.rappel.engine.module.Notice;
+import dev.rappel.engine.module.Notices;
 import dev.rappel.engine.module.ObservationMethod;
 import dev.rappel.engine.module.Parallel;
 import dev.rappel.engine.text.Failure;
@@ -33,9 +36,11 @@ public record RenewalPreflightModule(MemberDiscovery discovery)
      * The state of the renewal.
      *
      * @param unused the local files that replace no file on a host
-     * @param lostNames the names that server certificates lose, each with its host
+     *
      */
-    record State(RenewalPlan renewal, List<String> unused, List<String> lostNames) {}
+    record State(RenewalPlan renewal, List<String> unused, Notices notices) {}
+
+    private static final NoteKind LOSES_NAME_LATER = new NoteKind("etcd-certificate-loses-name-later");
 
     private static final int MAX_UNUSED_SHOWN = 12;
 
@@ -135,13 +140,45 @@ public record RenewalPreflightModule(MemberDiscovery discovery)
                 .flatMap(member -> member.newFiles().values().stream())
                 .map(file -> Path.of(file.name()))
                 .collect(Collectors.toSet());
-        List<String> lost = new ArrayList<>();
-        for (RenewedMember member : problems.isEmpty() ? members : List.<RenewedMember>of()) {
-            member.lostNames()
-                    .forEach(name -> lost.add(name + " on " + member.current().host()));
-        }
         return new State(
-                renewal.with(problems), new LocalCertificateDirectory(Optional.of(directory)).unusedFiles(used), lost);
+                renewal.with(problems),
+                new LocalCertificateDirectory(Optional.of(directory)).unusedFiles(used),
+                problems.isEmpty() ? notices(renewal, members, call.args().atOnce()) : Notices.NONE);
+    }
+
+    static Notices notices(RenewalPlan renewal, List<RenewedMember> members, boolean atOnce) throws Failure {
+        List<Notice> notices = new ArrayList<>();
+        if (renewal.replacesValidCa()) {
+            notices.add(CertificateHazards.CA_AT_ONCE.of(
+                    (renewal.expired()
+                                    ? "a certificate has expired, so the members cannot restart one at a time to trust the new CA: "
+                                    : "")
+                            + "all members restart together, and clients need the new CA afterwards",
+                    atOnce));
+        }
+        boolean installs = renewal.step() == RenewalStep.CERTIFICATES || renewal.step() == RenewalStep.REPLACE;
+        for (RenewedMember member : members) {
+            List<String> lost = member.lostNames();
+            if (lost.isEmpty()) {
+                continue;
+            }
+            String host = member.current().host();
+            String text = "its new certificate is no longer valid for " + abbreviated(lost);
+            notices.add(
+                    installs
+                            ? CertificateHazards.LOSES_NAME
+                                    .of(text + ", so clients that use such a name would reject it")
+                                    .on(host)
+                            : LOSES_NAME_LATER
+                                    .of(text + "; a later run installs it")
+                                    .on(host));
+        }
+        return Notices.of(notices);
+    }
+
+    @Override
+    public Notices notices(State state, ModuleCall<RenewalPreflightArguments> call) {
+        return state.notices;
     }
 
     @Override
@@ -157,12 +194,7 @@ public record RenewalPreflightModule(MemberDiscovery discovery)
         if (!state.unused.isEmpty()) {
             checks.add(Act.quiet(Act.Kind.CHECK, "not used:", abbreviated(state.unused)));
         }
-        if (!state.lostNames.isEmpty()) {
-            checks.add(Act.quiet(
-                    Act.Kind.CHECK,
-                    "warning:",
-                    "the new certificates are no longer valid for " + abbreviated(state.lostNames)));
-        }
+
         return checks.isEmpty() || call.done().isPresent()
                 ? new Change.None<>()
                 : new Change.Some<>(checks, state, Set.of());

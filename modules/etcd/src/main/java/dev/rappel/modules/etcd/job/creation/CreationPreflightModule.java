@@ -5,6 +5,7 @@ import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.module.LocalFileReader;
 import dev.rappel.engine.module.ModuleCall;
 import dev.rappel.engine.module.ModuleSpec;
+import dev.rappel.engine.module.Note;
 import dev.rappel.engine.module.Notices;
 import dev.rappel.engine.module.ObservationMethod;
 import dev.rappel.engine.module.Parallel;
@@ -51,10 +52,9 @@ public record CreationPreflightModule(MemberDiscovery discovery, LocalReleaseCac
             String endpoints,
             List<String> reset,
             Optional<HostProblem> blocker,
-            List<String> warnings,
             Notices notices) {
         static State refused(HostProblem problem) {
-            return new State("", "", "", List.of(), Optional.of(problem), List.of(), Notices.NONE);
+            return new State("", "", "", List.of(), Optional.of(problem), Notices.NONE);
         }
 
         static State refused(List<ClusterProblem> problems) {
@@ -153,17 +153,16 @@ public record CreationPreflightModule(MemberDiscovery discovery, LocalReleaseCac
             throws Failure, InterruptedException {
         NewRelease release = NewRelease.of(hosts.getFirst(), archiveRequest(call), releases);
         List<ClusterProblem> problems = new ArrayList<>();
-        List<ClusterProblem> warnings = new ArrayList<>();
+        List<Note> notes = new ArrayList<>();
         for (int i = 0; i < hosts.size(); i++) {
             String name = hosts.get(i).name();
             ExistingMemberCheck check = new ExistingMemberCheck(
                     name, traces.get(i).member(), call.on(name).member());
             problems.addAll(check.problems(release.version()));
-            check.warning().ifPresent(warnings::add);
+            check.unappliedOptions().ifPresent(notes::add);
         }
         return problems.isEmpty()
-                ? new State(
-                        "", "", "", List.of(), Optional.empty(), NewClusterCheck.warningLines(warnings), Notices.NONE)
+                ? new State("", "", "", List.of(), Optional.empty(), Notices.of(notes))
                 : State.refused(problems);
     }
 
@@ -232,8 +231,7 @@ public record CreationPreflightModule(MemberDiscovery discovery, LocalReleaseCac
                 endpoints,
                 reset,
                 Optional.empty(),
-                check.warnings(),
-                check.startNotices());
+                check.notices());
     }
 
     @Override
@@ -249,7 +247,7 @@ public record CreationPreflightModule(MemberDiscovery discovery, LocalReleaseCac
     @Override
     public Optional<Message> message(State state, ModuleCall<CreationPreflightArguments> call) {
         int size = InitialCluster.peerUrls(state.members()).size();
-        List<String> lines = new ArrayList<>(state.warnings());
+        List<String> lines = new ArrayList<>();
         if (!state.reset().isEmpty()) {
             lines.add("an earlier creation failed before any write reached %s; the data there is set aside"
                     .formatted(String.join(", ", state.reset())));

@@ -1,5 +1,7 @@
 package dev.rappel.modules.etcd.job.creation;
 
+import dev.rappel.engine.module.Note;
+import dev.rappel.engine.module.NoteKind;
 import dev.rappel.engine.value.VersionNumber;
 import dev.rappel.modules.CommaSeparated;
 import dev.rappel.modules.etcd.access.survey.ClusterProblem;
@@ -12,6 +14,8 @@ import java.util.Optional;
 
 /** Compares a member that a creation leaves as it is with what was requested. Performs no I/O. */
 record ExistingMemberCheck(String host, Member member, NewMemberSettings settings) {
+    private static final NoteKind UNAPPLIED_OPTIONS = new NoteKind("etcd-create-existing-options");
+
     List<ClusterProblem> problems(VersionNumber requested) {
         List<ClusterProblem> problems = new ArrayList<>();
         member.runningVersion()
@@ -47,16 +51,16 @@ record ExistingMemberCheck(String host, Member member, NewMemberSettings setting
     }
 
     /** Names the requested options that the member does not have. Their values may be secret. */
-    Optional<ClusterProblem> warning() {
+    Optional<Note> unappliedOptions() {
         List<String> differing = settings.options().orElse(Map.of()).keySet().stream()
                 .filter(name -> !settings.option(name).equals(member.option(name)))
                 .sorted()
                 .toList();
         return differing.isEmpty()
                 ? Optional.empty()
-                : Optional.of(new ClusterProblem(
-                        host,
-                        "etcd_options is not applied to the existing member: " + String.join(", ", differing),
-                        "use etcd-tune.yml"));
+                : Optional.of(UNAPPLIED_OPTIONS
+                        .of("etcd_options is not applied to the existing member: " + String.join(", ", differing)
+                                + "; use etcd-tune.yml")
+                        .on(host));
     }
 }

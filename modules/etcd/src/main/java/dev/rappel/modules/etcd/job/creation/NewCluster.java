@@ -2,14 +2,16 @@ package dev.rappel.modules.etcd.job.creation;
 
 import dev.rappel.engine.text.Failure;
 import dev.rappel.modules.etcd.access.survey.InitialCluster;
-import dev.rappel.modules.etcd.format.tls.CommonName;
 import dev.rappel.modules.etcd.format.tls.TlsFile;
 import dev.rappel.modules.etcd.format.tls.TlsSide;
 import dev.rappel.modules.etcd.job.certificates.LocalCertificateDirectory;
-import dev.rappel.modules.tls.CertificateNames;
+import dev.rappel.modules.etcd.job.certificates.PeerCommonName;
 import java.nio.file.Path;
 import java.security.cert.X509Certificate;
-import java.util.HashSet;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
@@ -29,9 +31,8 @@ record NewCluster(String members, NewRelease release, Optional<String> peerName)
 
     private static Optional<String> peerName(Set<String> hosts, Function<String, NewMemberSettings> settingsByHost)
             throws Failure {
-        Set<String> peerNames = new HashSet<>();
-        // A single member's own name would lock out those that join later.
-        Set<String> unsuitable = new HashSet<>(hosts);
+        Map<String, X509Certificate> peers = new HashMap<>();
+        List<X509Certificate> clients = new ArrayList<>();
         for (String host : hosts) {
             NewMemberSettings settings = settingsByHost.apply(host);
             LocalCertificateDirectory directory = new LocalCertificateDirectory(Optional.of(settings.certificates()));
@@ -39,20 +40,12 @@ record NewCluster(String members, NewRelease release, Optional<String> peerName)
             if (!settings.tls() || peerFile.isEmpty()) {
                 return Optional.empty();
             }
-            X509Certificate peer = TlsFile.supplied(peerFile.get()).chain().getFirst();
-            peerNames.add(CommonName.of(peer.getSubjectX500Principal()));
-            if (hosts.size() == 1) {
-                unsuitable.addAll(CertificateNames.of(peer).names());
-            }
+            peers.put(host, TlsFile.supplied(peerFile.get()).chain().getFirst());
             Optional<Path> client = directory.find(host, "client.pem");
             if (client.isPresent()) {
-                unsuitable.add(CommonName.of(
-                        TlsFile.supplied(client.get()).chain().getFirst().getSubjectX500Principal()));
+                clients.add(TlsFile.supplied(client.get()).chain().getFirst());
             }
         }
-        // Since 3.5.15, a comma separates several names.
-        return peerNames.stream()
-                .filter(name -> peerNames.size() == 1 && !unsuitable.contains(name) && name.matches("[^,\\n]+"))
-                .findFirst();
+        return PeerCommonName.of(peers, clients);
     }
 }

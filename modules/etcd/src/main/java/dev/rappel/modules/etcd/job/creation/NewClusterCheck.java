@@ -1,6 +1,7 @@
 package dev.rappel.modules.etcd.job.creation;
 
 import dev.rappel.engine.module.HostAccess;
+import dev.rappel.engine.module.Notice;
 import dev.rappel.engine.module.Notices;
 import dev.rappel.engine.module.Parallel;
 import dev.rappel.engine.module.Upload;
@@ -13,8 +14,7 @@ import dev.rappel.modules.etcd.format.tls.MemberTls;
 import dev.rappel.modules.etcd.format.tls.TlsFault;
 import dev.rappel.modules.etcd.format.tls.TlsFile;
 import dev.rappel.modules.etcd.format.tls.TlsSide;
-import dev.rappel.modules.etcd.format.version.EtcdVersions;
-import dev.rappel.modules.etcd.job.certificates.CaWarnings;
+import dev.rappel.modules.etcd.job.certificates.CaNotes;
 import dev.rappel.modules.etcd.job.certificates.MemberCertificate;
 import dev.rappel.modules.etcd.member.discovery.HostProblem;
 import dev.rappel.modules.etcd.member.mount.MountSettings;
@@ -40,6 +40,7 @@ import java.util.stream.Stream;
  * @param reset the hosts whose data is set aside first
  */
 record NewClusterCheck(List<Candidate> candidates, NewCluster cluster, List<String> reset, MountSettings mounts) {
+
     record Candidate(HostAccess host, HostTraces traces, NewMember member, CreationPreflightArguments args) {
         boolean hasStarted() {
             return traces.summary(host.name()).hasStarted();
@@ -134,57 +135,32 @@ record NewClusterCheck(List<Candidate> candidates, NewCluster cluster, List<Stri
                 candidate.host(), settings.dataDir(), settings.option("wal-dir").orElse(""), mounts);
     }
 
-    /** Returns what the start checks find. */
-    Notices startNotices() throws Failure, InterruptedException {
-        return Parallel.all(candidates, this::startNotices).stream().reduce(Notices.NONE, Notices::and);
+    Notices notices() throws Failure, InterruptedException {
+        return Parallel.all(candidates, each -> notices(each).on(each.host().name())).stream()
+                .reduce(Notices.NONE, Notices::and);
     }
 
-    private Notices startNotices(Candidate candidate) throws Failure, InterruptedException {
-        // A member that is kept has its data already.
-        StartFindings mounts = isKept(candidate) ? StartFindings.NONE : checkMounts(candidate);
-        return mounts.and(checkStart(candidate))
-                .notices(candidate.args().waivers())
-                .on(candidate.host().name());
-    }
-
-    List<String> warnings() throws Failure, InterruptedException {
-        return warningLines(Parallel.all(candidates, this::warnings).stream()
-                .flatMap(List::stream)
-                .toList());
-    }
-
-    static List<String> warningLines(List<ClusterProblem> warnings) {
-        return ClusterProblem.merged(warnings).stream()
-                .map(each -> "warning: " + each.who() + ": " + each.seen()
-                        + (each.help().isEmpty() ? "" : "; " + each.help()))
-                .toList();
-    }
-
-    private List<ClusterProblem> warnings(Candidate candidate) throws Failure, InterruptedException {
+    private Notices notices(Candidate candidate) throws Failure, InterruptedException {
+        List<Notice> notices = new ArrayList<>();
+        CreationHazards.ofRelease(cluster.release().version()).ifPresent(notices::add);
         NewMember member = candidate.member();
-        List<String> warnings = new ArrayList<>();
-        EtcdVersions.inconsistencyWarning(cluster.release().version())
-                .ifPresent(warning -> warnings.add(warning + "; use the latest patch release"));
-        if (member.settings().option("auto-compaction-retention").isEmpty()) {
-            warnings.add(
-                    "etcd keeps every revision until its quota is full; unless the clients compact, as Kubernetes does, set auto-compaction-retention in etcd_options");
-        }
+        CreationHazards.ofPeerName(member.settings(), cluster.peerName()).ifPresent(notices::add);
         if (member.settings().tls()) {
-            if (cluster.peerName().isEmpty() && !member.settings().choosesPeerNames()) {
-                warnings.add(
-                        "any client's certificate is also accepted as a peer's, because the peer certificates do not share a common name of their own; to prevent that, delete each peer.pem and run etcd-issue-certificates.yml");
-            }
-            CaWarnings.ofTrustedRoot(
+            CaNotes.ofTrustedRoot(
                             member.localCertificate(MemberCertificate.CA),
                             cas(member),
                             TlsFile.supplied(member.localCertificate(TlsSide.PEER.certificateName()))
                                     .chain())
-                    .ifPresent(warnings::add);
+                    .ifPresent(notices::add);
         }
-        return Stream.concat(
-                        warnings.stream().map(warning -> new ClusterProblem(member.name(), warning, "")),
-                        candidate.asExisting().warning().filter(_ -> isKept(candidate)).stream())
-                .toList();
+        if (isKept(candidate)) {
+            candidate.asExisting().unappliedOptions().ifPresent(notices::add);
+        }
+        // A member that is kept has its data already.
+        StartFindings mounts = isKept(candidate) ? StartFindings.NONE : checkMounts(candidate);
+        return mounts.and(checkStart(candidate))
+                .notices(candidate.args().waivers())
+                .and(Notices.of(notices));
     }
 
     private StartFindings checkStart(Candidate candidate) throws Failure, InterruptedException {

@@ -18,6 +18,7 @@ import dev.rappel.modules.etcd.format.version.EtcdVersions;
 import dev.rappel.modules.etcd.format.version.MinorVersion;
 import dev.rappel.modules.etcd.job.certificates.LocalCertificateDirectory;
 import dev.rappel.modules.etcd.job.certificates.MemberCertificate;
+import dev.rappel.modules.etcd.job.certificates.PeerCommonName;
 import dev.rappel.modules.etcd.member.discovery.ConfigFileInstaller;
 import dev.rappel.modules.etcd.member.discovery.HostProblem;
 import dev.rappel.modules.etcd.member.discovery.MemberDiscovery;
@@ -48,6 +49,9 @@ record NewMember(
         SequencedMap<String, String> urls) {
 
     static final String HEADING = "# Written by rappel for a new cluster.\n";
+
+    private static final String DEFAULT_RETENTION = "8h";
+    private static final String DEFAULT_REVISIONS = "100000";
 
     private static final int FIRST_UNPRIVILEGED_PORT = 1024;
     private static final Pattern PORT = Pattern.compile(":([0-9]{1,5})(?=,|$)");
@@ -153,7 +157,10 @@ record NewMember(
         }
         cluster.peerName()
                 .filter(_ -> !settings.choosesPeerNames())
-                .ifPresent(peerName -> options.put("peer-cert-allowed-cn", peerName));
+                .ifPresent(peerName -> options.put(PeerCommonName.OPTION, peerName));
+        // By default, etcd keeps every revision until its quota is full, and then rejects writes.
+        boolean countsRevisions = settings.option("auto-compaction-mode").equals(Optional.of("revision"));
+        options.put("auto-compaction-retention", countsRevisions ? DEFAULT_REVISIONS : DEFAULT_RETENTION);
         // etcd 3.4 logs plain text by default, in which Rappel could not find why a start has failed.
         options.put("logger", "zap");
         options.putAll(new TreeMap<>(settings.options().orElse(Map.of())));

@@ -8,6 +8,8 @@ import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.module.LocalFileReader;
 import dev.rappel.engine.module.ModuleCall;
 import dev.rappel.engine.module.ModuleSpec;
+import dev.rappel.engine.module.Note;
+import dev.rappel.engine.module.NoteKind;
 import dev.rappel.engine.module.Notices;
 import dev.rappel.engine.module.ObservationMethod;
 import dev.rappel.engine.module.StepRunner;
@@ -60,21 +62,20 @@ public record JoinModule(MemberDiscovery discovery, MemberRestartModule start)
      * @param left the actions that remain until the host runs a voting member
      * @param refusal why the host cannot join
      * @param divergence the signs that the voters hold different data
-     * @param warnings warnings about the state of the cluster after the play, and steps left to the operator
-     * @param notices what the start checks have found
+     * @param instructions the steps that are left to the operator
      */
     public record State(
             List<Act> left,
             Optional<Failure> refusal,
             List<ClusterProblem> divergence,
-            List<String> warnings,
+            List<String> instructions,
             Notices notices) {
         private static final State DONE = new State(List.of(), Optional.empty(), List.of(), List.of(), Notices.NONE);
 
         public State {
             left = List.copyOf(left);
             divergence = List.copyOf(divergence);
-            warnings = List.copyOf(warnings);
+            instructions = List.copyOf(instructions);
         }
     }
 
@@ -97,6 +98,9 @@ public record JoinModule(MemberDiscovery discovery, MemberRestartModule start)
      * seconds.
      */
     private static final Duration MEMBERSHIP_TIMEOUT = Duration.ofSeconds(60);
+
+    private static final NoteKind TWO_VOTERS = new NoteKind("etcd-join-two-voters");
+    private static final NoteKind MIXED_VERSIONS = new NoteKind("etcd-join-mixed-versions");
 
     private static final long MAX_BINARY_SIZE = 256 << 20;
 
@@ -152,8 +156,7 @@ public record JoinModule(MemberDiscovery discovery, MemberRestartModule start)
                 }
                 JoinPlanner.Remaining remaining =
                         voter ? JoinPlanner.Remaining.of(List.of()) : left(host, call, leaving, own);
-                List<String> warnings = new ArrayList<>(first ? warnings(leaving) : List.of());
-                remaining.instructions().ifPresent(warnings::add);
+
                 boolean compare = call.done().isEmpty() && cluster.voters().size() > 1;
                 List<Act> acts = new ArrayList<>(compare ? afterComparison(remaining) : remaining.acts());
                 boolean joins = own.isEmpty()
@@ -166,7 +169,12 @@ public record JoinModule(MemberDiscovery discovery, MemberRestartModule start)
                                 .isEmpty()) {
                     acts.addFirst(JoinStep.TruncateLog.act());
                 }
-                return new State(acts, Optional.empty(), List.of(), warnings, remaining.notices());
+                return new State(
+                        acts,
+                        Optional.empty(),
+                        List.of(),
+                        remaining.instructions().stream().toList(),
+                        remaining.notices().and(first ? ofCluster(leaving) : Notices.NONE));
             } catch (Failure refused) {
                 Failures.throwIfUnreachable(refused);
                 // No earlier task can lift this refusal: the planner already skips the causes that
@@ -186,17 +194,19 @@ public record JoinModule(MemberDiscovery discovery, MemberRestartModule start)
                 .toList();
     }
 
-    private static List<String> warnings(MembersToRemove leaving) {
-        List<String> warnings = new ArrayList<>();
+    /** Returns the notes about the cluster after the play. */
+    private static Notices ofCluster(MembersToRemove leaving) {
+        List<Note> notes = new ArrayList<>();
         if (Majority.needsBoth(leaving.stayingHosts())
                 && leaving.cluster().voters().stream()
                                 .filter(m -> !leaving.listed().contains(m))
                                 .count()
                         <= 2) {
-            warnings.add("this leaves two voters, and the cluster stops if either fails; add a third host to the play");
+            notes.add(TWO_VOTERS.of(
+                    "this leaves two voters, and the cluster stops if either fails; add a third host to the play"));
         }
-        JoinVersions.mixedVersions(leaving.cluster()).ifPresent(warnings::add);
-        return warnings;
+        JoinVersions.mixedVersions(leaving.cluster()).map(MIXED_VERSIONS::of).ifPresent(notes::add);
+        return Notices.of(notes);
     }
 
     private JoinPlanner.Remaining left(
@@ -356,8 +366,8 @@ public record JoinModule(MemberDiscovery discovery, MemberRestartModule start)
 
     @Override
     public Optional<Message> message(State state, ModuleCall<JoinArguments> call) {
-        return state.warnings.isEmpty()
+        return state.instructions.isEmpty()
                 ? Optional.empty()
-                : Optional.of(new Message(new Value.Text(String.join("\n", state.warnings)), 0));
+                : Optional.of(new Message(new Value.Text(String.join("\n", state.instructions)), 0));
     }
 }

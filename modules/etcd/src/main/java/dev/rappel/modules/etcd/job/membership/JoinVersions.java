@@ -33,7 +33,7 @@ final class JoinVersions {
                 .reduce((best, next) -> minor(next).compareTo(minor(best)) > 0 ? next : best);
     }
 
-    /** Returns a warning if the members run more than one minor version. */
+    /** Returns the text of a note if the members run more than one minor version. */
     static Optional<String> mixedVersions(ClusterState cluster) {
         List<MinorVersion> minors = cluster.answered().stream()
                 .map(JoinVersions::minor)

@@ -103,6 +103,7 @@ public record ChangeSnapshot(
                 false,
                 false,
                 false,
+                false,
                 snapshotTimeout,
                 snapshotTimeout,
                 access);

@@ -1,6 +1,7 @@
 package dev.rappel.modules.etcd.job.urls;
 
 import dev.rappel.engine.module.HostAccess;
+import dev.rappel.engine.module.Notices;
 import dev.rappel.engine.module.Parallel;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.value.VersionNumber;
@@ -35,17 +36,16 @@ record AddressCheck(
     private static final String RENEW =
             "issue certificates with etcd-issue-certificates.yml, and install them with etcd-renew-certificates.yml";
 
-    List<ClusterProblem> problems() throws Failure, InterruptedException {
+    UrlFindings findings() throws Failure, InterruptedException {
         boolean anyMoves = false;
         for (AddressMove move : moves) {
             anyMoves |= move.changesPeerUrls() || !move.options().isEmpty();
         }
         return Parallel.all(anyMoves ? moves : List.<AddressMove>of(), this::ofMember).stream()
-                .flatMap(List::stream)
-                .toList();
+                .reduce(UrlFindings.NONE, UrlFindings::and);
     }
 
-    private List<ClusterProblem> ofMember(AddressMove move) throws Failure, InterruptedException {
+    private UrlFindings ofMember(AddressMove move) throws Failure, InterruptedException {
         MemberUrls member = move.member();
         List<ClusterProblem> problems = new ArrayList<>();
         if (move.changesPeerUrls()) {
@@ -56,16 +56,20 @@ record AddressCheck(
         }
         ofCertificates(move).ifPresent(why -> problems.add(member.problem(why, RENEW)));
         boolean movesClients = !cluster.listed().isEmpty() && moves.stream().anyMatch(AddressMove::movesClients);
+        Notices notices = Notices.NONE;
         for (DependentClient client : ClientFinder.on(member.host(), clients)) {
             ClientCheck check = check(client, member.host());
-            problems.addAll(movesClients ? check.problemsOrUnknownSettings() : check.problems());
+            problems.addAll(check.problems());
+            if (movesClients) {
+                notices = notices.and(check.changedSettings(clients));
+            }
         }
         Optional<String> endpoint = connections.of(member.host()).endpoint();
         if (endpoint.isPresent() && move.closedListeners().contains(Endpoint.Url.parse(endpoint.get()))) {
             problems.add(member.problem(
                     "it would no longer listen at its etcd_endpoint", "unset etcd_endpoint for the move"));
         }
-        return problems;
+        return new UrlFindings(problems, notices);
     }
 
     private List<AddressMove> others(AddressMove move) {

@@ -4,6 +4,7 @@ import dev.rappel.engine.module.DeclaredOutput;
 import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.module.ModuleCall;
 import dev.rappel.engine.module.ModuleSpec;
+import dev.rappel.engine.module.Notices;
 import dev.rappel.engine.module.ObservationMethod;
 import dev.rappel.engine.module.Parallel;
 import dev.rappel.engine.text.Failure;
@@ -72,9 +73,10 @@ public record AddressPlanModule(MemberDiscovery discovery)
             boolean restarts,
             boolean isDown,
             List<Endpoint.Url> closed,
-            boolean afterRepair) {
+            boolean afterRepair,
+            Notices notices) {
         State withAfterRepair(boolean waits) {
-            return new State(options, peerUrls, restarts, isDown, closed, waits);
+            return new State(options, peerUrls, restarts, isDown, closed, waits, notices);
         }
     }
 
@@ -131,8 +133,9 @@ public record AddressPlanModule(MemberDiscovery discovery)
         }
         List<AddressMove> moves = Parallel.all(
                 members, member -> AddressMove.of(member, call.on(member.name()).addresses()));
-        List<ClusterProblem> problems = new ArrayList<>(
-                new AddressCheck(cluster, moves, connections, call.args().clients()).problems());
+        UrlFindings findings =
+                new AddressCheck(cluster, moves, connections, call.args().clients()).findings();
+        List<ClusterProblem> problems = new ArrayList<>(findings.problems());
         IsolatedMembers isolated = IsolatedMembers.of(host, connections, cluster);
         for (AddressMove move : moves) {
             isolated.unrepaired(move.member(), move.urlsAfter(MemberUrls.LISTEN_PEERS), move.peerUrls())
@@ -141,7 +144,7 @@ public record AddressPlanModule(MemberDiscovery discovery)
         if (!problems.isEmpty()) {
             throw ClusterProblem.failure(Failure.Kind.REFUSED, "cannot change the addresses", problems);
         }
-        Map<String, State> states = states(cluster, moves, call);
+        Map<String, State> states = states(cluster, moves, findings.notices(), call);
         Set<String> restarted = states.entrySet().stream()
                 .filter(entry -> entry.getValue().restarts())
                 .map(Map.Entry::getKey)
@@ -150,8 +153,8 @@ public record AddressPlanModule(MemberDiscovery discovery)
         return states;
     }
 
-    private static Map<String, State> states(ClusterState cluster, List<AddressMove> moves, ModuleCall<Arguments> call)
-            throws Failure {
+    private static Map<String, State> states(
+            ClusterState cluster, List<AddressMove> moves, Notices notices, ModuleCall<Arguments> call) throws Failure {
         Map<MemberUrls, List<Endpoint.Url>> moved = new HashMap<>();
         for (AddressMove move : moves) {
             if (call.on(move.member().name()).addresses().address().isPresent()) {
@@ -175,7 +178,9 @@ public record AddressPlanModule(MemberDiscovery discovery)
                                     .isPresent())
                     && (member.member().runsOldConfig() || isDown);
             boolean restarts = !call.args().beforeRestore() && (!options.isEmpty() || !peerUrls.isEmpty() || isPending);
-            states.put(member.name(), new State(options, peerUrls, restarts, isDown, move.closedListeners(), false));
+            states.put(
+                    member.name(),
+                    new State(options, peerUrls, restarts, isDown, move.closedListeners(), false, notices));
         }
         return states;
     }
@@ -215,7 +220,12 @@ public record AddressPlanModule(MemberDiscovery discovery)
                 ? "a majority of the members must be serving first"
                 : "give the hosts their old addresses back for the move. If those are gone, write the new ones with"
                         + " `etcd-change-address.yml -e etcd_before_restore=true`, then run `etcd-restore.yml -e"
-                        + " etcd_snapshot=FILE` with a snapshot, or a copy of a stopped member's member/snap/db";
+                        + " etcd_snapshot=FILE` with a snapshot, or with `-e etcd_snapshot_from=HOST` for a member's data";
+    }
+
+    @Override
+    public Notices notices(State state, ModuleCall<Arguments> call) {
+        return state.notices();
     }
 
     @Override

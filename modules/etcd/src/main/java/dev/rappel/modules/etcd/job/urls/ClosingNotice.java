@@ -1,5 +1,7 @@
 package dev.rappel.modules.etcd.job.urls;
 
+import dev.rappel.engine.module.NoteKind;
+import dev.rappel.engine.module.Notices;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.modules.Failures;
 import dev.rappel.modules.SafetyQuery;
@@ -13,6 +15,8 @@ import java.util.Optional;
 
 /** Tells the operator what clients lose when a member closes plain HTTP. */
 final class ClosingNotice {
+    private static final NoteKind UNCOVERED_NAME = new NoteKind("etcd-tls-uncovered-name");
+
     private ClosingNotice() {}
 
     static String of(MemberUrls member) throws Failure, InterruptedException {
@@ -28,19 +32,24 @@ final class ClosingNotice {
         if (!metrics.isEmpty() && !member.has("trusted-ca-file")) {
             lines.add("the metrics at " + MemberUrls.written(metrics) + " will need a client certificate too");
         }
-        Optional<TlsFile> certificate = member.pem("cert-file");
-        if (certificate.isPresent()) {
-            CertificateNames names =
-                    CertificateNames.of(certificate.get().chain().getFirst());
-            plain.stream()
-                    .map(url -> url.host().matches("[0:.]+") ? "127.0.0.1" : url.host())
-                    .distinct()
-                    .filter(name -> !names.has(name))
-                    .forEach(name -> lines.add("warning: its certificate is not valid for " + name
-                            + ", so clients must use another name"));
-        }
         lines.add(connectedClients(member));
         return String.join("; ", lines);
+    }
+
+    /** Returns a note for each plain listener that its certificate does not cover. */
+    static Notices uncoveredNames(MemberUrls member) throws Failure, InterruptedException {
+        Optional<TlsFile> certificate = member.pem("cert-file");
+        if (certificate.isEmpty()) {
+            return Notices.NONE;
+        }
+        CertificateNames names = CertificateNames.of(certificate.get().chain().getFirst());
+        return Notices.of(member.clientListeners().stream()
+                .filter(url -> !url.tls())
+                .map(url -> url.host().matches("[0:.]+") ? "127.0.0.1" : url.host())
+                .filter(name -> !names.has(name))
+                .map(name -> UNCOVERED_NAME.of(
+                        "its certificate is not valid for " + name + ", so clients must use another name"))
+                .toList());
     }
 
     private static String connectedClients(MemberUrls member) throws Failure, InterruptedException {

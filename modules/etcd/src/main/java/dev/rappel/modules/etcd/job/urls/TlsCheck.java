@@ -1,5 +1,6 @@
 package dev.rappel.modules.etcd.job.urls;
 
+import dev.rappel.engine.module.Notices;
 import dev.rappel.engine.module.Parallel;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.value.VersionNumber;
@@ -10,6 +11,7 @@ import dev.rappel.modules.etcd.access.survey.ClusterProblem;
 import dev.rappel.modules.etcd.access.survey.ClusterState;
 import dev.rappel.modules.etcd.access.survey.MemberAccessByHost;
 import dev.rappel.modules.etcd.access.survey.MemberConnector;
+import dev.rappel.modules.etcd.cluster.clients.ClientCheck;
 import dev.rappel.modules.etcd.cluster.clients.ClientFinder;
 import dev.rappel.modules.etcd.cluster.clients.ClientSettings;
 import dev.rappel.modules.etcd.cluster.clients.ClusterChange;
@@ -67,21 +69,21 @@ record TlsCheck(
                 : Optional.empty();
     }
 
-    List<ClusterProblem> problems() throws Failure, InterruptedException {
+    UrlFindings findings() throws Failure, InterruptedException {
         return Parallel.all(List.copyOf(steps.keySet()), this::ofMember).stream()
-                .flatMap(List::stream)
-                .toList();
+                .reduce(UrlFindings.NONE, UrlFindings::and);
     }
 
     private TlsSteps stepsOf(MemberUrls member) {
         return Objects.requireNonNull(steps.get(member));
     }
 
-    private List<ClusterProblem> ofMember(MemberUrls member) throws Failure, InterruptedException {
-        List<ClusterProblem> problems = new ArrayList<>();
+    private UrlFindings ofMember(MemberUrls member) throws Failure, InterruptedException {
         if (steps.values().stream().allMatch(TlsSteps::isEmpty)) {
-            return problems;
+            return UrlFindings.NONE;
         }
+        List<ClusterProblem> problems = new ArrayList<>();
+        Notices notices = Notices.NONE;
         member.entry()
                 .filter(_ -> !stepsOf(member).peerUrls().isEmpty())
                 .flatMap(entry -> PeerUrlUpdate.promotion(cluster, entry))
@@ -95,7 +97,9 @@ record TlsCheck(
         if (!local.isEmpty()) {
             ClusterChange closing = closing(member);
             for (DependentClient client : local) {
-                problems.addAll(closing.check(client, member.host()).problemsOrUnknownSettings());
+                ClientCheck check = closing.check(client, member.host());
+                problems.addAll(check.problems());
+                notices = notices.and(check.changedSettings(clients));
             }
         }
         Optional<String> endpoint = connections.of(member.host()).endpoint();
@@ -107,7 +111,7 @@ record TlsCheck(
                         "change etcd_endpoint to https://, or unset it"));
             }
         }
-        return problems;
+        return new UrlFindings(problems, notices);
     }
 
     /** {@link #ofCertificate} reports the dates, with the playbooks that apply. */

@@ -5,6 +5,7 @@ import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.module.LocalFileReader;
 import dev.rappel.engine.module.ModuleCall;
 import dev.rappel.engine.module.ModuleSpec;
+import dev.rappel.engine.module.Notices;
 import dev.rappel.engine.module.ObservationMethod;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.value.DefaultFromVariable;
@@ -72,7 +73,7 @@ public record TlsPlanModule(MemberDiscovery discovery)
     /**
      * @param offers whether the first roll has anything left to do on this host
      * @param closes whether the last roll has
-     * @param notice what clients lose if plain HTTP is about to be closed, or a warning about a new CA
+     * @param closing what clients lose if plain HTTP is about to be closed
      */
     record State(
             TlsSteps steps,
@@ -80,7 +81,8 @@ public record TlsPlanModule(MemberDiscovery discovery)
             boolean afterRepair,
             boolean closes,
             String endpoints,
-            Optional<String> notice) {}
+            Optional<String> closing,
+            Notices notices) {}
 
     public static final ModuleSpec<Arguments> SPEC = ModuleSpec.of("etcd.tls_plan", Arguments.class, """
                     Returns the files and options that give the host's member TLS, in three rolls. It checks the certificates \
@@ -164,7 +166,9 @@ public record TlsPlanModule(MemberDiscovery discovery)
             steps.put(
                     member, TlsSteps.of(member, members, call.on(member.name()).certificates(), closes));
         }
-        refuse(new TlsCheck(cluster, steps, closes, connections, call.args().clients()).problems());
+        UrlFindings findings =
+                new TlsCheck(cluster, steps, closes, connections, call.args().clients()).findings();
+        refuse(findings.problems());
         String endpoints = closes ? "" : endpointsToMoveTo(members);
         Set<String> encrypting = steps.entrySet().stream()
                 .filter(entry -> entry.getValue().encrypts())
@@ -177,7 +181,8 @@ public record TlsPlanModule(MemberDiscovery discovery)
             boolean afterRepair = member.member().process().isPresent()
                     && entry.getValue().offer().isEmpty()
                     && isolated.areRepairedBefore(member.name(), encrypting);
-            states.put(member.name(), state(member, entry.getValue(), afterRepair, closes, endpoints));
+            states.put(
+                    member.name(), state(member, entry.getValue(), afterRepair, closes, endpoints, findings.notices()));
         }
         return states;
     }
@@ -188,7 +193,8 @@ public record TlsPlanModule(MemberDiscovery discovery)
         }
     }
 
-    private static State state(MemberUrls member, TlsSteps steps, boolean afterRepair, boolean closes, String endpoints)
+    private static State state(
+            MemberUrls member, TlsSteps steps, boolean afterRepair, boolean closes, String endpoints, Notices ofClients)
             throws Failure, InterruptedException {
         // A run that was killed may have written a roll's options without restarting the member.
         boolean isPending =
@@ -202,9 +208,8 @@ public record TlsPlanModule(MemberDiscovery discovery)
                 afterRepair,
                 isClosing,
                 endpoints,
-                isClosing
-                        ? Optional.of(ClosingNotice.of(member))
-                        : steps.caWarning(member).map("warning: "::concat));
+                isClosing ? Optional.of(ClosingNotice.of(member)) : Optional.empty(),
+                ofClients.and(isClosing ? ClosingNotice.uncoveredNames(member) : steps.peerTrust(member)));
     }
 
     private static String endpointsToMoveTo(List<MemberUrls> members) throws Failure {
@@ -219,8 +224,13 @@ public record TlsPlanModule(MemberDiscovery discovery)
     }
 
     @Override
+    public Notices notices(State state, ModuleCall<Arguments> call) {
+        return state.notices();
+    }
+
+    @Override
     public Optional<Message> message(State state, ModuleCall<Arguments> call) {
-        return state.notice().map(text -> new Message(new Value.Text(text), 0));
+        return state.closing().map(text -> new Message(new Value.Text(text), 0));
     }
 
     @Override

@@ -1,16 +1,21 @@
 package dev.rappel.modules.etcd.job.urls;
 
+import dev.rappel.engine.module.Note;
+import dev.rappel.engine.module.NoteKind;
+import dev.rappel.engine.module.Notices;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.text.LocalPaths;
 import dev.rappel.modules.etcd.access.rpc.Endpoint;
 import dev.rappel.modules.etcd.format.tls.MemberTls;
 import dev.rappel.modules.etcd.format.tls.TlsFile;
 import dev.rappel.modules.etcd.format.tls.TlsSide;
-import dev.rappel.modules.etcd.job.certificates.CaWarnings;
+import dev.rappel.modules.etcd.job.certificates.CaNotes;
 import dev.rappel.modules.etcd.job.certificates.LocalCertificateDirectory;
 import dev.rappel.modules.etcd.job.certificates.MemberCertificate;
+import dev.rappel.modules.etcd.job.certificates.PeerCommonName;
 import java.nio.file.Path;
 import java.security.cert.X509Certificate;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -34,6 +39,8 @@ record TlsSteps(
         SequencedMap<String, String> encryptPeers,
         String peerUrls,
         SequencedMap<String, String> requireTls) {
+    private static final NoteKind CLIENT_AS_PEER = new NoteKind("etcd-tls-clients-as-peers");
+
     private static final List<String> CLIENT_OPTIONS =
             List.of(MemberUrls.LISTEN_CLIENTS, MemberUrls.LISTEN_HTTP, MemberUrls.ADVERTISE_CLIENTS);
 
@@ -50,10 +57,33 @@ record TlsSteps(
         LocalCertificateDirectory local = new LocalCertificateDirectory(Optional.of(folder));
         steps.addOffer(member, local);
         steps.addPeerListener(member, all);
+        if (!steps.encryptPeers.isEmpty() && !restrictsPeers(member) && haveIssuedName(all, local)) {
+            steps.encryptPeers.put(PeerCommonName.OPTION, PeerCommonName.ISSUED);
+        }
         if (closes) {
             steps.addClosing(member, local);
         }
         return steps;
+    }
+
+    private static boolean restrictsPeers(MemberUrls member) {
+        return member.has(PeerCommonName.OPTION) || member.has("peer-cert-allowed-hostname");
+    }
+
+    /** Whether all peer certificates are Rappel's. Another shared name may be an accident that the next renewal ends. */
+    private static boolean haveIssuedName(List<MemberUrls> all, LocalCertificateDirectory local)
+            throws Failure, InterruptedException {
+        Map<String, X509Certificate> peers = new HashMap<>();
+        for (MemberUrls member : all) {
+            Optional<TlsFile> file = member.pem("peer-cert-file");
+            Optional<Path> supplied = local.find(member.name(), TlsSide.PEER.certificateName());
+            if (member.has("peer-client-cert-file") || (file.isEmpty() && supplied.isEmpty())) {
+                return false;
+            }
+            TlsFile certificate = file.isPresent() ? file.get() : TlsFile.supplied(supplied.get());
+            peers.put(member.name(), certificate.chain().getFirst());
+        }
+        return PeerCommonName.of(peers, List.of()).equals(Optional.of(PeerCommonName.ISSUED));
     }
 
     static List<Endpoint.Url> securedPeerUrls(MemberUrls member) throws Failure {
@@ -160,19 +190,25 @@ record TlsSteps(
         return file.isEmpty() ? List.of() : file.get().cas();
     }
 
-    /** Warns if the CA that these steps install for the peers makes etcd trust too much. */
-    Optional<String> caWarning(MemberUrls member) throws Failure, InterruptedException {
+    /** Returns whom else the member will accept as a peer. Before these steps, that is anybody. */
+    Notices peerTrust(MemberUrls member) throws Failure, InterruptedException {
         String local = files.get(offer.getOrDefault("peer-trusted-ca-file", ""));
-        if (local == null) {
-            return Optional.empty();
+        Optional<TlsFile> certificate = local == null ? Optional.empty() : pem(member, "peer-cert-file");
+        if (local == null || certificate.isEmpty()) {
+            return Notices.NONE;
         }
-        Optional<TlsFile> certificate = pem(member, "peer-cert-file");
-        return certificate.isEmpty()
-                ? Optional.empty()
-                : CaWarnings.ofTrustedRoot(
+        List<Note> notes = new ArrayList<>();
+        CaNotes.ofTrustedRoot(
                         LocalPaths.of(local),
                         cas(member, "peer-trusted-ca-file"),
-                        certificate.get().chain());
+                        certificate.get().chain())
+                .ifPresent(notes::add);
+        if (!restrictsPeers(member) && !encryptPeers.containsKey(PeerCommonName.OPTION)) {
+            notes.add(CLIENT_AS_PEER.of(
+                    "any client certificate of this CA is also accepted as a peer's; to prevent that, set "
+                            + PeerCommonName.OPTION + " with etcd-tune.yml"));
+        }
+        return Notices.of(notes);
     }
 
     boolean encrypts() {

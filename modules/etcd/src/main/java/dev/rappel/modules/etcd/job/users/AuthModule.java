@@ -6,6 +6,8 @@ import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.module.Module;
 import dev.rappel.engine.module.ModuleCall;
 import dev.rappel.engine.module.ModuleSpec;
+import dev.rappel.engine.module.NoteKind;
+import dev.rappel.engine.module.Notices;
 import dev.rappel.engine.module.ObservationMethod;
 import dev.rappel.engine.module.Parallel;
 import dev.rappel.engine.module.Undo;
@@ -36,17 +38,16 @@ import java.util.stream.Stream;
 /** Brings the users and roles into their declared state, with one request for each act. */
 public final class AuthModule implements Module<AuthArguments, AuthModule.State> {
 
-    /**
-     * @param warnings those about turning authentication on or off
-     * @param has34 whether a member runs 3.4
-     */
-    record State(List<AuthStep> steps, List<ClusterProblem> problems, List<String> warnings, boolean has34) {}
+    private static final NoteKind OPEN_V2_KEYS = new NoteKind("etcd-auth-v2-stays-open");
+    private static final NoteKind PASSWORD_IN_WAL = new NoteKind("etcd-auth-password-in-wal");
+
+    record State(List<AuthStep> steps, List<ClusterProblem> problems, Notices notices) {}
 
     private record MemberAuth(StoredAuth stored, MemberService service, List<DependentClient> clients) {}
 
     public static final ModuleSpec<AuthArguments> SPEC = ModuleSpec.of("etcd.auth", AuthArguments.class, """
             Ensures that a healthy cluster has the declared users and roles, and that authentication is on or off. \
-            It is blocked if it would lock out Rappel, or an API server or a Patroni on a member's host, and sets \
+            It is blocked if it would lock out Rappel; locking out an API server or a Patroni on a member's host is a hazard. It sets \
             no password while 3.4 and 3.5 are mixed. Its changes are not rolled back: take a snapshot if a call with \
             `read_only` returns `deletes`, as `etcd-auth.yml` does.\
             """, """
@@ -92,17 +93,18 @@ public final class AuthModule implements Module<AuthArguments, AuthModule.State>
         // A new password is exempt: the client's file must have it first, and the client can restart only afterwards.
         boolean needsKnownSettings = change.after().enabled()
                 && steps.stream().anyMatch(step -> step.deletes() || step.operation() == AuthStep.Operation.ENABLE);
-        List<String> warnings = new ArrayList<>();
+        Notices notices = Notices.NONE;
         for (ClientCheck check : clientChecks(members, change)) {
-            (needsKnownSettings ? check.problemsOrUnknownSettings() : check.problems())
-                    .stream()
-                            .map(problem -> withOverride(problem, check.client()))
-                            .forEach(problems::add);
-            warnings.addAll(check.warnings());
+            if (check.client().kind() == DependentClient.Kind.RAPPEL) {
+                problems.addAll(check.problems());
+            } else {
+                notices = notices.and(ofClient(check, needsKnownSettings, args));
+            }
         }
-        if (change.after().enabled()
-                && members.stream().anyMatch(member -> member.service().has(MemberService.Feature.V2_API))) {
-            warnings.add("the v2 API has users of its own, so its keys stay open to any client");
+        boolean enables = steps.stream().anyMatch(step -> step.operation() == AuthStep.Operation.ENABLE);
+        if (enables && members.stream().anyMatch(member -> member.service().has(MemberService.Feature.V2_API))) {
+            notices = notices.and(Notices.of(
+                    OPEN_V2_KEYS.of("the v2 API has users of its own, so its keys stay open to any client")));
         }
         boolean has34 = PasswordLog.isAppliedBy34(cluster);
         boolean mixed = cluster.answered().stream()
@@ -110,18 +112,17 @@ public final class AuthModule implements Module<AuthArguments, AuthModule.State>
                         .distinct()
                         .count()
                 > 1;
-        if (has34 && mixed && steps.stream().anyMatch(step -> step.setsPassword(args))) {
+        boolean logsPassword = has34 && steps.stream().anyMatch(step -> step.setsPassword(args));
+        if (logsPassword && mixed) {
             problems.add(new ClusterProblem(
                     "the cluster",
                     "no password is set while 3.4 and 3.5 are mixed, because 3.4 may store an empty one",
                     "finish the version change first"));
+        } else if (logsPassword) {
+            notices = notices.and(Notices.of(
+                    PASSWORD_IN_WAL.of("etcd 3.4 writes the password into every member's WAL in clear text")));
         }
-
-        return new State(
-                steps,
-                problems.stream().distinct().toList(),
-                warnings.stream().distinct().toList(),
-                has34);
+        return new State(steps, problems.stream().distinct().toList(), notices);
     }
 
     /** A client on a member's host is taken to use this cluster, even through a proxy. */
@@ -147,13 +148,25 @@ public final class AuthModule implements Module<AuthArguments, AuthModule.State>
         return checks;
     }
 
-    private static ClusterProblem withOverride(ClusterProblem problem, DependentClient client) {
-        return client.kind() == DependentClient.Kind.RAPPEL
-                ? problem
-                : new ClusterProblem(
-                        problem.who(),
-                        problem.seen(),
-                        problem.help() + "; if it uses another cluster, set etcd_auth_ignore_clients=true");
+    private static Notices ofClient(ClientCheck check, boolean needsKnownSettings, AuthArguments args) {
+        Notices lockouts = check.lockouts(args.ignoreClients());
+        if (args.ignoreClients()) {
+            return lockouts;
+        }
+        return lockouts.and(check.notices())
+                .and(needsKnownSettings ? check.changedSettings(args.clients()) : Notices.NONE);
+    }
+
+    private static List<DependentClient> clientsOn(HostAccess host, AuthArguments args)
+            throws Failure, InterruptedException {
+        try {
+            return ClientFinder.on(host, args.clients());
+        } catch (Failure unreadable) {
+            if (args.ignoreClients()) {
+                return List.of(); // They are looked for only to record what the operator has waived.
+            }
+            throw unreadable;
+        }
     }
 
     private static MemberAuth member(HostAccess host, ModuleCall<AuthArguments> call)
@@ -162,9 +175,7 @@ public final class AuthModule implements Module<AuthArguments, AuthModule.State>
         List<DependentClient> clients = new ArrayList<>();
         try (EtcdClient rpc = MemberConnector.open(host, connections)) {
             clients.add(DependentClient.rappel(connections.of(host), rpc.endpoint()));
-            if (!call.args().ignoreClients()) {
-                clients.addAll(ClientFinder.on(host, call.args().clients()));
-            }
+            clients.addAll(clientsOn(host, call.args()));
             return new MemberAuth(
                     CommittedAuth.await(host, rpc, connections, call.args().timeout()),
                     MemberService.running(host, connections, rpc.status().version()),
@@ -180,23 +191,15 @@ public final class AuthModule implements Module<AuthArguments, AuthModule.State>
         } else if (!state.problems.isEmpty()) {
             return new Change.Blocked<>(ClusterProblem.seen(state.problems), ClusterProblem.help(state.problems));
         }
-        List<Act> acts =
-                state.steps.stream().map(step -> toAct(step, state, args)).toList();
+        List<Act> acts = state.steps.stream().map(step -> step.toAct(args)).toList();
         return acts.isEmpty()
                 ? new Change.None<>()
-                : new Change.Some<>(acts, new State(List.of(), List.of(), List.of(), state.has34), Set.of());
+                : new Change.Some<>(acts, new State(List.of(), List.of(), Notices.NONE), Set.of());
     }
 
-    private static Act toAct(AuthStep step, State state, AuthArguments args) {
-        Act act = step.toAct(args);
-        boolean switches =
-                step.operation() == AuthStep.Operation.ENABLE || step.operation() == AuthStep.Operation.DISABLE;
-        if (switches && !state.warnings.isEmpty()) {
-            return act.withNote("warning: " + String.join("; ", state.warnings));
-        }
-        return state.has34 && step.setsPassword(args)
-                ? act.withNote("etcd 3.4 writes the password into every member's WAL in clear text")
-                : act;
+    @Override
+    public Notices notices(State state, ModuleCall<AuthArguments> call) {
+        return call.args().readOnly() || state.steps.isEmpty() ? Notices.NONE : state.notices;
     }
 
     @Override

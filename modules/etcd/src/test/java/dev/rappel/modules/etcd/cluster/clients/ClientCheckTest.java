@@ -2,6 +2,8 @@ package dev.rappel.modules.etcd.cluster.clients;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.rappel.engine.module.Hazard;
+import dev.rappel.engine.module.Notices;
 import dev.rappel.engine.value.Value;
 import dev.rappel.engine.value.VersionNumber;
 import dev.rappel.modules.etcd.access.rpc.Endpoint;
@@ -68,14 +70,36 @@ final class ClientCheckTest {
     }
 
     @Test
-    void disabling_it_warns_of_a_patroni_that_would_not_start_again() throws Exception {
+    void a_lockout_by_new_users_is_a_hazard_with_a_waiver() throws Exception {
+        ClientCheck anonymous = check(
+                client(Kind.PATRONI, "4.1.1", Optional.empty(), false), member("3.7.4", false), member("3.7.4", true));
+        assertThat(anonymous.lockouts(false).hazards())
+                .singleElement()
+                .matches(hazard -> hazard.name().equals(ClientHazards.LOCKED_OUT.name()) && !hazard.isAccepted());
+        assertThat(anonymous.lockouts(true).hazards()).singleElement().matches(Hazard::isAccepted);
+        assertThat(check(
+                                client(Kind.PATRONI, "4.1.1", Optional.of("pg"), false),
+                                member("3.7.4", false),
+                                member("3.7.4", true))
+                        .lockouts(false))
+                .isEqualTo(Notices.NONE);
+    }
+
+    @Test
+    void disabling_it_is_a_hazard_for_a_patroni_that_would_not_start_again() throws Exception {
         ClientCheck check = check(
                 client(Kind.PATRONI, "3.0.2", Optional.of("pg"), false), member("3.6.8", true), member("3.6.8", false));
         assertThat(check.problems()).isEmpty();
-        assertThat(check.warnings())
+        assertThat(check.notices().hazards())
                 .singleElement()
                 .asString()
-                .contains("cannot start with a user", "remove `username`");
+                .contains(ClientHazards.CANNOT_RESTART.name(), "cannot start with a user", "remove `username`");
+        assertThat(check(
+                                client(Kind.PATRONI, "4.1.1", Optional.of("pg"), false),
+                                member("3.6.8", true),
+                                member("3.6.8", false))
+                        .notices())
+                .isEqualTo(Notices.NONE);
     }
 
     @Test
@@ -90,15 +114,25 @@ final class ClientCheckTest {
                 old.prefix(),
                 old.release(),
                 Optional.of("/p.yml"));
-        assertThat(check(edited, member("3.6.8", false), member("3.6.8", true)).problemsOrUnknownSettings())
+        assertThat(check(edited, member("3.6.8", false), member("3.6.8", true))
+                        .changedSettings(ClientSettings.DEFAULTS)
+                        .hazards())
                 .singleElement()
                 .asString()
                 .contains("do not restart it");
         assertThat(check(edited, member("3.5.27", false), member("3.5.27", true))
-                        .problemsOrUnknownSettings())
+                        .changedSettings(ClientSettings.DEFAULTS)
+                        .hazards())
                 .singleElement()
                 .asString()
-                .contains("help=restart Patroni");
+                .contains(ClientHazards.OLD_SETTINGS.name(), "remedy=restart Patroni");
+        assertThat(check(edited, member("3.5.27", false), member("3.5.27", true))
+                        .changedSettings(new ClientSettings(true, false))
+                        .hazards())
+                .singleElement()
+                .matches(Hazard::isAccepted);
+        assertThat(check(old, member("3.5.27", false), member("3.5.27", true)).changedSettings(ClientSettings.DEFAULTS))
+                .isEqualTo(Notices.NONE);
     }
 
     @Test

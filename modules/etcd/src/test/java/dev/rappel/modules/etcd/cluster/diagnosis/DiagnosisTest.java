@@ -20,7 +20,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 final class DiagnosisTest {
     private static final List<String> WAIVERS = HazardSource.installed().stream()
-            .flatMap(kind -> kind.waiver().stream())
+            .flatMap(kind -> kind.waiverVariable().stream())
             .toList();
 
     @ParameterizedTest

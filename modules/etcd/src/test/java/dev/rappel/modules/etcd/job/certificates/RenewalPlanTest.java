@@ -5,6 +5,8 @@ import static org.bouncycastle.asn1.x509.KeyPurposeId.id_kp_clientAuth;
 import static org.bouncycastle.asn1.x509.KeyPurposeId.id_kp_serverAuth;
 
 import dev.rappel.engine.module.FileContent;
+import dev.rappel.engine.module.Hazard;
+import dev.rappel.engine.module.Notices;
 import dev.rappel.engine.module.Sha256;
 import dev.rappel.engine.value.Value;
 import dev.rappel.modules.etcd.change.TestMember;
@@ -226,6 +228,7 @@ final class RenewalPlanTest {
         give("a", good(next, "a"));
         give("b", good(next, "b"));
         assertThat(renewal(false).step()).isEqualTo(RenewalStep.TRUST);
+        assertThat(notices(List.of())).isEqualTo(Notices.NONE);
     }
 
     @Test
@@ -234,8 +237,12 @@ final class RenewalPlanTest {
         Files.writeString(directory.resolve("ca.pem"), next.certificate());
         give("a", good(next, "a"));
         give("b", good(next, "b"));
-        assertThat(problems(false)).contains("etcd_replace_ca_at_once=true");
+        assertThat(notices(List.of()).hazards())
+                .singleElement()
+                .matches(hazard -> hazard.name().equals(CertificateHazards.CA_AT_ONCE.name()) && !hazard.isAccepted());
+
         atOnce = true;
+        assertThat(notices(List.of()).hazards()).singleElement().matches(Hazard::isAccepted);
         assertThat(renewal(false).step()).isEqualTo(RenewalStep.REPLACE);
         assertThat(renewal(false).problems()).isEmpty();
     }
@@ -266,17 +273,21 @@ final class RenewalPlanTest {
     }
 
     @Test
-    void a_name_that_the_new_server_certificate_lacks_is_reported() throws Exception {
+    void a_name_that_the_new_server_certificate_lacks_is_a_hazard() throws Exception {
+        give("b", good(old, "b"));
         Path own = Files.createDirectories(directory.resolve("a"));
         LinkedHashMap<String, HostFile> files = new LinkedHashMap<>();
         files.put("cert-file", file("/pki/server.pem", good(old, "balancer").certificate()));
         MemberTlsFiles current = new MemberTlsFiles("a", discovered("a"), files, Map.of(), KubernetesClients.NONE);
 
         Files.writeString(own.resolve("server.pem"), good(old, "a").certificate());
-        assertThat(RenewedMember.of(current, directory).lostNames()).containsExactly("balancer");
+        assertThat(notices(List.of(RenewedMember.of(current, directory))).hazards())
+                .singleElement()
+                .asString()
+                .contains(CertificateHazards.LOSES_NAME.name(), "valid for balancer");
 
         Files.writeString(own.resolve("server.pem"), good(old, "balancer").certificate());
-        assertThat(RenewedMember.of(current, directory).lostNames()).isEmpty();
+        assertThat(notices(List.of(RenewedMember.of(current, directory)))).isEqualTo(Notices.NONE);
     }
 
     @Test
@@ -285,6 +296,10 @@ final class RenewalPlanTest {
         give("a", good(old, "elsewhere"));
         give("b", good(old, "b"));
         assertThat(problems(false)).contains("is not valid for a, the member's address");
+    }
+
+    private Notices notices(List<RenewedMember> servers) throws Exception {
+        return RenewalPreflightModule.notices(renewal(false), servers, atOnce);
     }
 
     private String problems(boolean drop) throws Exception {

@@ -57,29 +57,29 @@ final class SigningCaTest {
     }
 
     @Test
-    void warns_of_an_operators_ca_but_not_of_a_generated_one() throws Exception {
+    void notes_an_operators_ca_but_not_a_generated_one() throws Exception {
         TestCa root = new TestCa("root");
         TestCa team = new TestCa("team");
         SigningCa ca = signer(team, team.certificate(root) + root.certificate());
         Path file = Path.of("ca.pem");
-        assertThat(CaWarnings.ofSigner(ca, file, ca.chain()).toString())
+        assertThat(CaNotes.ofSigner(ca, file, ca.chain()).toString())
                 .contains("under the root CN=root", "no keyUsage")
                 .doesNotContain("has no root");
-        assertThat(CaWarnings.ofSigner(ca, file, List.of(ca.certificate())).toString())
+        assertThat(CaNotes.ofSigner(ca, file, List.of(ca.certificate())).toString())
                 .contains("has no root")
                 .doesNotContain("under the root");
         SigningCa generated = signer(root, SigningCa.generate(Instant.now()).certificate());
-        assertThat(CaWarnings.ofSigner(generated, file, generated.chain())).isEmpty();
+        assertThat(CaNotes.ofSigner(generated, file, generated.chain())).isEmpty();
     }
 
     @Test
-    void warns_of_a_root_that_has_signed_a_members_certificate_itself() throws Exception {
+    void notes_a_root_that_has_signed_a_members_certificate_itself() throws Exception {
         TestCa root = new TestCa("root");
-        assertThat(CaWarnings.ofTrustedRoot(
+        assertThat(CaNotes.ofTrustedRoot(
                         Path.of("ca.pem"),
                         new TlsFile("", root.certificate()).cas(),
                         new TlsFile("", root.issue("a", Duration.ofDays(1)).certificate()).chain()))
-                .hasValueSatisfying(warning -> assertThat(warning).contains("under the root CN=root"));
+                .hasValueSatisfying(note -> assertThat(note.text()).contains("under the root CN=root"));
     }
 
     @Test

@@ -76,6 +76,7 @@ final class AddressCheckTest {
                         moves,
                         _ -> MemberAccess.DEFAULTS,
                         ClientSettings.DEFAULTS)
+                .findings()
                 .problems());
     }
 

@@ -27,6 +27,7 @@ final class TestUrls {
                 (_, method, _) -> switch (method.getName()) {
                     case "name" -> "a";
                     case "hashCode" -> 0;
+                    case "read" -> Optional.empty();
                     default -> throw new AssertionError(method);
                 });
         return new MemberUrls(

@@ -1,5 +1,7 @@
 package dev.rappel.modules.etcd.job.certificates;
 
+import dev.rappel.engine.module.Note;
+import dev.rappel.engine.module.NoteKind;
 import dev.rappel.modules.tls.CaConstraints;
 import java.nio.file.Path;
 import java.security.cert.X509Certificate;
@@ -9,46 +11,49 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Finds the drawbacks of an operator's own CA. Performs no I/O. */
-public final class CaWarnings {
-    private CaWarnings() {}
+public final class CaNotes {
+    private static final NoteKind WIDE_TRUST = new NoteKind("etcd-ca-wide-trust");
+    private static final NoteKind PYTHON_CLIENTS = new NoteKind("etcd-ca-python-clients");
+
+    private CaNotes() {}
 
     /**
-     * Warns if the members would trust more than the CA that has issued their certificates.
+     * Returns a note if the members would trust more than the CA that has issued their certificates.
      *
      * @param trusted the certificates in {@code file}
      * @param chain a member's certificate, followed by its intermediates
      */
-    public static Optional<String> ofTrustedRoot(
-            Path file, List<X509Certificate> trusted, List<X509Certificate> chain) {
+    public static Optional<Note> ofTrustedRoot(Path file, List<X509Certificate> trusted, List<X509Certificate> chain) {
         List<X509Certificate> issuers = CaConstraints.issuers(
                 chain.getFirst(),
                 Stream.concat(trusted.stream(), chain.stream()).toList());
         return ofIssuers(file, trusted, issuers)
-                .or(() -> issuers.stream().findFirst().flatMap(CaWarnings::ofSigningRoot));
+                .or(() -> issuers.stream().findFirst().flatMap(CaNotes::ofSigningRoot));
     }
 
     /** A root that may have subordinate CAs is probably not etcd's alone. */
-    private static Optional<String> ofSigningRoot(X509Certificate ca) {
+    private static Optional<Note> ofSigningRoot(X509Certificate ca) {
         return CaConstraints.isRoot(ca) && ca.getBasicConstraints() != 0
-                ? Optional.of(
+                ? Optional.of(WIDE_TRUST.of(
                         "etcd trusts every certificate under the root %s; if other services use that CA, give etcd one of its own"
-                                .formatted(name(ca)))
+                                .formatted(name(ca))))
                 : Optional.empty();
     }
 
-    private static Optional<String> ofIssuers(Path file, List<X509Certificate> trusted, List<X509Certificate> issuers) {
+    private static Optional<Note> ofIssuers(Path file, List<X509Certificate> trusted, List<X509Certificate> issuers) {
         return issuers.stream()
                 .skip(1)
                 .filter(trusted::contains)
                 .reduce((_, higher) -> higher)
                 .map(root ->
                         "with %s, etcd trusts every certificate under the root %s; to prevent that, keep only %s in that file"
-                                .formatted(file, name(root), name(issuers.getFirst())));
+                                .formatted(file, name(root), name(issuers.getFirst())))
+                .map(WIDE_TRUST::of);
     }
 
     /** @param trusted the certificates that {@code file} will have */
-    static List<String> ofSigner(SigningCa ca, Path file, List<X509Certificate> trusted) {
-        List<String> warnings = new ArrayList<>();
+    static List<Note> ofSigner(SigningCa ca, Path file, List<X509Certificate> trusted) {
+        List<Note> notes = new ArrayList<>();
         List<X509Certificate> path = Stream.concat(
                         Stream.of(ca.certificate()),
                         CaConstraints.issuers(
@@ -57,19 +62,19 @@ public final class CaWarnings {
                                         .toList())
                                 .stream())
                 .toList();
-        ofIssuers(file, trusted, path).ifPresent(warnings::add);
-        ofSigningRoot(ca.certificate()).ifPresent(warnings::add);
+        ofIssuers(file, trusted, path).ifPresent(notes::add);
+        ofSigningRoot(ca.certificate()).ifPresent(notes::add);
         if (!CaConstraints.isRoot(path.getLast()) || !trusted.contains(path.getLast())) {
-            warnings.add(
+            notes.add(PYTHON_CLIENTS.of(
                     "%s has no root, so clients on Python before 3.13, such as Patroni, reject the members; add the root to those clients' CA file"
-                            .formatted(file));
+                            .formatted(file)));
         }
         if (ca.certificate().getKeyUsage() == null) {
-            warnings.add(
+            notes.add(PYTHON_CLIENTS.of(
                     "%s has no keyUsage extension, so clients on Python 3.13 or later, such as Patroni, reject the members; for those, use a CA with keyUsage=keyCertSign"
-                            .formatted(ca));
+                            .formatted(ca)));
         }
-        return warnings;
+        return notes;
     }
 
     private static String name(X509Certificate ca) {
