@@ -41,6 +41,15 @@ public interface ServiceGuard {
     }
 
     /**
+     * Like {@link #withImpliedEffects(Act)}, for a guard whose answer depends on other tasks.
+     *
+     * @param earlier the acts that a plan has on the host before this one; empty once they have been performed
+     */
+    default ObservationMethod<Act> withImpliedEffects(Act act, List<Act> earlier) {
+        return withImpliedEffects(act);
+    }
+
+    /**
      * Returns a read-only script that detects this service on a host. The scripts of all guards are sent in one round
      * trip, for every disruption on every host.
      */

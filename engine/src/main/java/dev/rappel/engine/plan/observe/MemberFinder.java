@@ -138,13 +138,22 @@ public final class MemberFinder {
 
     public DisruptedMembers disruptedByUndo(Entry entry, HostAccess host, GuardSettings settings)
             throws Failure, InterruptedException {
+        List<Disruption.Target> targets = new ArrayList<>(entry.undoTargets());
+        if (!entry.restartSteps().isEmpty()) {
+            targets.addAll(guardedTargets(impliedByStart(entry, host)));
+        }
         return disruptedBy(
-                entry.undoTargets(),
+                targets.stream().distinct().toList(),
                 entry.onlyReloads(),
                 false,
                 host,
                 entry.invocation().user(),
                 settings);
+    }
+
+    /** See {@link ImpliedDisruptions#ofStartingUnits}. */
+    public Act impliedByStart(Entry change, HostAccess host) throws Failure, InterruptedException {
+        return ImpliedDisruptions.ofStartingUnits(change, guardsOn(host.name()), host);
     }
 
     public List<ServiceGuard> guardsOn(String host) {

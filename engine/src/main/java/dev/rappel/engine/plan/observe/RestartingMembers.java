@@ -5,6 +5,7 @@ import dev.rappel.engine.ledger.Entry;
 import dev.rappel.engine.ledger.Interruption;
 import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.module.ResumePoint;
+import dev.rappel.engine.module.StepRunner;
 import dev.rappel.engine.plan.resolve.CallHistory;
 import dev.rappel.engine.plan.resolve.CallResolver;
 import dev.rappel.engine.plan.resolve.LearnedValues;
@@ -44,6 +45,11 @@ public final class RestartingMembers {
                         new MemberFinder(calls, plays.get(change.place().play()), new LearnedValues());
                 HostAccess host = reporting(hosts, interruption, progress);
                 try {
+                    // A supervisor that the change has started may not have replaced the old process yet.
+                    StepRunner.run(
+                            host,
+                            "cannot tell whether the start has taken effect",
+                            ImpliedDisruptions.waits(finder.impliedByStart(change, host)));
                     Optional<AffectedMember> found =
                             finder.findRecorded(interruption, host, finder.settings(change, Optional.empty()));
                     if (found.isPresent()) {

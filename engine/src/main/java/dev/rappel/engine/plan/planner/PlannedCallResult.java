@@ -208,7 +208,7 @@ record PlannedCallResult(
                     : ready.call();
             ObservationMethod<S> observation = module.observe(call);
             state = module.predict(HostObserver.at(host, observation), call, here);
-            change = ImpliedDisruptions.addTo(ready.withHiddenContent(module.diff(state, call)), guards, host);
+            change = ImpliedDisruptions.addTo(ready.withHiddenContent(module.diff(state, call)), here, guards, host);
             if (observation instanceof ObservationMethod.Known
                     && change instanceof Change.Some<S> some
                     && changes(some.acts())) {

@@ -82,7 +82,7 @@ record TaskLookahead(RunControl control, RunPlaybook playbook, RunHosts hosts, A
             HostObserver.Host host = () -> hosts.open(place, ready.on(), ready.privileges());
             S state = module.predict(HostObserver.at(host, ready.observe()), ready.call(), earlier);
             Change<S> change = ImpliedDisruptions.addTo(
-                    module.diff(state, ready.call()), playbook.guards(place.play(), ready.on()), host);
+                    module.diff(state, ready.call()), earlier, playbook.guards(place.play(), ready.on()), host);
             return change instanceof Change.Blocked ? Optional.empty() : Optional.of(HostObserver.changingActs(change));
         } catch (Failure | RuntimeException notObservableYet) {
             return Optional.empty(); // The task reports the error itself if it persists.

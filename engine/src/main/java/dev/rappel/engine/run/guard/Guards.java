@@ -20,6 +20,7 @@ import dev.rappel.engine.module.Parallel;
 import dev.rappel.engine.module.ServiceCluster;
 import dev.rappel.engine.module.ServiceMember;
 import dev.rappel.engine.module.StartReview;
+import dev.rappel.engine.module.Step;
 import dev.rappel.engine.module.UpcomingStart;
 import dev.rappel.engine.plan.RewritingMember;
 import dev.rappel.engine.plan.observe.AffectedMember;
@@ -28,6 +29,7 @@ import dev.rappel.engine.plan.observe.DisruptedMembers;
 import dev.rappel.engine.plan.observe.DownMember;
 import dev.rappel.engine.plan.observe.DownMemberCluster;
 import dev.rappel.engine.plan.observe.HostSurvey;
+import dev.rappel.engine.plan.observe.ImpliedDisruptions;
 import dev.rappel.engine.plan.observe.MemberFinder;
 import dev.rappel.engine.plan.observe.MemberHosts;
 import dev.rappel.engine.plan.observe.ReservationOutlook;
@@ -189,6 +191,11 @@ public final class Guards {
         return change.undoTargets().isEmpty()
                 ? DisruptedMembers.of(List.of())
                 : finder(change.place().play()).disruptedByUndo(change, hosts.open(change), settings(change));
+    }
+
+    /** Returns the steps that wait for the interruptions which follow if a change's units are started now. */
+    public List<Step> waitsAfterStart(Entry change) throws Failure, InterruptedException {
+        return ImpliedDisruptions.waits(finder(change.place().play()).impliedByStart(change, hosts.open(change)));
     }
 
     /** See {@link DisruptedMembers#guarded}. */

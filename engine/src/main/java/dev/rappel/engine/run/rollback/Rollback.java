@@ -403,7 +403,9 @@ final class Rollback {
     }
 
     private void restart(Entry change, List<Step> steps) throws Failure, InterruptedException {
-        if (!hasMembers(change)) {
+        // With the restored files, the start may interrupt members that the first check has not found.
+        List<Step> waits = guards.waitsAfterStart(change);
+        if (!hasMembers(change) && waits.isEmpty()) {
             run(change, steps, TaskHostAccess.Check.NONE);
             return;
         }
@@ -419,6 +421,7 @@ final class Rollback {
                         verification.requireStillRestored(alreadyRestored);
                     }
                     run(change, steps, check);
+                    run(change, waits, TaskHostAccess.Check.NONE);
                 });
     }
 

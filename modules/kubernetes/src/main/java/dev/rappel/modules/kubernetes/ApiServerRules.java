@@ -1,6 +1,11 @@
 package dev.rappel.modules.kubernetes;
 
+import dev.rappel.engine.module.GuardHazards;
 import dev.rappel.engine.module.GuardVerdict;
+import dev.rappel.engine.module.Hazard;
+import dev.rappel.engine.module.NoteKind;
+import dev.rappel.engine.module.Notice;
+import dev.rappel.engine.module.Notices;
 import dev.rappel.engine.value.Value;
 import dev.rappel.modules.ResultBuilder;
 import java.util.ArrayList;
@@ -11,6 +16,11 @@ import java.util.stream.Stream;
 
 /** Decides whether a cluster can spare an API server. Performs no I/O. */
 final class ApiServerRules {
+    private static final NoteKind ALREADY_DOWN = new NoteKind("api-server-already-down");
+    private static final NoteKind ONLY_SERVER = new NoteKind("only-api-server");
+    private static final NoteKind STARTING = new NoteKind("api-server-starting");
+    private static final NoteKind READINESS_UNKNOWN = new NoteKind("api-server-readiness-unknown");
+
     private ApiServerRules() {}
 
     /**
@@ -21,6 +31,10 @@ final class ApiServerRules {
     record Status(String name, Readiness readiness, Outlook outlook) {
         private boolean countsAsReady() {
             return outlook == Outlook.RECOVERS || (outlook == Outlook.UNCHANGED && !readiness.isUnready());
+        }
+
+        private boolean isAssumedReady() {
+            return outlook == Outlook.UNCHANGED && readiness.state() == Readiness.State.UNKNOWN;
         }
 
         private String describe() {
@@ -55,11 +69,11 @@ final class ApiServerRules {
             return new GuardVerdict.Allowed(
                     seen,
                     true,
-                    List.of(
+                    Notices.of(ALREADY_DOWN.of(
                             ready.isEmpty()
                                     ? "no API server is ready, so the run does not wait for any"
                                     : "the API server on " + own.describe()
-                                            + " is not ready, so the run does not wait for it"));
+                                            + " is not ready, so the run does not wait for it")));
         }
         if (others.isEmpty() && !unreachable.isEmpty() && minReady.orElse(1L) > 0) {
             return new GuardVerdict.Denied(
@@ -72,20 +86,36 @@ final class ApiServerRules {
         if (ready.size() < Math.min(minReady.orElse(Long.MAX_VALUE), others.size())) {
             return denied(own, ready, unready, seen);
         }
-        List<String> warnings = new ArrayList<>();
-        if (ready.isEmpty()) {
-            warnings.add(
-                    own.name() + " has the only API server known to be ready: the API is unavailable while it is down");
+        List<Notice> notices = new ArrayList<>();
+        List<Status> assumed = ready.stream().filter(Status::isAssumedReady).toList();
+        // By default all others must be ready, but one that is known to be keeps the API available.
+        boolean restsOnAssumption = ready.size() - assumed.size() < Math.min(minReady.orElse(1L), ready.size());
+        if (restsOnAssumption) {
+            notices.add(unconfirmed(assumed));
+        } else if (ready.isEmpty()) {
+            String text =
+                    own.name() + " has the only API server known to be ready: the API is unavailable while it is down";
+            notices.add(others.isEmpty() ? ONLY_SERVER.of(text) : KubernetesHazards.API_OUTAGE.of(text, true));
         }
         for (Status status : Stream.concat(Stream.of(own), others.stream()).toList()) {
             if (status.outlook() == Outlook.RECOVERS) {
-                warnings.add("the API server on " + status.name() + " is not ready yet; the run waits for it");
-            } else if (status.readiness().state() == Readiness.State.UNKNOWN) {
-                warnings.add("the readiness of the API server on " + status.describe()
-                        + " is unknown; it is assumed to be ready");
+                notices.add(
+                        STARTING.of("the API server on " + status.name() + " is not ready yet; the run waits for it"));
+            } else if (status.isAssumedReady() && !restsOnAssumption) {
+                notices.add(READINESS_UNKNOWN.of(
+                        "the readiness of the API server on " + status.describe() + " is unknown"));
             }
         }
-        return new GuardVerdict.Allowed(seen, true, warnings);
+        return new GuardVerdict.Allowed(seen, true, Notices.of(notices));
+    }
+
+    private static Hazard unconfirmed(List<Status> assumed) {
+        return GuardHazards.CANNOT_ANSWER
+                .of("the API stays available only if other API servers are ready, which is unknown: "
+                        + assumed.stream().map(Status::describe).collect(Collectors.joining(", ")))
+                .about("Kubernetes")
+                .withRemedy(
+                        "give the task `become: true`, so that the guard can use the API server's client certificate, or allow anonymous requests for /readyz");
     }
 
     private static GuardVerdict denied(Status own, List<Status> ready, List<Status> unready, Value.MapValue seen) {

@@ -30,9 +30,19 @@ public final class KubernetesGuard implements ServiceGuard {
 
     @Override
     public ObservationMethod<Act> withImpliedEffects(Act act) {
-        return ManifestEdits.isCandidate(act)
-                ? new ObservationMethod.Direct<>(host -> ManifestEdits.withDisruptions(act, StaticPods.query(host)))
-                : new ObservationMethod.Known<>(ManifestCommands.withInferredEffects(act));
+        return withImpliedEffects(act, List.of());
+    }
+
+    @Override
+    public ObservationMethod<Act> withImpliedEffects(Act act, List<Act> earlier) {
+        if (ManifestEdits.isCandidate(act)) {
+            return new ObservationMethod.Direct<>(host ->
+                    ManifestEdits.withDisruptions(act, StaticPods.query(host).withKubeletAfter(earlier)));
+        }
+        Act recognized = ManifestCommands.withInferredEffects(act);
+        return KubeletStarts.startsKubelet(recognized)
+                ? new ObservationMethod.Direct<>(host -> KubeletStarts.withInferredEffects(recognized, earlier, host))
+                : new ObservationMethod.Known<>(recognized);
     }
 
     @Override

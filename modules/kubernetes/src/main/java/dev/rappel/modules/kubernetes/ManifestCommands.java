@@ -19,7 +19,8 @@ import java.util.stream.Stream;
 final class ManifestCommands {
 
     private static final String DIRECTORY = "/etc/kubernetes/manifests";
-    private static final List<String> PODS = List.of("etcd", "kube-apiserver");
+    /** The binaries of the static pods that a guard protects. */
+    static final List<String> PODS = List.of("etcd", "kube-apiserver");
 
     /** The words before the program of a statement. */
     private static final Pattern PREFIX = Pattern.compile("sudo|then|else|do|(ba)?sh|-c|\\w+=.*");

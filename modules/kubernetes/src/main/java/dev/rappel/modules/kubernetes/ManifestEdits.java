@@ -105,7 +105,7 @@ final class ManifestEdits {
                         after.kubeletRuns()
                                 ? "(the kubelet " + outcome + " the static pod " + name + ")"
                                 : "(no kubelet is running; once started, it " + outcome + " the static pod " + name
-                                        + " without a guard)");
+                                        + ")");
     }
 
     /** The kubelet first runs a file that was just written, and returns to the one that overrides it at its next listing. */

@@ -4,6 +4,9 @@ import dev.rappel.engine.module.CommandOutline;
 import dev.rappel.engine.module.GuardVerdict;
 import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.module.ModuleCall;
+import dev.rappel.engine.module.Note;
+import dev.rappel.engine.module.NoteKind;
+import dev.rappel.engine.module.Notices;
 import dev.rappel.engine.module.PendingChange;
 import dev.rappel.engine.module.ServiceMember;
 import dev.rappel.engine.module.StartReview;
@@ -22,6 +25,9 @@ import java.util.Optional;
  */
 final class ManifestReview {
 
+    private static final NoteKind MAY_BE_REFUSED = new NoteKind("manifest-may-be-refused");
+    private static final NoteKind CONTENT_UNKNOWN = new NoteKind("manifest-content-unknown");
+
     private ManifestReview() {}
 
     static StartReview of(HostAccess host, UpcomingStart start) throws Failure, InterruptedException {
@@ -36,7 +42,7 @@ final class ManifestReview {
         StaticPods pods = StaticPods.query(host).after(changes(start.before()));
         StaticPods after = pods.after(changes);
         List<GuardVerdict.Denied> denials = new ArrayList<>();
-        List<String> warnings = new ArrayList<>();
+        List<Note> notes = new ArrayList<>();
         for (FileChange change : changes) {
             for (PodManifest written : pods.writtenBy(change)) {
                 Optional<GuardVerdict.Denied> denial =
@@ -44,16 +50,18 @@ final class ManifestReview {
                 if (certain) {
                     denial.ifPresent(denials::add);
                 } else {
-                    denial.ifPresent(found -> warnings.add("unless a task changes this first, " + found.why()));
+                    denial.ifPresent(
+                            found -> notes.add(MAY_BE_REFUSED.of("unless a task changes this first, " + found.why())));
                 }
                 if (written.definition() instanceof PodDefinition.Unknown
                         && start.purpose() == ServiceMember.Purpose.PLAN) {
-                    warnings.add("the new content of " + written.path().text()
-                            + " is unknown, so it is checked only after the kubelet has read it");
+                    notes.add(CONTENT_UNKNOWN.of(
+                            "the new content of " + written.path().text()
+                                    + " is unknown, so it is checked only after the kubelet has read it"));
                 }
             }
         }
-        return new StartReview(denials, warnings, List.of());
+        return new StartReview(denials, Notices.of(notes), List.of());
     }
 
     private static boolean mayChangeAnyFile(PendingChange change) {

@@ -62,17 +62,17 @@ record StartedPodCheck(HostAccess host, GuardSettings settings) {
         }
         // Other modules have waited for the process themselves. A new pod may need a later task before it can start.
         boolean waits = changes.stream().anyMatch(change -> change.kind() != FileChange.Kind.CREATE);
-        List<String> warnings = new ArrayList<>();
+        List<String> notes = new ArrayList<>();
         for (String container : containers) {
             for (PodManifest manifest : pods.running(container)) {
                 Optional<String> why = pods.kubeletRuns()
                         ? compare(manifest, pods.running(), waits)
                         : Optional.of("the kubelet is not running");
-                why.ifPresent(text -> warnings.add("the static pod was not fully compared with "
+                why.ifPresent(text -> notes.add("the static pod was not fully compared with "
                         + manifest.path().text() + ": " + text));
             }
         }
-        return warnings;
+        return notes;
     }
 
     /** Repeats the review with the content that the host has now, which the plan may not have known. */

@@ -1,5 +1,6 @@
 package dev.rappel.modules.kubernetes;
 
+import dev.rappel.engine.module.Act;
 import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.module.Sha256;
 import dev.rappel.engine.text.Failure;
@@ -111,6 +112,11 @@ record StaticPods(boolean kubeletRuns, Map<HostPath, HostPath> directories, List
             pods = new StaticPods(kubeletRuns, directories, next);
         }
         return pods;
+    }
+
+    /** Returns the same pods, with the kubelet as planned acts leave it. */
+    StaticPods withKubeletAfter(List<Act> earlier) {
+        return new StaticPods(KubeletStarts.runsAfter(earlier, kubeletRuns), directories, manifests);
     }
 
     /** Returns the directory that has this manifest. */

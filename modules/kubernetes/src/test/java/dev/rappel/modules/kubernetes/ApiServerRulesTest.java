@@ -2,7 +2,11 @@ package dev.rappel.modules.kubernetes;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.rappel.engine.module.GuardHazards;
 import dev.rappel.engine.module.GuardVerdict;
+import dev.rappel.engine.module.Hazard;
+import dev.rappel.engine.module.Notice;
+import dev.rappel.engine.plan.Acceptances;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -28,7 +32,8 @@ final class ApiServerRulesTest {
 
     private static List<String> warnings(GuardVerdict verdict) {
         assertThat(verdict).isInstanceOf(GuardVerdict.Allowed.class);
-        return ((GuardVerdict.Allowed) verdict).warnings();
+        return ((GuardVerdict.Allowed) verdict)
+                .notices().all().stream().map(Notice::line).toList();
     }
 
     private static GuardVerdict.Denied denial(GuardVerdict verdict) {
@@ -43,6 +48,46 @@ final class ApiServerRulesTest {
         assertThat(denied.reason()).isEqualTo(GuardVerdict.Reason.PEERS_UNHEALTHY);
         assertThat(denied.why()).contains("c (connection refused)");
         assertThat(denied.help()).endsWith("kubernetes_min_ready=1");
+    }
+
+    private static ApiServerRules.Status unknown(String name) {
+        return new ApiServerRules.Status(
+                name, new Readiness(Readiness.State.UNKNOWN, "/readyz returned 401"), ApiServerRules.Outlook.UNCHANGED);
+    }
+
+    private static List<Hazard> hazards(Optional<Long> minReady, ApiServerRules.Status... others) {
+        return ((GuardVerdict.Allowed) ApiServerRules.evaluate(OWN, List.of(others), List.of(), minReady))
+                .notices()
+                .hazards();
+    }
+
+    @Test
+    void unknown_readiness_is_a_hazard_only_if_the_verdict_rests_on_it() {
+        assertThat(hazards(Optional.empty(), unknown("b"), unknown("c")))
+                .singleElement()
+                .satisfies(hazard -> {
+                    assertThat(hazard.name()).isEqualTo(GuardHazards.CANNOT_ANSWER.name());
+                    assertThat(hazard.isAccepted()).isFalse();
+                    assertThat(Acceptances.of(List.of("guard-cannot-answer"))
+                                    .applyTo(hazard)
+                                    .isAccepted())
+                            .isTrue();
+                });
+        assertThat(hazards(Optional.of(2L), ready("b"), unknown("c"))).hasSize(1);
+        assertThat(hazards(Optional.empty(), ready("b"), unknown("c"))).isEmpty();
+        assertThat(hazards(Optional.of(0L), unknown("b"), unknown("c"))).isEmpty();
+    }
+
+    @Test
+    void an_outage_that_the_variable_allows_is_recorded() {
+        assertThat(hazards(Optional.of(0L), down("b"), down("c")))
+                .singleElement()
+                .satisfies(hazard -> {
+                    assertThat(hazard.name()).isEqualTo(KubernetesHazards.API_OUTAGE.name());
+                    assertThat(hazard.acceptance()).contains("kubernetes_min_ready");
+                });
+        assertThat(hazards(Optional.of(0L), ready("b"), down("c"))).isEmpty();
+        assertThat(hazards(Optional.empty())).isEmpty();
     }
 
     @Test

@@ -199,7 +199,7 @@ final class ManifestEditsTest {
     void the_plan_says_that_a_stopped_kubelet_defers_the_restart() throws Exception {
         Files.delete(root.resolve("proc/5/comm"));
         assertThat(examined(edit(directory + "/store.yaml", ETCD, "")).description())
-                .contains("without a guard");
+                .contains("no kubelet is running");
     }
 
     @Test
