@@ -150,6 +150,20 @@ final class PatroniIT {
     }
 
     @Test
+    @Order(1)
+    void a_primary_that_uses_only_its_own_etcd_switches_over_before_that_restarts() throws Exception {
+        patroni.execEverywhere("""
+            cp -p /etc/patroni/config.yml /root/patroni.yml
+            sed -i "s/^  hosts: .*/  host: 127.0.0.1:2379\\n  use_proxies: true/" /etc/patroni/config.yml
+            """);
+        try {
+            assertThat(runCounted(1, systemd("etcd", "restarted"))).contains("switches over first");
+        } finally {
+            patroni.execEverywhere("cp -p /root/patroni.yml /etc/patroni/config.yml");
+        }
+    }
+
+    @Test
     @Order(2)
     void raised_and_lowered_limits_and_a_new_binary_are_applied() throws Exception {
         patroni.changeParameters("\"max_connections\": 150, \"shared_buffers\": \"64MB\"");

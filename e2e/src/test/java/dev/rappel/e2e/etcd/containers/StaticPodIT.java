@@ -153,6 +153,39 @@ final class StaticPodIT {
         assertThat(report.verdict()).as(report.text()).isEqualTo(LoadReport.Verdict.KEPT);
     }
 
+    /** The second play fails while the kubelet is stopped, so that its rollback has to start it on a restored manifest. */
+    @Test
+    @Order(2)
+    void a_kubelet_that_applies_an_edit_starts_on_one_host_at_a_time() throws Exception {
+        String play = """
+            - hosts: %s
+              become: true
+              tasks:
+                - systemd: {name: kubelet, state: stopped}
+                - lineinfile: {path: %s, regexp: max-snapshots, insertafter: '^    - etcd$', line: '    - %s'}
+                - systemd: {name: kubelet, state: started}
+            """;
+        String fails = """
+                - systemd: {name: kubelet, state: stopped}
+                - fail: {msg: on purpose}
+            """;
+        LoadReport report;
+        try (LoadClient clients = LoadClient.start(roll.load("kubelet/").perSecond(TestRoll.RATE))) {
+            String output = Operator.run(
+                    roll, 0, roll.written("kubelet.yml", play.formatted("etcd", MANIFEST, "--max-snapshots=7")));
+            assertThat(output).containsPattern("(?s)kubelet.service +start.{0,200}guard: etcd");
+            assertEveryMemberRuns("--max-snapshots=7", true);
+
+            Operator.run(
+                    roll,
+                    ROLLED_BACK,
+                    roll.written("fails.yml", play.formatted("etcd3", MANIFEST, "--max-snapshots=8") + fails));
+            assertEveryMemberRuns("--max-snapshots=7", true);
+            report = clients.stop();
+        }
+        assertThat(report.verdict()).as(report.text()).isEqualTo(LoadReport.Verdict.KEPT);
+    }
+
     private static Path task(String task) throws Exception {
         return roll.written(
                 "task.yml",

@@ -82,8 +82,9 @@ public final class PatroniHealthModule implements ReadOnlyModule<PatroniHealthAr
         return view.leader()
                 .filter(leader ->
                         view.isStandbyCluster() && leader.hasWalSource().isEmpty())
-                .map(leader -> " (warning: Patroni before 3.0.4 does not report whether the standby leader streams;"
-                        + " include the host of " + leader.name() + " in the play)")
+                .map(leader ->
+                        " (not checked: Patroni before 3.0.4 does not report a standby leader that is not streaming;"
+                                + " include the host of " + leader.name() + " in the play)")
                 .orElse("");
     }
 

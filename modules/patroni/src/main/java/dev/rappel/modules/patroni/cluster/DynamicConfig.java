@@ -18,6 +18,11 @@ public record DynamicConfig(JsonNode json) {
         return isOn("synchronous_mode_strict");
     }
 
+    /** Whether a primary that loses etcd stays in office while all members answer it. */
+    public boolean isFailsafe() {
+        return isOn("failsafe_mode");
+    }
+
     /** The lag in bytes beyond which a replica is not promoted. */
     long maximumLag() {
         long lag = json.path("maximum_lag_on_failover").asLong(DEFAULT_MAXIMUM_LAG);

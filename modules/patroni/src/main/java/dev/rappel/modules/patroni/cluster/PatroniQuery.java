@@ -131,7 +131,7 @@ public record PatroniQuery(HostAccess host, PatroniProcess process, PatroniSetti
     }
 
     /** Like {@link #peersInPlay}, but omits the hosts that cannot be queried. */
-    private List<PatroniQuery> reachablePeers() throws Failure, InterruptedException {
+    public List<PatroniQuery> reachablePeers() throws Failure, InterruptedException {
         return Parallel.all(otherHosts(), other -> {
                     try {
                         return membersOn(other);

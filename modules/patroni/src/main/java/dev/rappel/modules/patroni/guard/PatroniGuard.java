@@ -60,6 +60,11 @@ public final class PatroniGuard implements ServiceGuard {
         for (PatroniProcess process : instances.processes()) {
             if (instances.isAffected(process.unit(), targets)) {
                 members.add(find(host, process, settings));
+            } else if (process.config().onlyEtcdHost().isPresent()
+                    && instances.etcd().isAffected(targets, instances.affectedUnits())
+                    && find(host, process, settings) instanceof PatroniMember member) {
+                EtcdDependentMember.of(member, instances.etcd(), new PatroniQuery(host, process, member.settings()))
+                        .ifPresent(members::add);
             }
         }
         for (HostInstances.Unreadable instance : instances.unreadable()) {

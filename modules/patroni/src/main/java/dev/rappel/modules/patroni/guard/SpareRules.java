@@ -2,6 +2,8 @@ package dev.rappel.modules.patroni.guard;
 
 import dev.rappel.engine.module.Act;
 import dev.rappel.engine.module.GuardVerdict;
+import dev.rappel.engine.module.NoteKind;
+import dev.rappel.engine.module.Notices;
 import dev.rappel.engine.value.Value;
 import dev.rappel.modules.ResultBuilder;
 import dev.rappel.modules.patroni.cluster.ClusterMember;
@@ -25,6 +27,12 @@ import java.util.stream.Stream;
 record SpareRules(ClusterView view, Circumstances circumstances) {
     static final String OVERRIDE = "to accept an outage, set `allow_outage: true` on the play";
     static final Act SWITCHOVER = Act.quiet(Act.Kind.CHANGE, "primary", "switch over to a replica");
+    private static final NoteKind NO_PRIMARY = new NoteKind("patroni-without-primary");
+    private static final NoteKind ONLY_MEMBER = new NoteKind("patroni-only-member");
+    private static final NoteKind NOT_STREAMING = new NoteKind("patroni-replica-not-streaming");
+    private static final NoteKind IN_PLACE = new NoteKind("patroni-restart-in-place");
+    private static final NoteKind NO_SPARE_REPLICA = new NoteKind("patroni-no-spare-replica");
+
     private static final String REPAIR_HELP = "fix the replicas first; the patroni-health playbook shows their state";
     private static final String MANUAL_STANDBYS_HELP =
             "add another standby to synchronous_standby_names, or let Patroni manage it with synchronous_mode";
@@ -51,11 +59,12 @@ record SpareRules(ClusterView view, Circumstances circumstances) {
     GuardVerdict verdict() {
         if (view.leader().isEmpty()) {
             return view.isDown() && circumstances.wasDown()
-                    ? allow("the cluster has no running primary, so " + view.self() + " is not guarded")
+                    ? allow(NO_PRIMARY, "the cluster has no running primary, so " + view.self() + " is not guarded")
                     : deny(GuardVerdict.Reason.PEERS_UNHEALTHY, "no member is confirmed as the primary", REPAIR_HELP);
         }
         if (view.others().isEmpty() && circumstances.stopped().isEmpty() && !circumstances.joining()) {
-            return allow(view.self() + " is the only member: the database is unavailable while it is down");
+            return allow(
+                    ONLY_MEMBER, view.self() + " is the only member: the database is unavailable while it is down");
         }
         return pendingAction().or(this::dependentReplica).orElseGet(() -> view.leads() ? primary() : replica());
     }
@@ -87,7 +96,7 @@ record SpareRules(ClusterView view, Circumstances circumstances) {
 
     private GuardVerdict replica() {
         if (!view.own().isRunning() || !view.streams(view.own())) {
-            return allow(view.self() + " is not streaming, so the cluster does not depend on it");
+            return allow(NOT_STREAMING, view.self() + " is not streaming, so the cluster does not depend on it");
         }
         if (ManualSynchronousStandbys.of(view).listed().contains(view.self()) && !commitsWithout(view.own())) {
             return tooFew("commits would block: " + manualShortage(), MANUAL_STANDBYS_HELP);
@@ -99,6 +108,7 @@ record SpareRules(ClusterView view, Circumstances circumstances) {
         if (circumstances.inPlace()) {
             return circumstances.lowLimits().isEmpty()
                     ? allow(
+                            IN_PLACE,
                             view.self()
                                     + " restarts without a switchover, as a lowered limit requires: writes fail until it is back")
                     : deny(
@@ -219,12 +229,12 @@ record SpareRules(ClusterView view, Circumstances circumstances) {
 
     private GuardVerdict allowWithoutShortage() {
         return remaining(ClusterMember::mayBePromoted) == 0
-                ? allow("no replica can take over while " + view.self() + " is down")
+                ? allow(NO_SPARE_REPLICA, "no replica can take over while " + view.self() + " is down")
                 : new GuardVerdict.Allowed(seen());
     }
 
-    private GuardVerdict allow(String warning) {
-        return new GuardVerdict.Allowed(seen(), true, List.of(warning));
+    private GuardVerdict allow(NoteKind kind, String text) {
+        return new GuardVerdict.Allowed(seen(), true, Notices.of(kind.of(text)));
     }
 
     private Optional<GuardVerdict> precondition(String why, String help) {

@@ -5,11 +5,12 @@ import dev.rappel.engine.module.Disruption;
 import dev.rappel.engine.module.GuardVerdict;
 import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.module.ModuleCall;
+import dev.rappel.engine.module.NoteKind;
+import dev.rappel.engine.module.Notices;
 import dev.rappel.engine.module.ServiceCluster;
 import dev.rappel.engine.module.ServiceMember;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.modules.patroni.host.HostInstances;
-import java.util.List;
 import java.util.Optional;
 
 /**
@@ -23,12 +24,14 @@ record UnqueriedMember(
     static final String API_HELP =
             "check that Patroni's REST API answers on that host, and that Patroni can reach etcd";
 
+    private static final NoteKind ALREADY_DOWN = new NoteKind("patroni-member-already-down");
+
     /** A member that serves nobody, and must not block its own repair. */
-    static UnqueriedMember down(Optional<String> unit, String warning) {
+    static UnqueriedMember down(Optional<String> unit, String why) {
         return new UnqueriedMember(
                 unit.orElse("patroni"),
                 Optional.empty(),
-                new GuardVerdict.Allowed(ModuleCall.nothing(), true, List.of(warning)),
+                new GuardVerdict.Allowed(ModuleCall.nothing(), true, Notices.of(ALREADY_DOWN.of(why))),
                 Optional.empty());
     }
 

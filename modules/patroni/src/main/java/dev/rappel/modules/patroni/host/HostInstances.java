@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * The Patroni instances of one host, as reported by {@code discover.sh}.
@@ -32,7 +33,8 @@ public record HostInstances(
         List<Unreadable> unreadable,
         List<String> stoppedUnits,
         List<Orphan> orphans,
-        Set<String> affectedUnits) {
+        Set<String> affectedUnits,
+        LocalEtcd etcd) {
     private static final String SCRIPT =
             ProcessSupervisors.SCRIPT + ScriptFactory.text(HostInstances.class, "discover.sh");
 
@@ -153,7 +155,12 @@ public record HostInstances(
                 unreadable,
                 stopped,
                 orphans(servers, processes, stopped),
-                Set.copyOf(lines.all("affected")));
+                Set.copyOf(lines.all("affected")),
+                new LocalEtcd(
+                        lines.all("etcd"),
+                        lines.all("names").stream()
+                                .flatMap(names -> Stream.of(names.strip().split(" +", -1)))
+                                .toList()));
     }
 
     private static List<Orphan> orphans(List<Server> servers, List<PatroniProcess> processes, List<String> stopped) {

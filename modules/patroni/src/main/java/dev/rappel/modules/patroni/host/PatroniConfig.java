@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.yaml.snakeyaml.LoaderOptions;
 import org.yaml.snakeyaml.Yaml;
 import org.yaml.snakeyaml.constructor.SafeConstructor;
@@ -84,6 +85,22 @@ public final class PatroniConfig {
     /** Whether Patroni stores its state through etcd's v2 API. */
     public boolean usesEtcdV2() {
         return ETCD_LOCATIONS.stream().anyMatch(key -> get("etcd." + key).isPresent());
+    }
+
+    /** Returns the host of etcd's address if Patroni has only one, and does not learn the other members' from it. */
+    public Optional<String> onlyEtcdHost() {
+        String section = usesEtcdV2() ? "etcd." : "etcd3.";
+        boolean discovers = get(section + "proxy").isEmpty()
+                && !get(section + "use_proxies").orElse("").matches("(?i)true|on|yes|1");
+        String addresses = Stream.of("proxy", "url", "hosts", "host")
+                .flatMap(key -> get(section + key).stream())
+                .findFirst()
+                .orElse("");
+        if (discovers || addresses.isEmpty() || addresses.contains(",")) {
+            return Optional.empty();
+        }
+        return Optional.of(
+                addresses.replaceAll("^\\[\"|\"]$|\\w+://", "").replaceFirst("^\\[?(.*?)]?(:[0-9]+)?/?$", "$1"));
     }
 
     /** Whether Patroni has a user for etcd's v3 API. */

@@ -8,6 +8,8 @@
 #   unreadable PATH
 #   server UNIT SCOPE  a running PostgreSQL of a member; SCOPE is empty unless Patroni started it
 #   enabled UNIT STATE a Patroni unit that starts at boot; STATE is the unit's ActiveState
+#   etcd SUPERVISOR    an etcd process on this host
+#   names NAME...      the host's names and addresses; printed only if it runs etcd
 #   user UID           who ran this script; /proc may hide processes from all but root
 #   affected UNIT      a unit that goes down with the interrupted ones; printed only if Patroni was found
 need grep tr sed base64 id cut
@@ -86,4 +88,11 @@ done
 
 [ -n "$found" ] || exit 0
 echo "user $(id -u)"
+etcds=$(grep -lsx etcd /proc/[0-9]*/comm)
+for comm in $etcds; do
+  pid=${comm#/proc/}
+  find_supervisor "${pid%/*}"
+  [ "$supervisor" = workload ] || echo "etcd $supervisor"
+done
+[ -z "$etcds" ] || echo "names $({ uname -n; hostname -I; } 2>/dev/null | tr '\n' ' ')"
 print_affected "$@"

@@ -71,6 +71,16 @@ final class FakeCluster implements AutoCloseable {
                     .formatted(Base64.getEncoder().encodeToString(yaml.getBytes(StandardCharsets.UTF_8)));
         }
 
+        /** Gives Patroni this {@code etcd3} section, and lets the interrupted unit be the host's etcd. */
+        void useEtcd(String section) {
+            String yaml = "etcd3: " + section;
+            discovered = discovered.replace(
+                            "affected patroni.service",
+                            "file " + Base64.getEncoder().encodeToString(yaml.getBytes(StandardCharsets.UTF_8)))
+                    + "etcd etcd.service\nnames " + name + " 10.0.0." + (name.charAt(0) - 'a' + 1)
+                    + " \naffected etcd.service\n";
+        }
+
         @Override
         public String name() {
             return name;

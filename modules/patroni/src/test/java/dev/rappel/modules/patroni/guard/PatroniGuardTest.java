@@ -232,14 +232,14 @@ final class PatroniGuardTest {
     }
 
     @Test
-    void health_warns_if_the_source_of_a_standby_leader_is_unknown() throws Exception {
+    void health_says_if_the_source_of_a_standby_leader_is_unknown() throws Exception {
         cluster.a.listing.put("role", "standby_leader");
         cluster.a.status.put("role", "standby_leader").putObject("patroni").put("version", "3.0.2");
         cluster.a.postmaster += "receiver 9";
-        assertThat(health(cluster.b)).doesNotContain("warning");
+        assertThat(health(cluster.b)).doesNotContain("not checked");
 
         cluster.play.remove(cluster.a);
-        assertThat(health(cluster.b)).contains("warning");
+        assertThat(health(cluster.b)).contains("not checked");
     }
 
     private static String health(HostAccess host) throws Exception {
@@ -306,5 +306,46 @@ final class PatroniGuardTest {
 
         cluster.a.status.put("database_system_identifier", "7002");
         assertThatThrownBy(() -> member.awaitBack(cluster.a)).hasMessageContaining("without its previous data");
+    }
+
+    /** Returns what an interruption of a host's etcd leads to. */
+    private String etcdOutcome(HostAccess host) throws Exception {
+        List<ServiceMember> members = members(host, new Disruption.Unit("etcd.service"));
+        if (members.isEmpty()) {
+            return "unaffected";
+        }
+        return switch (members.getFirst().canSpare(host, PLAN)) {
+            case GuardVerdict.Denied denied -> denied.remedy().isPresent() ? "switchover" : "denied";
+            case GuardVerdict.Allowed allowed ->
+                allowed.notices().hazards().getFirst().name();
+        };
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
+            {host: '127.0.0.1:2379', use_proxies: true}                  | switchover         | unaffected
+            {hosts: ['localhost:2379'], use_proxies: true}               | switchover         | unaffected
+            {proxy: 'http://[::1]:2379'}                                 | switchover         | unaffected
+            {host: '10.0.0.1:2379', use_proxies: true}                   | patroni-loses-etcd | unaffected
+            {url: 'https://b.example.org:2379', use_proxies: true}       | unaffected         | patroni-loses-etcd
+            {host: '10.0.0.10:2379', use_proxies: true}                  | unaffected         | unaffected
+            {host: '127.0.0.1:2379'}                                     | unaffected         | unaffected
+            {hosts: '127.0.0.1:2379,10.0.0.2:2379', use_proxies: true}   | unaffected         | unaffected
+            """)
+    void a_primary_does_not_lose_its_only_etcd(String section, String onPrimary, String onReplica) throws Exception {
+        List.of(cluster.a, cluster.b, cluster.c).forEach(member -> member.useEtcd(section));
+
+        assertThat(etcdOutcome(cluster.a)).isEqualTo(onPrimary);
+        assertThat(etcdOutcome(cluster.b)).isEqualTo(onReplica);
+    }
+
+    @Test
+    void without_a_successor_that_is_a_hazard_unless_failsafe_mode_is_on() throws Exception {
+        cluster.a.useEtcd("{host: '127.0.0.1:2379', use_proxies: true}");
+        cluster.standbys();
+        assertThat(etcdOutcome(cluster.a)).isEqualTo(PatroniHazards.LOSES_ETCD.name());
+
+        cluster.config.put("failsafe_mode", true);
+        assertThat(etcdOutcome(cluster.a)).isEqualTo("unaffected");
     }
 }

@@ -80,7 +80,7 @@ final class SpareRulesTest {
     private String verdicts() {
         return listings.keySet().stream()
                 .map(name -> switch (rules(name).verdict()) {
-                    case GuardVerdict.Allowed allowed -> allowed.warnings().isEmpty() ? "yes" : "warning";
+                    case GuardVerdict.Allowed allowed -> allowed.notices().isEmpty() ? "yes" : "warning";
                     case GuardVerdict.Denied denied -> denied.remedy().isPresent() ? "switchover" : "no";
                 })
                 .collect(Collectors.joining(" "));
