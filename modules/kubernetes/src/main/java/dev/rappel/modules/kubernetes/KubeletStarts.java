@@ -7,7 +7,6 @@ import dev.rappel.engine.module.Effect;
 import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.module.MayStart;
 import dev.rappel.engine.module.ServiceStart;
-import dev.rappel.engine.plan.observe.CommandRules;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.modules.KeywordLines;
 import dev.rappel.modules.SafetyQuery;
@@ -51,8 +50,7 @@ final class KubeletStarts {
 
     /** Whether an act starts or restarts the kubelet, or may. */
     static boolean startsKubelet(Act act) {
-        Act complete = CommandRules.withInferredEffects(act);
-        return complete.effects().stream().anyMatch(effect -> switch (effect) {
+        return complete(act).effects().stream().anyMatch(effect -> switch (effect) {
             case ServiceStart(Disruption.Target target) -> KUBELET.contains(target);
             case MayStart start -> KUBELET.contains(start.target());
             case Disruption(Disruption.Target target, Disruption.Extent extent) ->
@@ -61,8 +59,15 @@ final class KubeletStarts {
         });
     }
 
+    /** Returns the act as if it had declared its inferred effects. */
+    private static Act complete(Act act) {
+        return act.withAddedEffects(act.effects(InferredEffects.class)
+                .flatMap(inferred -> inferred.effects().stream())
+                .toList());
+    }
+
     private static boolean stopsKubelet(Act act) {
-        return CommandRules.withInferredEffects(act)
+        return complete(act)
                 .effects(Disruption.class)
                 .anyMatch(disruption ->
                         KUBELET.contains(disruption.target()) && disruption.extent() == Disruption.Extent.LASTING);
@@ -111,7 +116,7 @@ final class KubeletStarts {
         boolean runs = runsNow;
         for (Act act : earlier) {
             runs = runsAfter(List.of(act), runs);
-            Optional<Disruption> edit = CommandRules.withInferredEffects(act)
+            Optional<Disruption> edit = complete(act)
                     .effects(Disruption.class)
                     .filter(disruption -> disruption.target().equals(target))
                     .findFirst();
