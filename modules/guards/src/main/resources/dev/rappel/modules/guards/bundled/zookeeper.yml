@@ -123,7 +123,8 @@ probe: |
     echo "member: server.$id"
     is_loopback "$host" || echo "address: $host"
     echo "voter: $voter"
-    [[ -z ${modes[id]} ]] || echo "mode: ${modes[id]}"
+    # A server that is still standalone has yet to join, as while an ensemble is being installed.
+    [[ -z ${modes[id]} || ${modes[id]} == standalone ]] || echo "mode: ${modes[id]}"
   done
 keys:
   listed: {voter: bool}
