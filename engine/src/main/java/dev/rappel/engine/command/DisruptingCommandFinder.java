@@ -237,6 +237,8 @@ final class DisruptingCommandFinder {
                 containerAction(program, CommandArgumentList.parse(rest, CONTAINER_VALUED));
             case "docker-compose", "podman-compose" -> stopping(arguments, ProcessSelector.Kind.CONTAINERS);
             case "crictl" -> stopping(arguments, ProcessSelector.Kind.PODS);
+            case "ctr" -> stopping(arguments, ProcessSelector.Kind.CONTAINERS, ProcessSelector.Kind.PODS);
+            case "k3s-killall.sh", "rke2-killall.sh" -> anything();
             case "supervisorctl" -> stopping(arguments, ProcessSelector.Kind.SUPERVISED);
             default -> otherProgram(program, rest);
         };
@@ -268,13 +270,15 @@ final class DisruptingCommandFinder {
         return arguments.operand(0).startsWith("new") ? script(String.join(" ", arguments.operandsFrom(1))) : List.of();
     }
 
-    private static List<DisruptingCommand> stopping(CommandArgumentList arguments, ProcessSelector.Kind processes) {
-        return stopsContainers(arguments) ? killing(Kill.awaiting(ProcessSelector.of(processes))) : List.of();
+    private static List<DisruptingCommand> stopping(CommandArgumentList arguments, ProcessSelector.Kind... kinds) {
+        List<ProcessSelector> processes =
+                Stream.of(kinds).map(ProcessSelector::of).toList();
+        return stopsContainers(arguments) ? killing(new Kill(processes, Kill.Manner.AWAITED)) : List.of();
     }
 
     private static boolean stopsContainers(CommandArgumentList arguments) {
         return arguments.operands().stream()
-                .takeWhile(word -> !word.matches("exec|run|image|volume|network"))
+                .takeWhile(word -> !word.matches("exec|run|images?|volume|network"))
                 .anyMatch(CONTAINER_VERB.asMatchPredicate());
     }
 

@@ -109,6 +109,17 @@ public interface ServiceGuard {
     }
 
     /**
+     * Whether the targets include a server of this service, whatever its state. A guard that can tell from its detection
+     * should override this, because a server that hangs makes each query last until its timeout.
+     */
+    default boolean hasServerAmong(
+            HostAccess host, List<Disruption.Target> targets, GuardSettings settings, ScriptResult detected)
+            throws Failure, InterruptedException {
+        return !affectedMembersNow(host, targets, settings, detected).isEmpty()
+                || !downUnits(host.name(), targets, detected, List.of()).isEmpty();
+    }
+
+    /**
      * Returns all members on a host, before an act with an {@link UndeclaredDisruption}. The engine waits for the serving
      * ones afterwards, so a member that needs repair must not be among them.
      *

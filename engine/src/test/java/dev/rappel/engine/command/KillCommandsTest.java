@@ -46,6 +46,8 @@ final class KillCommandsTest {
         docker stop db -> CONTAINER docker db
         docker compose down -> CONTAINERS
         crictl stop $id -> PODS
+        ctr -n k8s.io task kill $id -> CONTAINERS, PODS
+        /usr/local/bin/k3s-killall.sh -> ANY
         supervisorctl restart all -> SUPERVISED
         kill $pid -> ANY
         pgrep nginx && kill $(find-member) -> ANY

@@ -179,6 +179,9 @@ final class ServiceGuardIT {
         run(roll, 0, play(roll, "name: Others", "shell: kill -0 $(pidof etcd); pkill nginx || true"), "-l", "etcd1");
 
         assertThat(roll.processes()).isEqualTo(processes);
+
+        roll.host("etcd3").exec("systemctl start etcd && kill -STOP $(pidof etcd)");
+        run(roll, 0, play(roll, "name: Repair", "shell: kill -KILL $(pidof etcd)", START), "-l", "etcd3");
     }
 
     @Test

@@ -103,15 +103,16 @@ public final class MemberFinder {
     /** Whether an act would take down members, none of which serves now. */
     public boolean isRepair(Act act, HostAccess host, RunAs privileges, GuardSettings settings)
             throws Failure, InterruptedException {
-        DisruptedMembers found = disruptedNow(targetsOf(act), host, privileges, settings);
+        DisruptedMembers found = search(guardsOn(host.name()), targetsOf(act), privileges, settings)
+                .findNow(host);
         return found.serving().isEmpty() && !found.down().isEmpty();
     }
 
-    /** Returns the members that go down with the targets, without waiting for an election. */
-    DisruptedMembers disruptedNow(
+    /** Returns the guards that have a server among the targets. */
+    List<ServiceGuard> guardsWithServer(
             List<Disruption.Target> targets, HostAccess host, RunAs privileges, GuardSettings settings)
             throws Failure, InterruptedException {
-        return search(guardsOn(host.name()), targets, privileges, settings).findNow(host);
+        return search(guardsOn(host.name()), targets, privileges, settings).guardsWithServer(host);
     }
 
     /** Returns the names of a guard's service and of its processes, in lower case. */

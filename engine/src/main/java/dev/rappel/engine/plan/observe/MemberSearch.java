@@ -38,6 +38,29 @@ record MemberSearch(
         return find(host, (guard, detected) -> guard.affectedMembersNow(host, targets, settings, detected));
     }
 
+    /** Returns the guards for which {@link ServiceGuard#hasServerAmong} holds. */
+    List<ServiceGuard> guardsWithServer(HostAccess host) throws Failure, InterruptedException {
+        if (targets.isEmpty()) {
+            return List.of();
+        }
+        ObservationBatch batch = detect(host);
+        List<ServiceGuard> found = new ArrayList<>();
+        for (ServiceGuard guard : guards) {
+            if (guard.hasServerAmong(host, targets, settings, batch.next())) {
+                found.add(guard);
+            }
+        }
+        return found;
+    }
+
+    private ObservationBatch detect(HostAccess host) throws Failure, InterruptedException {
+        List<Script> scripts = new ArrayList<>();
+        for (ServiceGuard guard : guards) {
+            scripts.add(guard.detection(host.name(), targets, settings));
+        }
+        return new ObservationBatch(host, scripts, System::nanoTime);
+    }
+
     DisruptedMembers repeat(HostAccess host, DisruptedMembers earlier) throws Failure, InterruptedException {
         return find(host, (guard, detected) -> {
             List<AffectedMember> known = earlier.guardedOf(guard.service());
@@ -57,11 +80,7 @@ record MemberSearch(
         if (targets.isEmpty()) {
             return DisruptedMembers.of(List.of());
         }
-        List<Script> scripts = new ArrayList<>();
-        for (ServiceGuard guard : guards) {
-            scripts.add(guard.detection(host.name(), targets, settings));
-        }
-        ObservationBatch batch = new ObservationBatch(host, scripts, System::nanoTime);
+        ObservationBatch batch = detect(host);
 
         Map<String, ScriptResult> detections = new HashMap<>();
         List<AffectedMember> guarded = new ArrayList<>();

@@ -9,6 +9,8 @@ import dev.rappel.engine.module.Effect;
 import dev.rappel.engine.module.GuardSettings;
 import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.module.ScriptResult;
+import dev.rappel.engine.module.ServiceGuard;
+import dev.rappel.engine.registry.DeclaredGuard;
 import dev.rappel.engine.text.Failure;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -93,32 +95,35 @@ public record SuspectedTargets(MemberFinder finder, HostAccess host, RunAs privi
 
         List<Disruption.Target> all = new ArrayList<>(known);
         all.addAll(targets);
-        List<AffectedMember> covered = membersOf(all).guarded();
-        for (AffectedMember member : membersOf(List.of(WHOLE_HOST)).guarded()) {
-            boolean isHit = unsupervised.stream().anyMatch(process -> mayBelongTo(process, member))
-                    || (isBlind && mayMean(selector, member));
-            if (isHit && covered.stream().noneMatch(member::isSameMember)) {
+        List<String> covered =
+                guardsWithServer(all).stream().map(ServiceGuard::service).toList();
+        for (ServiceGuard guard : guardsWithServer(List.of(WHOLE_HOST))) {
+            if (covered.contains(guard.service())) {
+                continue;
+            }
+            List<String> names = MemberFinder.namesOf(guard);
+            boolean hitsByName =
+                    unsupervised.stream().anyMatch(process -> names.stream().anyMatch(process::isNamed));
+            // Where the host does not show the processes, only the text is left.
+            boolean mayBeMeant =
+                    isBlind && (!selector.namesProgram() || names.stream().anyMatch(selector::mentions));
+            if (hitsByName || mayBeMeant || sharesSupervisor(guard, unsupervised)) {
                 return List.of(WHOLE_HOST);
             }
         }
         return targets;
     }
 
-    /** A guard file names a server outside a unit after its kind of supervisor. */
-    private boolean mayBelongTo(Selected process, AffectedMember member) {
-        return process.supervisor().equals(member.member().unit())
-                || namesOf(member).stream().anyMatch(process::isNamed);
-    }
-
-    /** Judges by the text, where the host does not show the processes. */
-    private boolean mayMean(ProcessSelector selector, AffectedMember member) {
-        List<String> names = new ArrayList<>(namesOf(member));
-        names.add(member.member().unit().replaceFirst("\\.service$", "").toLowerCase(Locale.ROOT));
-        return !selector.namesProgram() || names.stream().anyMatch(selector::mentions);
-    }
-
-    private List<String> namesOf(AffectedMember member) {
-        return finder.guardOf(member).map(MemberFinder::namesOf).orElse(List.of());
+    /** A guard file knows no process by name, and names a server outside a unit after its kind of supervisor. */
+    private boolean sharesSupervisor(ServiceGuard guard, List<Selected> processes)
+            throws Failure, InterruptedException {
+        if (!(guard instanceof DeclaredGuard) || processes.isEmpty()) {
+            return false;
+        }
+        List<String> supervisors = processes.stream().map(Selected::supervisor).toList();
+        return new MemberSearch(List.of(guard), List.of(WHOLE_HOST), privileges, settings)
+                .findNow(host).guarded().stream()
+                        .anyMatch(member -> supervisors.contains(member.member().unit()));
     }
 
     /** The others are left out, so that a killed job does not count as a restart of cron or sshd. */
@@ -126,14 +131,14 @@ public record SuspectedTargets(MemberFinder finder, HostAccess host, RunAs privi
             throws Failure, InterruptedException {
         List<Disruption.Target> targets = new ArrayList<>();
         for (Disruption.Target target : candidates) {
-            if (!membersOf(List.of(target)).isEmpty()) {
+            if (!guardsWithServer(List.of(target)).isEmpty()) {
                 targets.add(target);
             }
         }
         return targets;
     }
 
-    private DisruptedMembers membersOf(List<Disruption.Target> targets) throws Failure, InterruptedException {
-        return finder.disruptedNow(targets, host, privileges, settings);
+    private List<ServiceGuard> guardsWithServer(List<Disruption.Target> targets) throws Failure, InterruptedException {
+        return finder.guardsWithServer(targets, host, privileges, settings);
     }
 }

@@ -111,6 +111,13 @@ public final class EtcdGuard implements ServiceGuard {
         return List.copyOf(query(host, onHost, onHost.affectedBy(targets), settings, false));
     }
 
+    @Override
+    public boolean hasServerAmong(
+            HostAccess host, List<Disruption.Target> targets, GuardSettings settings, ScriptResult detected)
+            throws Failure {
+        return !HostMembers.read(host.name(), detected).dependingOn(targets).isEmpty();
+    }
+
     /** Those are the members that are stopped or have no quorum. */
     @Override
     public List<String> downUnits(

@@ -23,6 +23,7 @@ import dev.rappel.modules.etcd.access.survey.ClusterQuery;
 import dev.rappel.modules.etcd.access.survey.ClusterSplit;
 import dev.rappel.modules.etcd.access.survey.ClusterState;
 import dev.rappel.modules.etcd.access.survey.ClusterSurvey;
+import dev.rappel.modules.etcd.access.survey.MemberAccess;
 import dev.rappel.modules.etcd.access.survey.MemberAccessByHost;
 import dev.rappel.modules.etcd.access.survey.MemberConnector;
 import dev.rappel.modules.etcd.access.survey.MemberReason;
@@ -58,6 +59,7 @@ import org.jspecify.annotations.Nullable;
  * @param formerPeers the IDs of the other members; cleared once it is back, because later tasks may remove them
  * @param pids its processes before the interruption
  * @param mustServe whether it has to serve again although its earlier status is unknown
+ * @param hangs whether it answered at neither its client port nor its peer port when it was found
  */
 record GuardedMember(
         String unit,
@@ -72,7 +74,8 @@ record GuardedMember(
         AtomicReference<@Nullable PeerConnections> peers,
         Set<Long> formerPeers,
         List<String> pids,
-        boolean mustServe)
+        boolean mustServe,
+        boolean hangs)
         implements ServiceMember {
     private static final Duration POLL_INTERVAL = Duration.ofMillis(200);
     private static final Duration RETRY_INTERVAL = Duration.ofSeconds(1);
@@ -102,6 +105,12 @@ record GuardedMember(
                 status = state.on(host.name()).map(MemberReport.Answered::status);
                 refusal = status.isPresent() && !state.listed().isEmpty() ? read.get() : Optional.empty();
             }
+            Problem problem = Problem.of(state, host);
+            // A member that is only slow for its clients still votes, and then its peer port answers.
+            boolean hangs = status.isEmpty()
+                    && problem.isHang(connections.of(host))
+                    && PeerCensus.listedByPeerPort(host, connections.of(host).unit())
+                            .isEmpty();
             GuardedMember found = new GuardedMember(
                     member.unit(),
                     member.owner(),
@@ -116,8 +125,8 @@ record GuardedMember(
                     new AtomicReference<>(),
                     MemberListCheck.peersOf(state, status),
                     member.pids(),
-                    false);
-            Problem problem = Problem.of(state, host);
+                    false,
+                    hangs);
             if (!state.listed().isEmpty() || !NOT_SERVING.contains(problem.reason())) {
                 return Optional.of(found);
             }
@@ -153,7 +162,8 @@ record GuardedMember(
                 new AtomicReference<>(),
                 ConcurrentHashMap.newKeySet(),
                 member.pids(),
-                true);
+                true,
+                false);
     }
 
     /**
@@ -176,6 +186,11 @@ record GuardedMember(
     private record Problem(MemberReason reason, String text, String remedy) {
         Problem(MemberReason reason, String text) {
             this(reason, text, UnqueriedClusterRules.remedy(reason));
+        }
+
+        /** An endpoint that the operator has set may be wrong, but not one from the member's own options. */
+        boolean isHang(MemberAccess access) {
+            return reason == MemberReason.TIMEOUT && access.endpoint().isEmpty();
         }
 
         static Problem of(ClusterState state, HostAccess host) {
@@ -207,9 +222,10 @@ record GuardedMember(
         return status.isPresent();
     }
 
-    /** Whether the member had no leader when it was found, or did not respond although its peers did. */
+    /** Whether the member had no leader when it was found, hung, or did not respond although its peers did. */
     boolean isKnownNotToServe() {
-        return status.map(reported -> reported.leader() == 0).orElse(refusal.isEmpty() && cluster.isPresent());
+        return status.map(reported -> reported.leader() == 0)
+                .orElse(hangs || (refusal.isEmpty() && cluster.isPresent()));
     }
 
     @Override
@@ -408,10 +424,7 @@ record GuardedMember(
         }
         boolean peersHaveNoLeader = !state.answered().isEmpty()
                 && state.answered().stream().allMatch(peer -> peer.status().leader() == 0);
-        // An endpoint that the operator has set may be wrong, but not one from the member's own options.
-        boolean hangs = problem.reason() == MemberReason.TIMEOUT
-                && connections.of(host).endpoint().isEmpty();
-        return peersHaveNoLeader || hangs;
+        return peersHaveNoLeader || problem.isHang(connections.of(host));
     }
 
     private GuardVerdict evaluateUnqueried(PeerCensus peers, Situation situation, Cause cause) {

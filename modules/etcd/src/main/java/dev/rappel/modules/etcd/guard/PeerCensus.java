@@ -38,6 +38,7 @@ import java.util.stream.Stream;
  */
 record PeerCensus(List<String> active, List<String> stopped, List<String> unknown, boolean identified) {
     private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(3);
+    private static final Duration MEMBER_LIST_LIFETIME = Duration.ofMinutes(2);
 
     enum Presence {
         ACTIVE,
@@ -64,7 +65,7 @@ record PeerCensus(List<String> active, List<String> stopped, List<String> unknow
                         .filter(member -> member.id() != self.status().id())
                         .toList());
         if (listed.isEmpty()) {
-            listed = PeerMemberList.peersOf(host, unit);
+            listed = listedByPeerPort(host, unit);
         }
         if (listed.isEmpty()) {
             listed = storedPeers(host, connections);
@@ -89,6 +90,15 @@ record PeerCensus(List<String> active, List<String> stopped, List<String> unknow
             return of(urls, Parallel.all(urls, url -> port(host, url)));
         }
         return byUnit.size() > 1 ? byUnit : new PeerCensus(List.of(), List.of(), List.of(), false);
+    }
+
+    /** Shares the answer, because a member that hangs makes each attempt last until its timeouts. */
+    static Optional<List<ListedMember>> listedByPeerPort(HostAccess host, String unit)
+            throws Failure, InterruptedException {
+        return host.share(
+                List.of(PeerMemberList.class, host.name(), unit),
+                MEMBER_LIST_LIFETIME,
+                () -> PeerMemberList.peersOf(host, unit));
     }
 
     private static Optional<List<ListedMember>> storedPeers(HostAccess host, MemberAccessByHost connections)
