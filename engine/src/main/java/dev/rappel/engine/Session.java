@@ -6,6 +6,7 @@ import dev.rappel.engine.inventory.Inventory;
 import dev.rappel.engine.journal.Journal;
 import dev.rappel.engine.ledger.Place;
 import dev.rappel.engine.module.ClientForecast;
+import dev.rappel.engine.module.Notices;
 import dev.rappel.engine.module.Parallel;
 import dev.rappel.engine.plan.PlayHazards;
 import dev.rappel.engine.plan.PlayPlan;
@@ -102,13 +103,19 @@ public record Session(Inventory inventory, CallResolver calls, Hosts hosts, int 
         plays = withWarnings(written, plays).stream()
                 .map(play -> play.withAddedWarnings(notBack.getOrDefault(play.number(), List.of())))
                 .toList();
+        List<ClientForecast> forecasts = planner.forecasts(plays);
+        Notices forecastHazards = Notices.of(forecasts.stream()
+                .flatMap(forecast -> forecast.hazards().stream())
+                .toList());
         return new Planned(
-                plays,
+                plays.stream()
+                        .map(play -> play.number() == 0 ? play.withAdded(forecastHazards) : play)
+                        .toList(),
                 planner.learnedValues(),
                 planner.printsMessages(),
                 planner.observedResults(),
                 planner.files(),
-                planner.forecasts(plays));
+                forecasts);
     }
 
     /** Adds the warnings about what earlier runs have left behind. */

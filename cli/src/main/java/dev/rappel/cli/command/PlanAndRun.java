@@ -27,6 +27,7 @@ import dev.rappel.engine.journal.EventJson;
 import dev.rappel.engine.journal.NextCommands;
 import dev.rappel.engine.ledger.Ledger;
 import dev.rappel.engine.ledger.Place;
+import dev.rappel.engine.module.Note;
 import dev.rappel.engine.plan.Plan;
 import dev.rappel.engine.plan.planner.ObservedResult;
 import dev.rappel.engine.report.BlockedPlanText;
@@ -294,7 +295,8 @@ final class PlanAndRun {
             }
             output.warnings(Stream.concat(
                             plan.plays().stream().flatMap(play -> play.warnings().stream()),
-                            plan.clientImpact().forecasts().stream().flatMap(forecast -> forecast.warning().stream()))
+                            plan.clientImpact().forecasts().stream()
+                                    .flatMap(forecast -> forecast.note().map(Note::line).stream()))
                     .toList());
         }
         if (plan.blocked()) {

@@ -72,9 +72,6 @@ final class AnsibleDowngradeIT {
         }
         EtcdVersion version = to34 ? ReleaseStore.LAST_34 : new EtcdVersion(3, 6, 14);
         TestRoll roll = clusterWithLargeId(to34 ? new EtcdVersion(3, 5, 33) : new EtcdVersion(3, 7, 1));
-        for (LabHost host : site.hosts()) {
-            host.exec("rm -f /var/tmp/etcd-before-*");
-        }
         String page = Files.readString(Command.PLAYBOOKS.resolveSibling("docs/guides/ansible-downgrade.md"));
         Path playbook = roll.written("downgrade.yml", page.split("```(yaml)?\n", -1)[1]);
         Path archive = ReleaseStore.ofThisUser()

@@ -5,17 +5,30 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A guard's estimate of what the clients of one cluster will notice during a plan. It is only displayed: it never
- * blocks a plan, or makes a saved one stale.
+ * A guard's estimate of what the clients of one cluster will notice during a plan. It never makes a saved
+ * plan stale.
  *
  * @param cluster names the service and the cluster
- * @param warning what exceeds the operator's limit
+ * @param warning the text of its {@link #note}: what exceeds the operator's limit
  * @param lines the rest; at most three lines with the warning
  * @param figures the estimates, for JSON output
+ * @param hazards not stored with the forecast, but among the plan's
  */
-public record ClientForecast(String cluster, Optional<String> warning, List<String> lines, Value.MapValue figures) {
+public record ClientForecast(
+        String cluster, Optional<String> warning, List<String> lines, Value.MapValue figures, List<Hazard> hazards) {
+    private static final NoteKind CLIENTS = new NoteKind("client-forecast");
+
     public ClientForecast {
         lines = List.copyOf(lines);
+        hazards = List.copyOf(hazards);
+    }
+
+    public ClientForecast(String cluster, Optional<String> warning, List<String> lines, Value.MapValue figures) {
+        this(cluster, warning, lines, figures, List.of());
+    }
+
+    public Optional<Note> note() {
+        return warning.map(CLIENTS::of);
     }
 
     /** Marks an act that a service's clients may notice although it interrupts no member. */

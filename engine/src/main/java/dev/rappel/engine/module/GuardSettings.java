@@ -19,6 +19,23 @@ public interface GuardSettings {
     /** Returns the arguments of the disrupting task on a host; empty outside a task. */
     Optional<Record> taskArguments(String host);
 
+    /** Whether any task of the playbooks has this module. */
+    default boolean usesModule(String module) {
+        return false;
+    }
+
+    /**
+     * A task as it is written.
+     *
+     * @param arguments their source texts, in which templates are not evaluated
+     */
+    record WrittenTask(String module, List<String> arguments) {}
+
+    /** Returns the tasks that follow the disrupting one and may change a host, whichever their hosts are. */
+    default List<WrittenTask> laterTasks() {
+        return List.of();
+    }
+
     /**
      * Returns a host's variable by name; empty if it is not set.
      *

@@ -1,4 +1,4 @@
 package dev.rappel.engine.module;
 
-/** Marks a check that protects a roll only while it runs. A run that pauses before the act prints the text. */
-public record PauseWarning(String text) implements Effect {}
+/** Marks a check that protects a roll only while it runs. A run that pauses before the act prints the note. */
+public record PauseWarning(Note note) implements Effect {}

@@ -20,7 +20,7 @@ public record ClientImpact(boolean allowsPrecautions, List<ClientForecast> forec
         forecasts = List.copyOf(forecasts);
     }
 
-    /** Returns the impact without precautions. If these plays need any, a warning replaces the forecasts that assume them. */
+    /** Returns the impact without precautions. If these plays need any, a note replaces the forecasts that assume them. */
     ClientImpact ofOlderPlan(List<PlayPlan> plays) {
         String omitted = plays.stream()
                 .flatMap(play -> play.tasks().stream())

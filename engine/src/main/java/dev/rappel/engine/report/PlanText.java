@@ -4,6 +4,7 @@ import dev.rappel.engine.journal.RecordedRun;
 import dev.rappel.engine.module.Act;
 import dev.rappel.engine.module.ClientForecast;
 import dev.rappel.engine.module.Hazard;
+import dev.rappel.engine.module.Note;
 import dev.rappel.engine.plan.CommandTurns;
 import dev.rappel.engine.plan.GuardedCluster;
 import dev.rappel.engine.plan.Plan;
@@ -167,7 +168,7 @@ public final class PlanText {
     private List<String> forecast(ClientForecast forecast) {
         List<String> lines = new ArrayList<>(
                 List.of("", style.paint(TextStyle.BOLD, "Clients") + style.text("   " + forecast.cluster())));
-        lines.addAll(warnings(forecast.warning().stream().toList()));
+        lines.addAll(warnings(forecast.note().map(Note::line).stream().toList()));
         forecast.lines().forEach(line -> lines.addAll(style.wrap(0, "  ", style.line(line))));
         return lines;
     }

@@ -5,6 +5,7 @@ import dev.rappel.engine.module.Disruption;
 import dev.rappel.engine.module.GuardSettings;
 import dev.rappel.engine.module.GuardVerdict;
 import dev.rappel.engine.module.Handover;
+import dev.rappel.engine.module.Hazard;
 import dev.rappel.engine.module.HazardKind;
 import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.module.MembersOnHost;
@@ -78,7 +79,16 @@ final class MemoryGuard implements DeclaredGuard {
 
     /** The key {@code fault} keeps a member from starting, unless a task on that key or a command comes first. */
     @Override
-    public StartReview reviewStart(HostAccess host, UpcomingStart start, GuardSettings settings) {
+    public StartReview reviewStart(HostAccess host, UpcomingStart start, GuardSettings settings) throws Failure {
+        if ("acceptable".equals(hosts.of(host.name()).get("fault"))) {
+            Hazard hazard = RISK.of("it may not start");
+            return host.proceedsDespite(hazard)
+                    ? new StartReview(List.of(), Notices.of(hazard), List.of())
+                    : new StartReview(
+                            List.of(new GuardVerdict.Denied("refused", "accept it", ModuleCall.nothing())),
+                            Notices.NONE,
+                            List.of());
+        }
         if (!"yes".equals(hosts.of(host.name()).get("fault"))) {
             return StartReview.NONE.withSafeguards(safeguards.apply(host.name(), start));
         }

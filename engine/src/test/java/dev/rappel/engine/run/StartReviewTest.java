@@ -3,7 +3,9 @@ package dev.rappel.engine.run;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rappel.engine.module.Act;
+import dev.rappel.engine.plan.Acceptances;
 import dev.rappel.engine.text.Failure;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -36,6 +38,19 @@ final class StartReviewTest {
 
     private Failure failureOf(String tasks) throws Exception {
         return trial.run(PLAY + tasks).failure().orElseThrow();
+    }
+
+    @Test
+    void a_hazard_that_the_guard_refuses_by_itself_can_be_accepted() throws Exception {
+        trial.hosts.of("h2").put("fault", "acceptable");
+        var _ = failureOf(RESTART);
+        assertThat(trial.plans.getLast().notices().hazards()).hasSize(1);
+        assertThat(trial.hosts.done()).isEmpty();
+
+        trial.accepted = Acceptances.of(List.of(MemoryGuard.RISK.name()));
+        Files.deleteIfExists(trial.journal);
+
+        assertThat(trial.run(PLAY + RESTART).failure()).isEmpty();
     }
 
     @ParameterizedTest

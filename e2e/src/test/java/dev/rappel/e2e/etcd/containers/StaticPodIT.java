@@ -136,7 +136,7 @@ final class StaticPodIT {
                     "etcd_waive_checks=options");
             assertThat(broken.status()).isNotZero();
             assertThat(broken.out() + broken.err())
-                    .contains("waived: etcd rejects its options", "rolled back")
+                    .contains("accepted with etcd_waive_checks", "etcd rejects its options", "rolled back")
                     .doesNotContain("etcd.service");
             assertEveryMemberRuns("--no-such-flag", false);
 

@@ -178,7 +178,7 @@ final class Installation {
                             + own.replaceAll("(?m)^ {6}ansible_host.*\n|^ {2}", ""));
         } else if (hold.find()) {
             shell(hold.group());
-        } else if (text.contains("etcd_allow_shared: true") && !traits.has(Trait.NEIGHBOUR, "members")) {
+        } else if (text.contains("--accept etcd-shared-binary") && !traits.has(Trait.NEIGHBOUR, "members")) {
             variables.add("etcd_allow_shared=true");
         } else if (text.contains("a unix:// URL must have the form")) {
             shell(

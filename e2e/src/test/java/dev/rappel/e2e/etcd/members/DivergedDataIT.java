@@ -73,8 +73,8 @@ final class DivergedDataIT {
             assertThat(hashCount(roll)).isEqualTo(2);
 
             String late = run(roll, REFUSED, RESTART, "-e", ALL, "-e", "etcd_hash_timeout=0s");
-            String optional = remedy(late, "-e (etcd_comparison_optional=true)").group(1);
-            assertThat(run(roll, 0, RESTART, "-e", ALL, "-e", "etcd_hash_timeout=0s", "-e", optional))
+            String hazard = remedy(late, "--accept (etcd-not-compared)").group(1);
+            assertThat(run(roll, 0, RESTART, "-e", ALL, "-e", "etcd_hash_timeout=0s", "--accept", hazard))
                     .contains("was not compared");
             assertThat(clients.stop().verdict()).isEqualTo(LoadReport.Verdict.KEPT);
         }

@@ -122,7 +122,7 @@ final class JoinPlanIT {
             systemctl daemon-reload
             """);
         assertThat(plan(roll, REPLACE, "-e", "etcd_waive_checks=data-mount"))
-                .contains("waived: var-lib-etcd.mount is not mounted");
+                .contains("accepted with etcd_waive_checks", "var-lib-etcd.mount is not mounted");
         exec(
                 roll,
                 "etcd2",

@@ -311,7 +311,7 @@ final class CreateIT {
         try {
             String notMounted = "entry for /var/lib/etcd is not mounted";
             assertThat(Operator.plan(roll, CREATE, "-e", "etcd_waive_checks=data-mount"))
-                    .contains("waived: the /etc/fstab " + notMounted);
+                    .contains("accepted with etcd_waive_checks", "the /etc/fstab " + notMounted);
             exec(
                     roll,
                     "etcd1",

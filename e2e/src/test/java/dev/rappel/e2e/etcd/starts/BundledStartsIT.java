@@ -36,7 +36,8 @@ final class BundledStartsIT {
             StartLab.Outcome blocked = lab.runBundled(playbook, "-e", variables);
             blocked.expect(REFUSED);
 
-            StartLab.Outcome waived = lab.runBundled(playbook, "-e", variables, "-e", blocked.waiver("listen-urls"));
+            StartLab.Outcome waived =
+                    lab.runBundled(playbook, "-e", variables, "--accept", blocked.hazards("listen-urls"));
             assertThat(waived.status()).as(waived.output()).isNotIn(0, REFUSED);
             lab.exec(host, "exits_with 'address already in use'");
         } finally {
@@ -75,8 +76,8 @@ final class BundledStartsIT {
         lab.exec("mkdir -p /srv/empty; set_option DATA_DIR /srv/empty");
         Play play = Play.of("etcd.preflight: {to: 3.7.4}");
 
-        String waiver = lab.assertBlocked(play).waiver("data-dir");
+        String hazards = lab.assertBlocked(play).hazards("data-dir");
 
-        lab.run(play.with("-e", waiver)).expect(0);
+        lab.run(play.with("--accept", hazards)).expect(0);
     }
 }

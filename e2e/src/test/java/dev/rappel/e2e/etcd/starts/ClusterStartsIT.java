@@ -85,7 +85,7 @@ final class ClusterStartsIT {
     @Test
     void leaving_the_listed_peer_url_blocks_only_etcd_start() throws Exception {
         lab.exec(MOVE_PEER_PORT);
-        assertThat(lab.plan(Play.of(RESTART)).expect(0)).containsPattern("warning.*:2380");
+        assertThat(lab.plan(Play.of(RESTART)).expect(0)).containsPattern("note.*:2380");
 
         lab.assertPrevented(
                 new HarmfulStart("peer-url", "another port", "", Play.of("etcd.start: {}"), "ss -Hltn | grep :2390"));
@@ -100,7 +100,7 @@ final class ClusterStartsIT {
         assertThat(blocked.output()).contains("/etc/etcd.env");
 
         StartLab.Outcome waived =
-                lab.run(Play.of(RESTART).with("-l", "etcd1", "-e", blocked.waiver("force-new-cluster")));
+                lab.run(Play.of(RESTART).with("-l", "etcd1", "--accept", blocked.hazards("force-new-cluster")));
 
         lab.exec("lists_members 1");
         assertThat(waived.expect(NEEDS_ATTENTION)).contains("member list");
@@ -112,7 +112,7 @@ final class ClusterStartsIT {
         try {
             Play play = Play.of(setOption("FORCE_NEW_CLUSTER", "true"), "systemd: {name: kv, state: restarted}");
 
-            assertThat(lab.assertBlocked(play.with("-l", "etcd1")).waiver("force-new-cluster"))
+            assertThat(lab.assertBlocked(play.with("-l", "etcd1")).hazards("force-new-cluster"))
                     .isNotEmpty();
         } finally {
             lab.exec("systemctl stop kv; rm /run/systemd/system/kv.service");
@@ -143,7 +143,7 @@ final class ClusterStartsIT {
         lab.exec("lists_members 3; serves kept");
 
         lab.exec(FORCE);
-        lab.run(play.with("-e", refused.waiver("force-new-cluster"))).expect(NEEDS_ATTENTION);
+        lab.run(play.with("--accept", refused.hazards("force-new-cluster"))).expect(NEEDS_ATTENTION);
         lab.exec("lists_members 1");
     }
 

@@ -23,8 +23,8 @@ final class EmptyDataDirectoryIT {
         lab.exec("mkdir -m 700 /srv/etcd");
         Play play = Play.of(setOption("DATA_DIR", "/srv/etcd"), RESTART);
 
-        String waiver = lab.assertBlocked(play).waiver("data-dir");
-        lab.run(play.with("-e", waiver)).expect(ROLLED_BACK);
+        String hazards = lab.assertBlocked(play).hazards("data-dir");
+        lab.run(play.with("--accept", hazards)).expect(ROLLED_BACK);
 
         lab.exec("test -f /srv/etcd/member/snap/db; not grep -q kept /srv/etcd/member/snap/db");
         assertThat(lab.exec("serves kept; option DATA_DIR")).isEqualTo("/var/lib/etcd");

@@ -226,10 +226,10 @@ final class SingleMemberStartsIT {
     }
 
     @Test
-    void a_fault_that_a_command_might_fix_is_a_warning_in_the_plan_and_refused_in_the_run() throws Exception {
+    void a_fault_that_a_command_might_fix_is_a_note_in_the_plan_and_refused_in_the_run() throws Exception {
         Play play = Play.of(setOption("DATA_DIR", "/srv/etcd"), "command: mkdir /srv/etcd", RESTART);
 
-        assertThat(lab.plan(play).expect(0)).containsPattern("warning.*/srv/etcd");
+        assertThat(lab.plan(play).expect(0)).containsPattern("note.*/srv/etcd");
         assertRefusedInTheRun(play, "data-dir");
     }
 
@@ -237,7 +237,7 @@ final class SingleMemberStartsIT {
         String before = lab.fingerprint();
 
         // The edit is rolled back, but a command cannot be.
-        assertThat(lab.run(play).expect(NEEDS_ATTENTION)).contains("etcd_waive_checks=" + check);
+        assertThat(lab.run(play).expect(NEEDS_ATTENTION)).contains("--accept etcd-start-" + check);
 
         assertThat(lab.fingerprint()).isEqualTo(before);
     }
@@ -253,7 +253,7 @@ final class SingleMemberStartsIT {
         assertThat(refused.status()).isIn(REFUSED, NEEDS_ATTENTION);
         assertThat(lab.exec("pgrep -x etcd")).isEqualTo(process);
 
-        lab.rappel("undo", "-y", "-e", refused.waiver("listen-urls")).expect(NEEDS_ATTENTION);
+        lab.rappel("undo", "-y", "--accept", refused.hazards("listen-urls")).expect(NEEDS_ATTENTION);
         lab.exec("exits_with 'address already in use'");
     }
 

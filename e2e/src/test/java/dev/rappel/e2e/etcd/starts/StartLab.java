@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.rappel.e2e.etcd.Command;
-import dev.rappel.e2e.etcd.Operator;
 import dev.rappel.e2e.etcd.TestRoll;
 import dev.rappel.e2e.etcd.TestSite;
 import dev.rappel.engine.module.Parallel;
@@ -24,6 +23,8 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** A cluster that has the key {@code kept}, and whose member etcd1 the tests break and start. */
 public final class StartLab {
@@ -37,10 +38,15 @@ public final class StartLab {
             return output;
         }
 
-        /** Returns the assignment that the output offers to waive this check. */
-        String waiver(String check) {
-            return Operator.remedy(output, "etcd_waive_checks=([\\w-]+,)*" + check + "(,[\\w-]+)*")
-                    .group();
+        /** Returns the hazards that the output offers to accept, which must include this check's. */
+        String hazards(String check) {
+            List<String> names = Pattern.compile("--accept ([\\w,-]+)")
+                    .matcher(output)
+                    .results()
+                    .flatMap(offer -> Stream.of(offer.group(1).split(",")))
+                    .toList();
+            assertThat(names).as(output).contains("etcd-start-" + check);
+            return String.join(",", names);
         }
     }
 
@@ -134,14 +140,14 @@ public final class StartLab {
         return outcome;
     }
 
-    /** Asserts that the start is blocked, and that the printed waiver leads to the harm. Returns the blocked plan. */
+    /** Asserts that the start is blocked, and that accepting the printed hazards leads to the harm. Returns the blocked plan. */
     String assertPrevented(HarmfulStart start) throws Exception {
         exec(start.fault());
         Play play = start.play().with("-l", "etcd1");
         Outcome blocked = assertBlocked(play);
 
         exec("mark_log");
-        Outcome waived = run(play.with("-e", blocked.waiver(start.check()), "--no-rollback"));
+        Outcome waived = run(play.with("--accept", blocked.hazards(start.check()), "--no-rollback"));
         assertThat(waived.status()).as(waived.output()).isNotEqualTo(REFUSED);
         exec(start.harm());
         return blocked.output();

@@ -10,6 +10,12 @@ import dev.rappel.e2e.etcd.TestSite;
 import dev.rappel.lab.release.EtcdVersion;
 import dev.rappel.lab.release.ReleaseStore;
 import dev.rappel.testkit.LabTest;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -60,8 +66,8 @@ final class VersionStartsIT {
         replaceBinary(lab, V3_7);
         Play play = Play.of(RESTART).with("-l", "etcd1");
 
-        String waiver = lab.assertBlocked(play).waiver("version");
-        String waived = lab.run(play.with("-e", waiver)).expect(0);
+        String hazards = lab.assertBlocked(play).hazards("version");
+        String waived = lab.run(play.with("--accept", hazards)).expect(0);
 
         // 3.7 starts, but cannot read the entry with which a member of 3.5 announces itself.
         lab.exec("etcd2", "stop; start");
@@ -121,15 +127,65 @@ final class VersionStartsIT {
     }
 
     @Test
-    void a_patch_floor_and_a_missing_snapshot_are_only_warnings() throws Exception {
+    void an_old_patch_is_a_hazard_and_rappel_takes_the_snapshot_that_the_playbook_lacks() throws Exception {
         StartLab lab = cluster(1, V3_6);
+        Path backups = lab.roll().directory().resolve("first");
+        Play play = Play.of(installTask(V3_7), RESTART).with("-e", "etcd_backups=" + backups);
 
-        assertThat(lab.run(Play.of(installTask(V3_7), RESTART)).expect(0))
-                .contains("3.6.14 → 3.7.1")
-                .containsPattern("warning.*3\\.7\\.4")
-                .containsPattern("warning.*snapshot");
+        assertThat(lab.assertBlocked(play).output())
+                .contains("3.7.4", "--accept etcd-old-patch", "Rappel saves a snapshot");
+        String output = lab.run(play.with("--accept", "etcd-old-patch")).expect(0);
 
         lab.roll().assertAllOn("3.7.1");
+        assertThat(snapshots(backups)).singleElement().satisfies(file -> {
+            assertThat(output).contains("3.6.14 → 3.7.1", "Snapshot before etcd 3.7: " + file);
+            assertThat(Files.getPosixFilePermissions(file)).isEqualTo(PosixFilePermissions.fromString("rw-------"));
+        });
+    }
+
+    @Test
+    void the_database_of_a_stopped_single_member_is_copied_instead() throws Exception {
+        StartLab lab = cluster(1, V3_5);
+        site.host("etcd1").put(site.release(V3_6).etcd(), "/srv/binary", "0755", "root");
+        Path backups = lab.roll().directory().resolve("copied");
+        Play play = Play.of(
+                "systemd: {name: etcd, state: stopped}",
+                "command: install /srv/binary /usr/local/bin/etcd",
+                "systemd: {name: etcd, state: started}");
+
+        assertThat(lab.run(play.with("-e", "etcd_backups=" + backups)).expect(0))
+                .contains("a copy of the database on etcd1");
+
+        assertThat(snapshots(backups)).hasSize(1);
+    }
+
+    @Test
+    void a_downgrade_and_its_undo_take_one_snapshot_each() throws Exception {
+        StartLab lab = cluster(1, V3_7);
+        Path backups = lab.roll().directory().resolve("both");
+        Play play = Play.of(
+                "etcd.downgrade: {target: '3.6'}",
+                "etcd.config: {to: '3.6'}",
+                "etcd.binary: {version: '3.6', archive: '%s'}"
+                        .formatted(site.release(V3_6).archive()),
+                "etcd.start: {}",
+                "etcd.downgrade: {target: '3.6', state: finished}");
+
+        assertThat(lab.run(play.with("-e", "etcd_backups=" + backups)).expect(0))
+                .containsSubsequence("Snapshot before etcd 3.6", "off → enabled");
+        assertThat(snapshots(backups)).hasSize(1);
+        assertThat(lab.rappel("undo", "-y").expect(0))
+                .contains("Snapshot before etcd 3.7")
+                .doesNotContain("has gained content");
+
+        assertThat(snapshots(backups)).hasSize(2);
+        lab.roll().assertAllOn("3.7.1");
+    }
+
+    private static List<Path> snapshots(Path directory) throws IOException {
+        try (Stream<Path> files = Files.list(directory)) {
+            return files.filter(file -> file.toString().endsWith(".db")).toList();
+        }
     }
 
     @Test

@@ -83,7 +83,7 @@ final class SweepScenarios {
             SweepScenario.of("etcd-upgrade-3.6-to-3.7", step(V3_6_14, V3_7_4), ROLLS_BACK),
             SweepScenario.of("etcd-upgrade-3.5-to-3.6", step(V3_5_36, V3_6_14), ROLLS_BACK),
             // There is no safe rollback to a 3.4 this old.
-            SweepScenario.of("etcd-upgrade-3.4-to-3.5", step(V3_4_23, V3_5_36)),
+            SweepScenario.of("etcd-upgrade-3.4-to-3.5", step(V3_4_23, V3_5_36, "etcd_any_patch=true")),
             SweepScenario.of("etcd-patch", step(V3_7_1, V3_7_4), ROLLS_BACK));
 
     static final List<SweepScenario> MAINTENANCE = List.of(
@@ -133,10 +133,12 @@ final class SweepScenarios {
         return Stage.of(downgrade.roll(), downgrade.rolledBack());
     }
 
-    private static Preparation step(EtcdVersion from, EtcdVersion to) {
+    private static Preparation step(EtcdVersion from, EtcdVersion to, String... variables) {
         return site -> {
             TestRoll roll = site.cluster(ClusterSpec.of(3, from));
-            return Stage.of(roll, () -> roll.assertAllOn(to.toString()), archive(site, to))
+            String[] all = Stream.concat(Stream.of(archive(site, to)), Stream.of(variables))
+                    .toArray(String[]::new);
+            return Stage.of(roll, () -> roll.assertAllOn(to.toString()), all)
                     .withRollback(
                             () -> roll.assertAllOn(from.toString()),
                             Map.of("OLD_ARCHIVE", site.release(from).archive().toString()));

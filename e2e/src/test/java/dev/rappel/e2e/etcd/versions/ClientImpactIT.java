@@ -100,8 +100,7 @@ final class ClientImpactIT {
         assertThat(output).doesNotContain("clients were not held");
         // On an overloaded machine the kernel may end the hold first, and the run must then say so.
         assertThat(output)
-                .containsPattern(
-                        "clients held for \\d+ms(?!;).*failed writes: (at least )?0,|; warning: the (hold|log)");
+                .containsPattern("clients held for \\d+ms(?!;).*failed writes: (at least )?0,|note: the (hold|log)");
         assertThat(tables(roll, "etcd1")).doesNotContain("rappel");
     }
 
@@ -116,15 +115,15 @@ final class ClientImpactIT {
         assertThat(stopped).contains("the downgrade was not enabled").doesNotContain("stays: etcd1");
         roll.storageIs("3.7.0");
 
-        assertThat(run(roll, 0, enable, "-e", noTime)).contains("warning: enabling the downgrade may stall");
+        assertThat(run(roll, 0, enable, "-e", noTime)).contains("note: enabling the downgrade may stall");
         roll.storageIs("3.6.0");
 
         run(roll, 0, task(roll, "etcd", "etcd.downgrade: {state: cancelled}, run_once: true"));
         write(roll, 70);
-        String accept = remedy(stopped, "-e (etcd_shorten_wal=false)").group(1);
+        String hazard = remedy(stopped, "--accept (etcd-long-stall)").group(1);
         enable = task(roll, "etcd", "etcd.downgrade: {target: '3.6'}, run_once: true");
-        assertThat(run(roll, 0, enable, "-e", "etcd_max_stall=1s", "-e", accept))
-                .doesNotContain("raft snapshots");
+        assertThat(run(roll, 0, enable, "-e", "etcd_max_stall=1s", "-e", noTime, "--accept", hazard))
+                .contains("accepted with --accept");
     }
 
     @Test
@@ -250,7 +249,7 @@ final class ClientImpactIT {
 
         exec(roll, "etcd3", "systemctl restart etcd");
         assertThat(run(roll, 0, compare, "-e", NO_STALL))
-                .contains("identical data", "the members hashed it themselves");
+                .contains("identical data", "the members hash their data themselves");
         assertThat(hashCount(roll)).isOne();
 
         Path overflow = task(
@@ -338,7 +337,7 @@ final class ClientImpactIT {
           esac""";
 
         try (AutoCloseable _ = replaceNft(roll, "etcd2", cut)) {
-            assertThat(run(roll, 0, transfer, "-e", HOLD)).contains("leadership etcd1 →", "; warning: ");
+            assertThat(run(roll, 0, transfer, "-e", HOLD)).contains("leadership etcd1 →", "note: ");
             exec(roll, "etcd2", "test -e /tmp/held && test -e /tmp/answered");
         }
 

@@ -91,7 +91,7 @@ final class Downgrade34IT {
 
         assertThat(run.status()).as(run.out() + run.err()).isZero();
         assertThat(run.out().replaceAll("\\s+", " "))
-                .contains("MB in the newest raft snapshot", "does not contain v2 data each member needs two minutes")
+                .contains("MB in the newest raft snapshot", "does not contain v2 data; each member needs two minutes")
                 .contains("waits up to 4m", "etcd_debugging_mvcc_db_compaction_last");
         roll.assertAllOn(LAST);
         for (var member : roll.cluster().members()) {

@@ -69,7 +69,7 @@ final class Refused34IT {
             LocalCommand.Result run = run(Playbook34.SHIPPED, "3.4.31");
             assertThat(run.status()).isEqualTo(REFUSED);
             assertThat(run.out() + run.err())
-                    .contains("the target: 3.4.31 is too old a patch of 3.4")
+                    .contains("3.4.31 is too old a patch of 3.4")
                     .contains("use 3.4.32 or newer")
                     .contains("authentication is enabled, and a password that is set while")
                     .contains("etcdctl auth disable")

@@ -190,7 +190,7 @@ final class Refused37IT {
         try {
             String output = refused(three);
             assertThat(output)
-                    .contains("etcd1: /usr/local/bin/etcd belongs to the package etcd-server, whose"
+                    .contains("/usr/local/bin/etcd belongs to the package etcd-server, whose"
                             + " next upgrade would overwrite it")
                     .contains("apt-mark hold etcd-server")
                     .contains("etcd2: cannot write to /usr/local/bin")
@@ -225,8 +225,8 @@ final class Refused37IT {
                 .contains("etcd3: etcd is not running")
                 .contains("alarm NOSPACE")
                 .contains("the cluster: from 3.7 to 3.5 is more than one minor version")
-                .contains("the target: 3.5.31 is too old a patch of 3.5")
-                .contains("etcd4: it is a learner")
+                .contains("3.5.31 is too old a patch of 3.5")
+                .contains("etcd4 is a learner")
                 .contains(": its architecture is x86_64, but the release is for aarch64")
                 .containsPattern("etcd2: only [12] MiB free at /var/lib/etcd")
                 .doesNotContain("not supported for learner");

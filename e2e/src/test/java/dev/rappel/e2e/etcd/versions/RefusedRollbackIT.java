@@ -81,10 +81,10 @@ final class RefusedRollbackIT {
         TestRoll roll = cluster(site, Playbook34.TOO_OLD);
         addDropIn(roll, "etcd1", "[Service]\nRestart=no\nExecStartPre=/usr/bin/test -e /run/go\n");
         Path upgrade = Command.PLAYBOOKS.resolve("etcd-upgrade-3.4-to-3.5.yml");
-        String[] arguments = {"-e", "etcd_archive=" + site.release(target).archive()};
+        String[] arguments = {"-e", "etcd_archive=" + site.release(target).archive(), "--accept", "etcd-old-patch"};
 
         String failed = run(roll, NEEDS_ATTENTION, upgrade, arguments);
-        assertThat(failed).contains("no safe rollback");
+        assertThat(failed).contains("no safe rollback from 3.5");
 
         exec(roll, "etcd1", "touch /run/go");
         followRemedy(roll, "etcd1", failed);

@@ -237,7 +237,8 @@ public final class MemberFinder {
 
     /** Returns the settings for a task's call. */
     public GuardSettings settings(Task task, CallResolution.Ready<?, ?> ready) {
-        return new Settings(task.scope(), name -> Optional.of(ready.call().on(name)));
+        return new Settings(
+                task.scope(), task.scope(), name -> Optional.of(ready.call().on(name)), Optional.of(task));
     }
 
     /** Returns the settings for a recorded change, whose task or call may no longer be in the playbook. */
@@ -452,12 +453,22 @@ public final class MemberFinder {
         private final TaskScope recordScope;
 
         private final Function<String, Optional<Record>> arguments;
+        private final Optional<Task> task;
 
         Settings(TaskScope scope, Function<String, Optional<Record>> arguments) {
             this(scope, scope, arguments);
         }
 
         Settings(TaskScope scope, TaskScope recordScope, Function<String, Optional<Record>> arguments) {
+            this(scope, recordScope, arguments, Optional.empty());
+        }
+
+        Settings(
+                TaskScope scope,
+                TaskScope recordScope,
+                Function<String, Optional<Record>> arguments,
+                Optional<Task> task) {
+            this.task = task;
             this.recordScope = recordScope;
             this.scope = scope;
             this.arguments = arguments;
@@ -466,6 +477,27 @@ public final class MemberFinder {
         @Override
         public Optional<Record> taskArguments(String host) {
             return arguments.apply(host);
+        }
+
+        @Override
+        public boolean usesModule(String module) {
+            return calls.tasks().anyMatch(each -> each.module().name().equals(module));
+        }
+
+        @Override
+        @SuppressWarnings("ReferenceEquality") // Two tasks may be written alike.
+        public List<WrittenTask> laterTasks() {
+            if (task.isEmpty()) {
+                return List.of();
+            }
+            return calls.tasks()
+                    .dropWhile(each -> each != task.get())
+                    .skip(1)
+                    .filter(later -> !calls.isReadOnly(later))
+                    .map(later -> new WrittenTask(
+                            later.module().name(),
+                            List.copyOf(later.argumentSources().values())))
+                    .toList();
         }
 
         @Override

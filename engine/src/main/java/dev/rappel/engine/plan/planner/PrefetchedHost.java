@@ -4,6 +4,7 @@ import dev.rappel.engine.host.Hosts;
 import dev.rappel.engine.host.Observations;
 import dev.rappel.engine.host.RunAs;
 import dev.rappel.engine.inventory.Host;
+import dev.rappel.engine.module.Hazard;
 import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.module.ObservationMethod;
 import dev.rappel.engine.module.Parallel;
@@ -185,6 +186,11 @@ final class PrefetchedHost {
 
             @Override
             public boolean isPlanning() {
+                return true;
+            }
+
+            @Override
+            public boolean proceedsDespite(Hazard hazard) {
                 return true;
             }
 

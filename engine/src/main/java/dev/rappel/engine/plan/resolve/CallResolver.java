@@ -50,6 +50,7 @@ import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** Resolves tasks into module calls without contacting any host. Thread-safe. */
 public final class CallResolver {
@@ -220,6 +221,11 @@ public final class CallResolver {
                 .<Module<?, ?>>map(spec -> module(spec))
                 .filter(property)
                 .isPresent();
+    }
+
+    /** Returns the tasks of all plays, in order. */
+    public Stream<Task> tasks() {
+        return plays.stream().flatMap(play -> play.tasks().stream());
     }
 
     /** Returns the name of a task's module; empty if the playbooks have no such task. */

@@ -72,7 +72,8 @@ public final class PlanJson {
                 unmasked("cluster"),
                 "warning",
                 "lines",
-                field("figures").using(Codec.REQUIRED_MAP));
+                field("figures").using(Codec.REQUIRED_MAP),
+                StoredField.unstored("hazards", _ -> List.of()));
         SCHEMA.record(ClientImpact.class, omitEmpty("precautions"), omitEmpty("client_forecasts"));
         Codec<List<PlayPlan>> plays = SCHEMA.codec(PlayPlan.class).list();
         SCHEMA.record(

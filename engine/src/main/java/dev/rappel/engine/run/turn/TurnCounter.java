@@ -1,6 +1,7 @@
 package dev.rappel.engine.run.turn;
 
 import dev.rappel.engine.event.Event;
+import dev.rappel.engine.module.Note;
 import dev.rappel.engine.module.PauseWarning;
 import dev.rappel.engine.plan.Plan;
 import dev.rappel.engine.plan.PlannedOutcome;
@@ -154,7 +155,7 @@ final class TurnCounter {
                 .flatMap(TaskPlan::outcomes)
                 .flatMap(outcome -> outcome instanceof PlannedOutcome.Acts work ? work.acts().stream() : Stream.empty())
                 .flatMap(act -> act.effects(PauseWarning.class))
-                .map(PauseWarning::text)
+                .map(pause -> Note.LABEL + pause.note().line())
                 .distinct()
                 .collect(Collectors.joining("\n"));
     }

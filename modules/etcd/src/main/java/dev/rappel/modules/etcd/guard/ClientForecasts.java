@@ -60,8 +60,10 @@ final class ClientForecasts {
                 interruptions.add(interruption(planned.act()));
             }
         }
-        boolean onlyHashes = restarted.isEmpty() && steps.stream().allMatch(NoticeableStep.HASH::equals);
-        if (onlyHashes && (steps.isEmpty() || HashCost.isNegligible(cluster.answered()))) {
+        boolean onlyHashes = restarted.isEmpty()
+                && EnumSet.of(NoticeableStep.HASH, NoticeableStep.CHANGE_VERSION)
+                        .containsAll(steps);
+        if (onlyHashes && (!steps.contains(NoticeableStep.HASH) || HashCost.isNegligible(cluster.answered()))) {
             return Optional.empty();
         }
 
@@ -77,7 +79,9 @@ final class ClientForecasts {
                         + MemberStatus.hex(
                                 cluster.answered().getFirst().status().cluster()));
         return Optional.of(forecast)
-                .filter(found -> found.warning().isPresent() || !found.lines().isEmpty());
+                .filter(found -> found.warning().isPresent()
+                        || !found.lines().isEmpty()
+                        || !found.hazards().isEmpty());
     }
 
     private static PlannedWork.Interruption interruption(Act act) {

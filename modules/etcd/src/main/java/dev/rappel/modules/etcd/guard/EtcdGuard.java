@@ -39,6 +39,7 @@ import dev.rappel.modules.etcd.member.discovery.MemberDiscovery;
 import dev.rappel.modules.etcd.member.mount.MountSettings;
 import dev.rappel.modules.etcd.member.passwords.KeptAuthentication;
 import dev.rappel.modules.etcd.member.passwords.RaftSnapshotTimeout;
+import dev.rappel.modules.etcd.member.start.PatchRules;
 import dev.rappel.modules.etcd.member.start.Waivers;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -65,6 +66,7 @@ public final class EtcdGuard implements ServiceGuard {
                 HashTimeout.class,
                 ImpactSettings.class,
                 RaftSnapshotTimeout.class,
+                PatchRules.AnyPatch.class,
                 ChangeSnapshot.class);
     }
 

@@ -156,7 +156,7 @@ record SnapshotSafeguard(
             if (isRollback) {
                 return outcome(cluster, SKIPPED.of(evidence));
             }
-            Hazard hazard = new HostProblem(evidence, failure.help()).toHazard(ChangeHazards.NO_SNAPSHOT, false);
+            Hazard hazard = new HostProblem(evidence, failure.help()).toHazard(ChangeHazards.NO_SNAPSHOT);
             return outcome(cluster, hazard.about(change()));
         }
     }
@@ -180,7 +180,9 @@ record SnapshotSafeguard(
                                     .equals(id));
         }
         boolean failed = result.get("rc") instanceof Value.Int status && status.number() != 0;
-        return !failed && work.acts().stream().anyMatch(SnapshotSafeguard::savesSnapshot);
+        // Another module may only install a script with that text.
+        boolean isCommand = work.module().matches("(.*\\.)?(command|shell|raw)");
+        return isCommand && !failed && work.acts().stream().anyMatch(SnapshotSafeguard::savesSnapshot);
     }
 
     /** The journal of an earlier run has a command only as the parameters of its script. */

@@ -12,9 +12,11 @@ import dev.rappel.engine.module.StartReview;
 import dev.rappel.engine.module.UpcomingStart;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.value.Value;
+import dev.rappel.engine.value.VersionNumber;
 import dev.rappel.modules.Failures;
 import dev.rappel.modules.SafetyQuery;
 import dev.rappel.modules.etcd.access.survey.MemberAccessByHost;
+import dev.rappel.modules.etcd.change.binary.VersionRollback;
 import dev.rappel.modules.etcd.change.restart.MemberRestartArguments;
 import dev.rappel.modules.etcd.member.discovery.BinaryVersionCache;
 import dev.rappel.modules.etcd.member.discovery.Member;
@@ -24,6 +26,7 @@ import dev.rappel.modules.etcd.member.start.LiveManifest;
 import dev.rappel.modules.etcd.member.start.LoadedUnit;
 import dev.rappel.modules.etcd.member.start.MemberStart;
 import dev.rappel.modules.etcd.member.start.Occasion;
+import dev.rappel.modules.etcd.member.start.PatchRules;
 import dev.rappel.modules.etcd.member.start.PlannedPackage;
 import dev.rappel.modules.etcd.member.start.StartChecks;
 import dev.rappel.modules.etcd.member.start.StartFindings;
@@ -186,6 +189,9 @@ record StartGuard(HostAccess host, UpcomingStart upcoming, GuardSettings setting
                 waivers,
                 Stream.concat(forecast.versionChange().stream(), postponed.stream())
                         .toList());
+        LostStart lost = new LostStart(host, upcoming, settings);
+        review = review.and(
+                new StartReview(List.of(), lost.atReboot(member).and(lost.byBypass(member, start)), List.of()));
         Optional<String> incomplete = LiveManifest.withLivePath(start).whyIncomplete();
         if (incomplete.isPresent()) {
             review = review.and(unreadable(member.displayName(), incomplete.get()));
@@ -306,8 +312,29 @@ record StartGuard(HostAccess host, UpcomingStart upcoming, GuardSettings setting
                         settings.fromVariables(KeptAuthentication.class, host.name())
                                 .keepAuthentication())
                 .with(MemberStart.Trait.ASSUME_MOUNTED, EtcdGuardSettings.assumeMounted(settings, host.name()))
+                .with(
+                        MemberStart.Trait.ANY_PATCH,
+                        settings.fromVariables(PatchRules.AnyPatch.class, host.name())
+                                .anyPatch())
+                .with(MemberStart.Trait.HAS_PREFLIGHT, settings.usesModule("etcd.preflight"))
+                .with(
+                        MemberStart.Trait.PUT_BACK,
+                        VersionRollback.isUnderWay(host) || revertsRelease(start, checkpoints(now, unit)))
                 .withPeerUrls(peerUrls)
                 .withLastSeen(hasProcess ? Optional.empty() : lastSeen(start, now, unit));
+    }
+
+    /** A rollback cannot revert a command, and would then start the release that the command has installed. */
+    private boolean revertsRelease(MemberStart start, List<MemberCheckpoint> checkpoints) {
+        if (occasion() != Occasion.ROLLBACK) {
+            return false;
+        }
+        List<VersionNumber> ran = checkpoints.stream()
+                .flatMap(checkpoint -> checkpoint.running().stream())
+                .toList();
+        return !upcoming.before().isEmpty()
+                || ran.isEmpty()
+                || start.version().map(ran::contains).orElse(true);
     }
 
     /** Returns where a stopped member has last had its data in this run, or else before the planned edits. */

@@ -6,6 +6,7 @@ import dev.rappel.modules.etcd.cluster.impact.ImpactSettings;
 import dev.rappel.modules.etcd.job.snapshot.ChangeSnapshot;
 import dev.rappel.modules.etcd.member.mount.MountSettings;
 import dev.rappel.modules.etcd.member.passwords.KeptAuthentication;
+import dev.rappel.modules.etcd.member.start.PatchRules;
 import dev.rappel.modules.etcd.member.start.Waivers;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -31,6 +32,7 @@ public record DefaultGuardSettings(Waivers waivers, ChangeSnapshot snapshot) imp
                         new MountSettings(false, Duration.ofSeconds(10)),
                         waivers,
                         KeptAuthentication.NO,
+                        new PatchRules.AnyPatch(false),
                         snapshot,
                         MemberAccess.DEFAULTS)
                 .filter(type::isInstance)

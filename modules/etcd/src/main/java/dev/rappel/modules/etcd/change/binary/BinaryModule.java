@@ -18,6 +18,7 @@ import dev.rappel.engine.value.VersionNumber;
 import dev.rappel.modules.Outputs;
 import dev.rappel.modules.ResultBuilder;
 import dev.rappel.modules.etcd.access.probe.Deployment;
+import dev.rappel.modules.etcd.cluster.impact.NoticeableStep;
 import dev.rappel.modules.etcd.format.version.MinorVersion;
 import dev.rappel.modules.etcd.member.discovery.Artifact;
 import dev.rappel.modules.etcd.member.discovery.BinaryVersionCache;
@@ -193,10 +194,11 @@ public final class BinaryModule implements Module<BinaryArguments, BinaryState> 
             for (String name : state.outdated()) {
                 Act install = binaries(state.member()).install(state, name);
                 String replaced = state.installed(name).orElseThrow().location();
-                acts.add(install.withAddedEffects(List.of(new PlannedBinary(
-                        replaced,
-                        VersionNumber.parse(state.version()),
-                        call.args().back()))));
+                acts.add((call.args().back() ? install : NoticeableStep.CHANGE_VERSION.mark(install))
+                        .withAddedEffects(List.of(new PlannedBinary(
+                                replaced,
+                                VersionNumber.parse(state.version()),
+                                call.args().back()))));
             }
         }
         etcdutl.map(MissingEtcdutl::install).ifPresent(acts::add);

@@ -135,7 +135,7 @@ record BinaryReplacement(LocalReleaseCache releases) implements VersionReplaceme
         return Act.quiet(
                         Act.Kind.CHANGE,
                         old.path(),
-                        difference + (name.equals("etcd") ? namingWarning(state, before) : ""),
+                        difference + (name.equals("etcd") ? describeLocation(state, before) : ""),
                         MemberScripts.run("activate.sh", TIMEOUT, old.path(), source, kept(old), old.sha256()))
                 .withDetails(versions);
     }
@@ -201,10 +201,10 @@ record BinaryReplacement(LocalReleaseCache releases) implements VersionReplaceme
     }
 
     /**
-     * Returns a warning if a symlink will be replaced, or if the directory is named after the old
+     * Says so if a symlink will be replaced, or if the directory is named after the old
      * version.
      */
-    private static String namingWarning(BinaryState state, String before) {
+    private static String describeLocation(BinaryState state, String before) {
         Optional<String> directory =
                 state.member().hostInstallation().orElseThrow().directories().real();
         if (directory.isEmpty()) {

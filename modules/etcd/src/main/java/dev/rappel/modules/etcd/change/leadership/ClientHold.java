@@ -1,6 +1,7 @@
 package dev.rappel.modules.etcd.change.leadership;
 
 import dev.rappel.engine.module.HostAccess;
+import dev.rappel.engine.module.NoteKind;
 import dev.rappel.engine.module.Parallel;
 import dev.rappel.engine.module.Script;
 import dev.rappel.engine.module.ScriptResult;
@@ -40,6 +41,8 @@ import org.slf4j.LoggerFactory;
  * <p>If a host cannot hold, all are released and the transfer goes ahead without.
  */
 public final class ClientHold {
+    static final NoteKind NOT_HELD = new NoteKind("etcd-clients-not-held");
+
     private static final Logger LOG = LoggerFactory.getLogger(ClientHold.class);
     private static final Duration COMMAND_TIMEOUT = Duration.ofSeconds(5);
     private static final Duration POLL_INTERVAL = Duration.ofMillis(4);
@@ -106,7 +109,9 @@ public final class ClientHold {
                 onAll(withTable, HoldTable::hold);
             } catch (Failure unfit) {
                 release();
-                return new Outcome<>(transfer.run(), "warning: clients were not held: " + unfit.getMessage());
+                T result = transfer.run();
+                host.reportNote(NOT_HELD.of("clients were not held: " + unfit.getMessage()));
+                return new Outcome<>(result, "");
             }
             boolean drained = awaitDrained(hold);
             // etcd answers the request only at its next heartbeat, long after the members know the new leader.
@@ -114,7 +119,7 @@ public final class ClientHold {
                 boolean inTime = awaitLeader(successor, hold);
                 Duration held = hold.elapsed();
                 release();
-                return new Outcome<>(running.get(), note(drained, inTime, held));
+                return new Outcome<>(running.get(), describe(drained, inTime, held));
             }
         } finally {
             release();
@@ -122,13 +127,17 @@ public final class ClientHold {
         }
     }
 
-    private static String note(boolean drained, boolean inTime, Duration held) {
+    private String describe(boolean drained, boolean inTime, Duration held) {
         if (!inTime) {
-            return "warning: the hold on clients may have expired first, because the transfer had not ended after "
-                    + held.toMillis() + "ms";
+            host.reportNote(
+                    NOT_HELD.of("the hold on clients may have expired first, because the transfer had not ended after "
+                            + held.toMillis() + "ms"));
+            return "";
         }
-        return "clients held for " + held.toMillis() + "ms"
-                + (drained ? "" : "; warning: the log kept growing meanwhile");
+        if (!drained) {
+            host.reportNote(NOT_HELD.of("the log kept growing while the clients were held"));
+        }
+        return "clients held for " + held.toMillis() + "ms";
     }
 
     private void prepare() throws Failure, InterruptedException {

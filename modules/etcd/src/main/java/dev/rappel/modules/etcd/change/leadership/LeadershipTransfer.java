@@ -88,9 +88,12 @@ public record LeadershipTransfer(
                 Parallel.Piece<Boolean> transfer =
                         () -> tryTransfer(host, rpc, id, leader.get().status().raftTerm());
                 // A second hold could catch the packets that the clients are still repeating.
-                ClientHold.Outcome<Boolean> outcome = attempt > 1 && settings.holdClients()
-                        ? new ClientHold.Outcome<>(
-                                transfer.run(), "warning: clients were not held for attempt " + attempt)
+                boolean skipsHold = attempt > 1 && settings.holdClients();
+                if (skipsHold) {
+                    host.reportNote(ClientHold.NOT_HELD.of("clients are not held for attempt " + attempt));
+                }
+                ClientHold.Outcome<Boolean> outcome = skipsHold
+                        ? new ClientHold.Outcome<>(transfer.run(), "")
                         : holdIfWanted(host, state, rpc, id, transfer);
                 if (outcome.result()) {
                     host.reportOutcome("leadership " + host.name() + " → " + successor.host() + outcome.noteSuffix());

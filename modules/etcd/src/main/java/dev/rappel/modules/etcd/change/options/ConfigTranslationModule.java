@@ -7,6 +7,8 @@ import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.module.Module;
 import dev.rappel.engine.module.ModuleCall;
 import dev.rappel.engine.module.ModuleSpec;
+import dev.rappel.engine.module.NoteKind;
+import dev.rappel.engine.module.Notices;
 import dev.rappel.engine.module.ObservationMethod;
 import dev.rappel.engine.module.Sha256;
 import dev.rappel.engine.module.Step;
@@ -42,7 +44,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
-import net.schmizz.sshj.common.Message;
 
 /** Translates a member's configuration for an adjacent minor version. */
 public final class ConfigTranslationModule implements Module<ConfigTranslationArguments, Member> {
@@ -61,6 +62,7 @@ public final class ConfigTranslationModule implements Module<ConfigTranslationAr
                     """)
             .results(Outputs.text("config_file", "The member's configuration file; empty if it uses none."));
 
+    private static final NoteKind NOT_RESTORED = new NoteKind("etcd-configuration-not-restored");
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
     private static final String NOTES = MemberScripts.STAGING_DIRECTORY + "/config/";
     /** Marks the acts of a translation to a minor version. */
@@ -265,15 +267,15 @@ public final class ConfigTranslationModule implements Module<ConfigTranslationAr
     }
 
     /**
-     * Warns if the configuration was edited since the downgrade, or its backup is lost. It is then translated instead of
+     * Says so if the configuration was edited since the downgrade, or its backup is lost. It is then translated instead of
      * restored, and may lack some of the original options.
      */
     @Override
-    public Optional<Message> message(Member member, ModuleCall<ConfigTranslationArguments> call) {
+    public Notices notices(Member member, ModuleCall<ConfigTranslationArguments> call) {
         MinorVersion to = MinorVersion.of(call.args().to());
         Optional<MinorVersion> from = from(member, call);
         if (from.isEmpty() || PreviousMinorConfig.of(member, from.get(), to).isPresent()) {
-            return Optional.empty();
+            return Notices.NONE;
         }
         List<TranslatedFile> written = PreviousMinorConfig.written(member, from.get(), to);
         List<String> lost = written.stream()
@@ -281,11 +283,9 @@ public final class ConfigTranslationModule implements Module<ConfigTranslationAr
                 .map(p -> backupPath(p.path(), to))
                 .toList();
         if (!lost.isEmpty()) {
-            return Optional.of(new Message(
-                    new Value.Text("the backup for etcd " + to
-                            + " is missing or damaged, so the configuration may lack some of its original options: "
-                            + String.join(", ", lost)),
-                    0));
+            return Notices.of(NOT_RESTORED.of("the backup for etcd " + to
+                    + " is missing or damaged, so the configuration may lack some of its original options: "
+                    + String.join(", ", lost)));
         }
         List<String> kept = written.stream()
                 .filter(p -> p.before().isPresent())
@@ -295,13 +295,8 @@ public final class ConfigTranslationModule implements Module<ConfigTranslationAr
                 .map(p -> backupPath(p.path(), to))
                 .toList();
         return kept.isEmpty()
-                ? Optional.empty()
-                : Optional.of(new Message(
-                        new Value.Text("the configuration has changed since it was written for"
-                                + " etcd "
-                                + to
-                                + " and may be missing some of the original options; compare with "
-                                + String.join(", ", kept)),
-                        0));
+                ? Notices.NONE
+                : Notices.of(NOT_RESTORED.of("the configuration has changed since it was written for etcd " + to
+                        + " and may be missing some of the original options; compare with " + String.join(", ", kept)));
     }
 }

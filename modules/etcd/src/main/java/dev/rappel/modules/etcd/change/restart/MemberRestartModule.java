@@ -7,6 +7,7 @@ import dev.rappel.engine.module.GuardVerdict;
 import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.module.ModuleCall;
 import dev.rappel.engine.module.ModuleSpec;
+import dev.rappel.engine.module.NoteKind;
 import dev.rappel.engine.module.ObservationMethod;
 import dev.rappel.engine.module.Parallel;
 import dev.rappel.engine.module.ScriptResult;
@@ -102,6 +103,7 @@ public final class MemberRestartModule implements DisruptingModule<MemberRestart
                                     + " or not needed."),
                     Outputs.integer("pid", "The member's process ID."));
 
+    private static final NoteKind SHORT_TIMEOUT = new NoteKind("etcd-start-timeout-not-extended");
     private static final Duration POLL_INTERVAL = Duration.ofMillis(200);
     private static final Duration READ_TIMEOUT = Duration.ofSeconds(5);
 
@@ -453,7 +455,9 @@ public final class MemberRestartModule implements DisruptingModule<MemberRestart
                 String log = PlannedMemberStart.of(act).supervisor().log(act.subject());
                 throw JournalExplainer.failure(host.name(), act.subject(), log, reply);
             }
-            return KeywordLines.parse(reply.out()).all("note");
+            KeywordLines output = KeywordLines.parse(reply.out());
+            output.all("unextended").forEach(text -> host.reportNote(SHORT_TIMEOUT.of(text)));
+            return output.all("note");
         }
         var _ = MemberScripts.one(host, act.subject() + " was not started", step);
         return List.of();
@@ -523,7 +527,7 @@ public final class MemberRestartModule implements DisruptingModule<MemberRestart
         return process(state, call).map(process -> unit.orElseGet(() -> ServiceInstance.ofProcess(process)));
     }
 
-    /** With {@code read_only}, lists the changed files or warns about a wrapper script. */
+    /** With {@code read_only}, lists the changed files or names a wrapper script. */
     @Override
     public Optional<Message> message(RestartNeed state, ModuleCall<MemberRestartArguments> call) {
         Member member = state.member();

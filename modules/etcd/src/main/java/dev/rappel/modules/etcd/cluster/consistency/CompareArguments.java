@@ -9,7 +9,7 @@ import dev.rappel.modules.etcd.access.survey.MemberAccess;
 
 /** Arguments of {@code etcd.compare}. */
 public record CompareArguments(
-        @Doc("Only warn if no comparison is possible. An active alarm implies this, so that the cluster can recover."
+        @Doc("Go on if no comparison is possible. An active alarm implies this, so that the cluster can recover."
                 + " A proven difference always blocks.")
         @DefaultFromVariable("etcd_comparison_optional")
         @DefaultValue("false")

@@ -2,40 +2,45 @@ package dev.rappel.modules.etcd.cluster.consistency;
 
 import dev.rappel.engine.module.Act;
 import dev.rappel.engine.module.Change;
+import dev.rappel.engine.module.Hazard;
 import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.module.ModuleCall;
 import dev.rappel.engine.module.ModuleSpec;
+import dev.rappel.engine.module.NoteKind;
 import dev.rappel.engine.module.ObservationMethod;
 import dev.rappel.engine.module.SlowCheck;
 import dev.rappel.engine.text.Failure;
+import dev.rappel.engine.value.DefaultFromVariable;
+import dev.rappel.engine.value.DefaultValue;
 import dev.rappel.engine.value.Value;
 import dev.rappel.modules.ReadOnlyModule;
-import dev.rappel.modules.ResultBuilder;
 import dev.rappel.modules.etcd.access.survey.ClusterProblem;
 import dev.rappel.modules.etcd.access.survey.ClusterState;
 import dev.rappel.modules.etcd.access.survey.ClusterSurvey;
 import dev.rappel.modules.etcd.access.survey.MemberAccessByHost;
+import dev.rappel.modules.etcd.member.discovery.HostProblem;
+import dev.rappel.modules.etcd.member.start.ChangeHazards;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
-import net.schmizz.sshj.common.Message;
 
 /** Checks that the voters hold the same data, before a roll moves clients and leadership between them. */
 public final class CompareModule implements ReadOnlyModule<CompareArguments, CompareModule.State> {
-    private static final String WARNING = "warning";
+    private static final NoteKind SKIPPED = new NoteKind("etcd-comparison-skipped");
 
     /** Smaller databases are hashed too quickly to repay the extra steps of an early upload. */
     private static final long SLOW_DATABASE_BYTES = 256 << 20;
+
+    /** Tells the operator's choice from the playbook's, since the argument {@code optional} defaults to this variable. */
+    public record Waiver(
+            @DefaultFromVariable("etcd_comparison_optional") @DefaultValue("false")
+            boolean comparisonOptional) {}
 
     /** How far the comparison has got. */
     public sealed interface State {
         /** The revisions have been compared. */
         record Unhashed(DataComparison revisions) implements State {}
 
-        /** @param warning why no comparison was possible, if so */
-        record Finished(Optional<String> warning) implements State {}
+        record Finished() implements State {}
     }
 
     public static final ModuleSpec<CompareArguments> SPEC =
@@ -58,10 +63,7 @@ public final class CompareModule implements ReadOnlyModule<CompareArguments, Com
     @Override
     public ObservationMethod<State> observe(ModuleCall<CompareArguments> call) {
         if (call.done().isPresent()) {
-            return new ObservationMethod.Known<>(new State.Finished(
-                    call.done().get().fields().get(WARNING) instanceof Value.Text(String warning)
-                            ? Optional.of(warning)
-                            : Optional.empty()));
+            return new ObservationMethod.Known<>(new State.Finished());
         }
         MemberAccessByHost connections = MemberAccessByHost.of(call, CompareArguments::access);
         return new ObservationMethod.Direct<>(host -> new State.Unhashed(
@@ -77,9 +79,7 @@ public final class CompareModule implements ReadOnlyModule<CompareArguments, Com
         List<ClusterProblem> differences = revisions.differences();
         return differences.isEmpty()
                 ? new Change.Some<>(
-                        List.of(check(largestDatabase(revisions.cluster()))),
-                        new State.Finished(Optional.empty()),
-                        Set.of())
+                        List.of(check(largestDatabase(revisions.cluster()))), new State.Finished(), Set.of())
                 : new Change.Blocked<>(ClusterProblem.seen(differences), ClusterProblem.help(differences));
     }
 
@@ -102,33 +102,39 @@ public final class CompareModule implements ReadOnlyModule<CompareArguments, Com
                 .hashesOncePerRun(
                         HashSettings.of(call, call.args().hash().hashTimeout()),
                         DataComparator.Coverage.UP_TO_COMPACTION);
-        Optional<String> warning = judge(comparison, call.args().optional());
-        if (warning.isPresent()) {
-            return new ResultBuilder().put(WARNING, warning.get()).fields();
-        }
-        host.reportOutcome(comparison.summary());
+        judge(
+                host,
+                comparison,
+                call.args().optional(),
+                call.variables().read(Waiver.class).comparisonOptional());
         return ModuleCall.nothing();
     }
 
-    /** Returns a warning if the roll may go on without a comparison, and fails if it must not go on. */
-    static Optional<String> judge(DataComparison comparison, boolean optional) throws Failure {
+    /**
+     * Fails if the roll must not go on.
+     *
+     * @param optional the task's argument, which a rollback sets
+     * @param waived whether the operator's variable is set
+     */
+    static void judge(HostAccess host, DataComparison comparison, boolean optional, boolean waived) throws Failure {
         comparison.requireNoDifference(Failure.Kind.REFUSED);
         List<ClusterProblem> why = comparison.whyInconclusive();
         if (why.isEmpty()) {
-            return Optional.empty();
-        } else if (optional || !comparison.cluster().alarms().isEmpty()) {
-            return Optional.of("warning: the data of the members was not compared: " + ClusterProblem.seen(why));
+            host.reportOutcome(comparison.summary());
+            return;
         }
-        throw ClusterProblem.failure(Failure.Kind.REFUSED, "the data of the members cannot be compared", why)
-                .help(Stream.of(ClusterProblem.help(why), "to go on without: -e etcd_comparison_optional=true")
-                        .filter(help -> !help.isEmpty())
-                        .collect(Collectors.joining("; ")));
-    }
-
-    @Override
-    public Optional<Message> message(State state, ModuleCall<CompareArguments> call) {
-        return state instanceof State.Finished(Optional<String> warning)
-                ? warning.map(text -> new Message(new Value.Text(text), 0))
-                : Optional.empty();
+        String evidence = "the data of the members was not compared: " + ClusterProblem.seen(why);
+        // A cluster with an alarm must be able to recover.
+        if ((optional && !waived) || !comparison.cluster().alarms().isEmpty()) {
+            host.reportNote(SKIPPED.of(evidence));
+            return;
+        }
+        Hazard hazard =
+                new HostProblem(evidence, ClusterProblem.help(why)).toHazard(ChangeHazards.NOT_COMPARED, optional);
+        // The engine would let a run that changes nothing pass, but a check that was not made has not passed.
+        if (!host.proceedsDespite(hazard)) {
+            throw ClusterProblem.failure(Failure.Kind.REFUSED, "the data of the members cannot be compared", why)
+                    .help(hazard.help());
+        }
     }
 }

@@ -1,6 +1,7 @@
 package dev.rappel.modules.etcd.cluster.consistency;
 
 import dev.rappel.engine.module.HostAccess;
+import dev.rappel.engine.module.NoteKind;
 import dev.rappel.engine.module.Parallel;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.text.QuantityText;
@@ -39,6 +40,8 @@ import java.util.concurrent.atomic.AtomicLong;
  * evidence of Rappel's reading of a database.
  */
 record GentleHashes(HostAccess host, MemberAccessByHost connections, ClusterState cluster, HashSettings settings) {
+    private static final NoteKind STALLS = new NoteKind("etcd-hash-stalls");
+
     /** The rate of a shorter time says little. */
     private static final Duration MIN_SAMPLE_TIME = Duration.ofSeconds(20);
 
@@ -85,7 +88,7 @@ record GentleHashes(HostAccess host, MemberAccessByHost connections, ClusterStat
             // An alarm may be about damage that is newer than the stored hashes.
             Optional<Result> stored =
                     mayBePartial && cluster.alarms().isEmpty() ? byStoredHashes(voters, facts) : Optional.empty();
-            return stored.orElse(stalled(whyNoCopies));
+            return stored.isPresent() ? stored.get() : stalled(whyNoCopies);
         } catch (Failure failure) {
             return stalled(failure.getMessage());
         }
@@ -102,8 +105,9 @@ record GentleHashes(HostAccess host, MemberAccessByHost connections, ClusterStat
         return costs;
     }
 
-    private static Result stalled(String why) {
-        return Result.inconclusive("warning: the members hashed it themselves, which stalls them: " + why);
+    private Result stalled(String why) {
+        host.reportNote(STALLS.of("the members hash their data themselves, which stalls them: " + why));
+        return Result.inconclusive("");
     }
 
     private Facts facts(MemberReport.Answered voter) throws Failure, InterruptedException {

@@ -19,6 +19,7 @@ import java.util.Set;
  * @param unknown the steps for which facts are missing
  * @param copies whether the data is compared by copies, which stalls nothing
  * @param quotaReached how soon the clients' writes fill a member's quota, if that may happen during the run
+ * @param duration how long the run may take
  */
 public record ClientEstimate(
         Duration limit,
@@ -26,7 +27,8 @@ public record ClientEstimate(
         Set<Cause> unknown,
         List<Absence> absences,
         boolean copies,
-        Optional<Duration> quotaReached) {
+        Optional<Duration> quotaReached,
+        Duration duration) {
     /** From enabling a downgrade until the leader lowers the cluster version, which starts the scan. */
     private static final Duration ENABLING_TIME = Duration.ofSeconds(5);
 
@@ -62,7 +64,7 @@ public record ClientEstimate(
     /** To decode the history for a watch that is behind, with the store locked (server/storage/mvcc, syncWatchers). */
     private static final long WATCH_SYNC_NANOS_PER_BYTE = 7;
 
-    /** Pages are not filled completely, and a full quota is an outage, so the warning comes early. */
+    /** Pages are not filled completely, and a full quota is an outage, so the note comes early. */
     private static final int QUOTA_MARGIN = 2;
 
     public ClientEstimate {
@@ -156,7 +158,8 @@ public record ClientEstimate(
         long transfers = absences.stream().filter(Absence::needsDatabase).count();
         Duration longestRun = run.plus(PREPARATION_TIME)
                 .plus(perGigabyte(COPY_PER_GB, largest).multipliedBy(transfers));
-        return new ClientEstimate(limit, stalls, unknown, absences, copies, quotaReached(facts, longestRun));
+        return new ClientEstimate(
+                limit, stalls, unknown, absences, copies, quotaReached(facts, longestRun), longestRun);
     }
 
     private static Optional<Duration> quotaReached(ClusterFacts facts, Duration run) {

@@ -1,12 +1,14 @@
 package dev.rappel.modules.etcd.cluster.impact;
 
 import dev.rappel.engine.module.ClientForecast;
+import dev.rappel.engine.module.Hazard;
 import dev.rappel.engine.text.QuantityText;
 import dev.rappel.engine.value.DurationText;
 import dev.rappel.engine.value.Value;
 import dev.rappel.modules.ResultBuilder;
 import dev.rappel.modules.etcd.cluster.impact.ClientEstimate.Absence;
 import dev.rappel.modules.etcd.cluster.impact.ClientEstimate.Cause;
+import dev.rappel.modules.etcd.member.start.ChangeHazards;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -26,22 +28,30 @@ public record ForecastText(ClusterFacts facts, PlannedWork work, ImpactSettings 
         Optional<Cause> excessive =
                 estimate.worst().filter(cause -> estimate.stall(cause).compareTo(estimate.limit()) > 0);
         List<String> warnings = new ArrayList<>();
-        estimate.quotaReached().ifPresent(time -> warnings.add(quota(time)));
+        List<Hazard> hazards = new ArrayList<>();
+        if (estimate.quotaReached().isPresent()) {
+            Duration left = estimate.quotaReached().get();
+            // Other runs may be the remedy, and do not make it worse.
+            if (work.steps().contains(NoticeableStep.CHANGE_VERSION) && left.compareTo(estimate.duration()) <= 0) {
+                hazards.add(ChangeHazards.FULL_QUOTA.of(quota(left)).about(cluster));
+            } else {
+                warnings.add(quota(left) + ": compact it or raise quota-backend-bytes first");
+            }
+        }
         excessive.ifPresent(cause -> warnings.add(
                 "a stall can be above etcd_max_stall (" + DurationText.print(estimate.limit()) + ")" + hint(cause)));
         List<String> lines = new ArrayList<>();
-        // A warning shares the line of the stalls.
+        // A note shares the line of the stalls.
         stalls(estimate).ifPresent(warnings.isEmpty() ? lines::add : warnings::add);
         absences(estimate.absences()).ifPresent(lines::add);
         transfer().ifPresent(lines::add);
         Optional<String> warning = warnings.isEmpty() ? Optional.empty() : Optional.of(String.join("; ", warnings));
-        return new ClientForecast(cluster, warning, lines, figures(estimate));
+        return new ClientForecast(cluster, warning, lines, figures(estimate), hazards);
     }
 
     private static String quota(Duration time) {
         return "at this write rate the database reaches its quota in about " + (time.toMinutes() + 1)
-                + " min unless its history is compacted, and then refuses writes: compact it or raise"
-                + " quota-backend-bytes first";
+                + " min unless its history is compacted, and then refuses writes";
     }
 
     private Optional<String> stalls(ClientEstimate estimate) {

@@ -7,6 +7,9 @@ import java.util.List;
 
 /** Marks the acts that clients may notice although no member restarts. */
 public enum NoticeableStep implements Effect {
+    /** Installs another version, other than in a rollback. A full quota would stop that roll halfway. */
+    CHANGE_VERSION,
+
     HASH,
     DEFRAGMENT,
     ENABLE_DOWNGRADE,

@@ -114,7 +114,7 @@ public record WalScan(long snapshotIndex, long bytes, long entries, long snapsho
         return new WalScan(snapshotIndex, bytes + added * entryBytes, entries + added, snapshotCount);
     }
 
-    static Duration longestStall(Collection<WalScan> members) {
+    public static Duration longestStall(Collection<WalScan> members) {
         return members.stream()
                 .map(WalScan::stall)
                 .max(Comparator.naturalOrder())

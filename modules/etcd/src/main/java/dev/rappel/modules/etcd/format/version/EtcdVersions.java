@@ -183,7 +183,7 @@ public final class EtcdVersions {
     public static final ReleaseSet DEFRAG_DURING_SNAPSHOT =
             between("3.4.0", "3.4.37").or(between("3.5.0", "3.5.22")).or(between("3.6.0", "3.6.4"));
 
-    /** Returns a warning if the release is known to make the members' data diverge. */
+    /** Describes the defect if the release is known to make the members' data diverge. */
     public static Optional<String> inconsistencyWarning(VersionNumber release) {
         boolean anyCrash = INCONSISTENT_AFTER_CRASH.includes(release);
         return anyCrash || INCONSISTENT_AFTER_DEFRAG.includes(release)

@@ -210,7 +210,7 @@ public final class DowngradeModule implements Module<DowngradeArguments, Downgra
         MemberAccessByHost connections = MemberAccessByHost.of(call, DowngradeArguments::access);
         if (act.isPrecaution()) {
             new WalShortening(host, connections, ImpactSettings.of(call))
-                    .run(call.variables().read(RaftSnapshotTimeout.class).raftSnapshotTimeout());
+                    .run(call.variables().read(RaftSnapshotTimeout.class).raftSnapshotTimeout(), false);
             return ModuleCall.nothing();
         }
         DowngradeSwitch switching = new DowngradeSwitch(host, connections, args.timeout());

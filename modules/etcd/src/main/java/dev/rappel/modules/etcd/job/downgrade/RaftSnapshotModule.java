@@ -193,7 +193,7 @@ public record RaftSnapshotModule(MemberDiscovery discovery, LocalReleaseCache re
         }
         if (act.isPrecaution()) {
             new WalShortening(host, MemberAccessByHost.of(call, RaftSnapshotArguments::access), ImpactSettings.of(call))
-                    .run(call.args().appending().raftSnapshotTimeout());
+                    .run(call.args().appending().raftSnapshotTimeout(), true);
             return ModuleCall.nothing();
         }
         DowngradeSwitch switching = new DowngradeSwitch(

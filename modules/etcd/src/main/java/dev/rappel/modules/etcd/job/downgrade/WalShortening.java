@@ -2,11 +2,14 @@ package dev.rappel.modules.etcd.job.downgrade;
 
 import dev.rappel.engine.module.Act;
 import dev.rappel.engine.module.Approval;
+import dev.rappel.engine.module.Hazard;
 import dev.rappel.engine.module.HostAccess;
+import dev.rappel.engine.module.NoteKind;
 import dev.rappel.engine.module.Parallel;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.text.QuantityText;
 import dev.rappel.modules.Countdown;
+import dev.rappel.modules.Failures;
 import dev.rappel.modules.etcd.access.rpc.MemberStatus;
 import dev.rappel.modules.etcd.access.survey.ClusterProblem;
 import dev.rappel.modules.etcd.access.survey.ClusterQuery;
@@ -18,6 +21,7 @@ import dev.rappel.modules.etcd.cluster.impact.ForecastText;
 import dev.rappel.modules.etcd.cluster.impact.ImpactSettings;
 import dev.rappel.modules.etcd.cluster.impact.MemberTuning;
 import dev.rappel.modules.etcd.cluster.impact.WalScan;
+import dev.rappel.modules.etcd.member.start.ChangeHazards;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.Comparator;
@@ -35,6 +39,11 @@ import java.util.stream.Collectors;
  * interrupted at any point.
  */
 record WalShortening(HostAccess host, MemberAccessByHost connections, ImpactSettings settings) {
+    private static final NoteKind MAY_STALL = new NoteKind("etcd-wal-not-shortened");
+
+    /** After this, etcd's clients give their requests up, and short leases expire. */
+    private static final Duration HARMFUL_STALL = Duration.ofSeconds(5);
+
     private static final Duration POLL_INTERVAL = Duration.ofMillis(50);
 
     /** @param entries how many to append; 0 if none is needed, or none helps */
@@ -104,23 +113,52 @@ record WalShortening(HostAccess host, MemberAccessByHost connections, ImpactSett
     }
 
     /**
-     * Performs the act. Its failure is only a warning, unless the operator has set a limit.
+     * Performs the act. If that fails, the stall that remains is a hazard once it is long, or exceeds a limit that the operator has set.
      *
-     * @throws Failure if the members have not written their snapshots, and {@code etcd_max_stall} is set
+     * @param isRollback whether only the operator's own limit may stop the run
      */
-    void run(Duration timeout) throws Failure, InterruptedException {
+    void run(Duration timeout, boolean isRollback) throws Failure, InterruptedException {
         try {
             host.reportOutcome(shorten(timeout));
         } catch (Failure failure) {
-            if (settings.maxStall().isPresent()) {
-                throw Failure.of(
-                                failure.kind() == Failure.Kind.UNREACHABLE ? failure.kind() : Failure.Kind.REFUSED,
-                                "the downgrade was not enabled, because it could stall a member for longer than etcd_max_stall")
-                        .why(failure.getMessage())
-                        .help("to accept the stall: -e etcd_shorten_wal=false")
-                        .cause(failure);
-            }
-            host.reportOutcome("warning: enabling the downgrade may stall the members: " + failure.getMessage());
+            boolean measures = !isRollback && settings.maxStall().isEmpty();
+            goOnDespite(failure, measures ? remainingStall() : Duration.ZERO);
+        }
+    }
+
+    /** @param stall zero if it was not measured */
+    void goOnDespite(Failure failure, Duration stall) throws Failure {
+        if (settings.maxStall().isPresent()) {
+            Failures.throwIfUnreachable(failure);
+            requireAccepted("for longer than etcd_max_stall", failure);
+        } else if (stall.compareTo(HARMFUL_STALL) > 0) {
+            requireAccepted("for " + ForecastText.seconds(stall), failure);
+        } else {
+            host.reportNote(MAY_STALL.of("enabling the downgrade may stall the members: " + failure.getMessage()));
+        }
+    }
+
+    /** A stall that cannot be measured is no evidence. */
+    private Duration remainingStall() throws InterruptedException {
+        try {
+            host.expireObservations();
+            return WalScan.longestStall(
+                    measure(ClusterQuery.at(host, connections)).scans().values());
+        } catch (Failure unreadable) {
+            return Duration.ZERO;
+        }
+    }
+
+    private void requireAccepted(String howLong, Failure cause) throws Failure {
+        Hazard hazard = ChangeHazards.LONG_STALL.of(
+                "enabling the downgrade could stall a member " + howLong + ": " + cause.getMessage());
+        if (!host.proceedsDespite(hazard)) {
+            throw Failure.of(
+                            Failure.Kind.REFUSED,
+                            "the downgrade was not enabled, because it could stall a member " + howLong)
+                    .why(cause.getMessage())
+                    .help(hazard.help())
+                    .cause(cause);
         }
     }
 

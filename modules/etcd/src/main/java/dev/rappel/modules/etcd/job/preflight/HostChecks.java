@@ -5,7 +5,6 @@ import dev.rappel.modules.etcd.change.binary.ArchiveArchitectureReader;
 import dev.rappel.modules.etcd.format.config.ConfigTranslator;
 import dev.rappel.modules.etcd.format.version.EtcdVersions;
 import dev.rappel.modules.etcd.format.version.MinorVersion;
-import dev.rappel.modules.etcd.member.discovery.Installation;
 import dev.rappel.modules.etcd.member.discovery.Member;
 import dev.rappel.modules.etcd.member.discovery.VersionChangeCheck;
 import java.util.ArrayList;
@@ -73,8 +72,6 @@ final class HostChecks {
             return;
         }
 
-        packages(seen);
-        others(seen, member);
         String type = member.serviceSettings().type();
         if (!UNIT_TYPES.contains(type) && member.container().isEmpty()) {
             found.add(new ClusterProblem(
@@ -98,43 +95,6 @@ final class HostChecks {
                     "etcd 3.4 does not start on " + member.host().arch() + " by default",
                     "set ETCD_UNSUPPORTED_ARCH in the unit's environment"));
         }
-    }
-
-    private void packages(HostReport seen) {
-        if (args.allowPackaged()) {
-            return;
-        }
-        seen.packaged().stream()
-                .filter(p -> !p.held())
-                .forEach(p -> found.add(new ClusterProblem(
-                        seen.host(),
-                        p.path() + " belongs to the package " + p.name() + ", whose next upgrade would overwrite it",
-                        p.help())));
-    }
-
-    private void others(HostReport seen, Member member) {
-        boolean stays = member.installedMinor().filter(step.to()::equals).isPresent();
-        if (args.allowShared() || stays) {
-            return;
-        }
-        for (String other :
-                member.hostInstallation().map(Installation.Binaries::otherUsers).orElse(List.of())) {
-            if (isChangedToo(member, other)) {
-                continue;
-            }
-            found.add(new ClusterProblem(
-                    seen.host(),
-                    other + " runs the same binary, and would use the new version at its next start",
-                    "install a separate binary for that service; or, if you will change its version immediately afterwards, set"
-                            + " etcd_allow_shared: true"));
-        }
-    }
-
-    /** Whether a unit on a member's machine is the member of another host of this run. */
-    private boolean isChangedToo(Member member, String unit) {
-        return context.hosts().stream()
-                .flatMap(report -> report.member().stream())
-                .anyMatch(other -> other.unit().equals(unit) && other.host().isSameMachine(member.host()));
     }
 
     private static boolean setsUnsupportedArch(Member member) {

@@ -1,5 +1,6 @@
 package dev.rappel.modules.etcd.job.preflight;
 
+import dev.rappel.engine.module.Hazard;
 import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.module.Notices;
 import dev.rappel.engine.module.Parallel;
@@ -15,7 +16,9 @@ import dev.rappel.modules.etcd.member.discovery.Member;
 import dev.rappel.modules.etcd.member.discovery.MemberDiscovery;
 import dev.rappel.modules.etcd.member.discovery.VersionChangeCheck;
 import dev.rappel.modules.etcd.member.passwords.KeptAuthentication;
+import dev.rappel.modules.etcd.member.start.ChangeHazards;
 import dev.rappel.modules.etcd.member.start.MemberStart;
+import dev.rappel.modules.etcd.member.start.PatchRules;
 import dev.rappel.modules.etcd.member.start.StartCheck;
 import dev.rappel.modules.etcd.member.start.StartChecks;
 import dev.rappel.modules.etcd.member.start.StartFindings;
@@ -131,18 +134,15 @@ final class LaterSteps {
     }
 
     /** Checks the release of each step, given in order. */
-    static List<ClusterProblem> ofReleases(List<ReleaseDirectory.Archive> releases, boolean anyPatch) {
-        List<ClusterProblem> problems = new ArrayList<>();
-        ReleaseDirectory.Archive first = releases.getFirst();
-        for (ReleaseDirectory.Archive release : releases.subList(1, releases.size())) {
-            MinorVersion minor = MinorVersion.of(release.version());
-            if (!anyPatch) {
-                VersionStep.tooOld(minor.towards(MinorVersion.of(first.version())), release.version())
-                        .map(problem -> new ClusterProblem("the step to " + minor, problem.seen(), problem.help()))
-                        .ifPresent(problems::add);
-            }
+    static Notices ofReleases(List<ReleaseDirectory.Archive> releases, boolean anyPatch) {
+        List<Hazard> hazards = new ArrayList<>();
+        for (int i = 1; i < releases.size(); i++) {
+            PatchRules.ofTarget(
+                            MinorVersion.of(releases.get(i - 1).version()),
+                            releases.get(i).version())
+                    .map(problem -> problem.toHazard(ChangeHazards.OLD_PATCH, anyPatch))
+                    .ifPresent(hazards::add);
         }
-
-        return problems;
+        return Notices.of(hazards);
     }
 }

@@ -27,8 +27,8 @@ import dev.rappel.modules.etcd.change.binary.ReleaseArchives;
 import dev.rappel.modules.etcd.format.config.UnsupportedVersion;
 import dev.rappel.modules.etcd.format.version.MinorVersion;
 import dev.rappel.modules.etcd.member.discovery.MemberDiscovery;
+import dev.rappel.modules.etcd.member.start.PatchRules;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -221,7 +221,7 @@ public record NextVersionModule(MemberDiscovery discovery, ReleaseArchives archi
                 && upper.stream()
                         .anyMatch(version ->
                                 (ArchiveVersionReader.isMinor(args.target()) || version.equals(args.target()))
-                                        && VersionStep.tooOld(lower, version).isPresent());
+                                        && PatchRules.ofTarget(lower, version).isPresent());
         return enabled.isPresent() || onlyRollback ? Optional.of(lower) : Optional.empty();
     }
 
@@ -261,12 +261,7 @@ public record NextVersionModule(MemberDiscovery discovery, ReleaseArchives archi
                                             + String.join(
                                                     " and ", state.releases().architectures())));
         }
-        List<ClusterProblem> problems = new ArrayList<>(state.later().problems());
-        problems.addAll(LaterSteps.ofReleases(
-                state.remainingMinors(target)
-                        .map(minor -> state.releases().of(minor, target).orElseThrow())
-                        .toList(),
-                call.args().anyPatch()));
+        List<ClusterProblem> problems = state.later().problems();
         if (!problems.isEmpty() && !state.planned()) {
             return new Change.Blocked<>(ProblemsText.seen(problems), ProblemsText.help(problems));
         }
@@ -283,17 +278,25 @@ public record NextVersionModule(MemberDiscovery discovery, ReleaseArchives archi
                         + (state.from().equals(to) ? ", if a member runs a different patch release" : "");
         Act step = Act.quiet(Act.Kind.CHECK, "etcd " + state.from() + " → " + to, description)
                 .withEffects(List.of(new Arrived(to, state.rollback() ? Set.of() : Set.of(archive.version()))));
-        List<Act> acts = new ArrayList<>(List.of(step));
-        if (state.planned()) { // a later step's preflight, which reports them, cannot be planned yet
-            RemovedMetrics.between(state.from(), to).notice().ifPresent(acts::add);
-        }
         return new Change.Some<>(
-                acts, state, state.planned() ? Set.of("from", "to", "version", "archive", "needed") : Set.of());
+                List.of(step),
+                state,
+                state.planned() ? Set.of("from", "to", "version", "archive", "needed") : Set.of());
     }
 
     @Override
     public Notices notices(State state, ModuleCall<NextVersionArguments> call) {
-        return state.later().notices();
+        VersionNumber target = call.args().target();
+        if (state.planned()) { // A later step's preflight, which reports them, cannot be planned yet.
+            return Notices.of(RemovedMetrics.between(state.from(), state.to(target)).note().stream()
+                    .toList());
+        }
+        List<ReleaseDirectory.Archive> releases = state.remainingMinors(target)
+                .flatMap(minor -> state.releases().of(minor, target).stream())
+                .toList();
+        return state.later()
+                .notices()
+                .and(LaterSteps.ofReleases(releases, call.args().anyPatch()));
     }
 
     @Override

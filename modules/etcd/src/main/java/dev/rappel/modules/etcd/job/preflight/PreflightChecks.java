@@ -1,10 +1,8 @@
 package dev.rappel.modules.etcd.job.preflight;
 
-import dev.rappel.engine.module.Notices;
 import dev.rappel.engine.value.VersionNumber;
 import dev.rappel.modules.etcd.access.rpc.AuthStatus;
 import dev.rappel.modules.etcd.access.rpc.DowngradeStatus;
-import dev.rappel.modules.etcd.access.rpc.ListedMember;
 import dev.rappel.modules.etcd.access.rpc.MemberStatus;
 import dev.rappel.modules.etcd.access.survey.ClusterHealthCheck;
 import dev.rappel.modules.etcd.access.survey.ClusterProblem;
@@ -27,7 +25,6 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
-import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -60,41 +57,9 @@ final class PreflightChecks {
         return List.copyOf(new LinkedHashSet<>(checks.found));
     }
 
-    /** Returns the hazards and notes of a change that is not complete yet. */
-    static Notices notices(PreflightContext context, PreflightArguments args) {
-        if (new PreflightChecks(context, args).hasArrived()) {
-            return Notices.NONE;
-        }
-        Notices starts = context.hosts().stream()
-                .map(report -> report.start().notices(args.waivers()).on(report.host()))
-                .reduce(Notices.NONE, Notices::and);
-        // A rollback must work on a degraded cluster, and changes the files first. Each start has its own checks.
-        return args.back() ? Notices.of(starts.notes()) : starts;
-    }
-
-    /** Returns the hosts that cannot roll back to their old binary after this step; empty for most steps. */
-    static List<String> oneWay(PreflightContext context, PreflightArguments args) {
-        MinorVersion to = MinorVersion.of(args.to());
-        return context.hosts().stream()
-                .filter(h -> context.runs(h)
-                        .filter(EtcdVersions.ONE_WAY_UPGRADE::includes)
-                        .filter(now -> !MinorVersion.of(now).equals(to))
-                        .isPresent())
-                .map(HostReport::host)
-                .toList();
-    }
-
-    /**
-     * Describes the outage that the change will cause for clients, which does not block it; empty if other members
-     * keep serving.
-     */
-    static Optional<String> outage(PreflightContext context, PreflightArguments args) {
-        List<ListedMember> voters = context.cluster().voters();
-        return voters.size() == 1 && !new PreflightChecks(context, args).hasArrived()
-                ? Optional.of("wait while "
-                        + context.cluster().name(voters.getFirst().id())
-                        + " restarts: it is the only voter")
-                : Optional.empty();
+    /** Whether the change is already complete, in which case nothing about it matters any more. */
+    static boolean isComplete(PreflightContext context, PreflightArguments args) {
+        return new PreflightChecks(context, args).hasArrived();
     }
 
     private void find(MembersOutsidePlay outside) {
@@ -119,7 +84,6 @@ final class PreflightChecks {
         clocks();
     }
 
-    /** Whether the change is already complete, in which case its blockers no longer matter. */
     private boolean hasArrived() {
         return left(context, args) == 0
                 && context.cluster().unresponsive().isEmpty()
@@ -261,22 +225,6 @@ final class PreflightChecks {
                         || EtcdVersions.DOWNGRADE_BY_OPTION.includes(step.to()));
     }
 
-    private ClusterProblem learner(ListedMember member) {
-        String id = MemberStatus.hex(member.id());
-        // A member has no name until its first start.
-        return member.name().isEmpty()
-                ? new ClusterProblem(
-                        "the cluster",
-                        "a learner was added and never started: " + id,
-                        "start the learner, or run etcdctl member remove " + id)
-                : new ClusterProblem(
-                        context.cluster().name(member.id()),
-                        "it is a learner",
-                        "promote or remove it first: etcdctl member promote "
-                                + id
-                                + "; or set etcd_allow_learners: true");
-    }
-
     /**
      * Blocks a rollback that must restart one of only two voters. Members that are down or already run the target
      * version are ignored, because they need no restart that would break the quorum.
@@ -303,12 +251,7 @@ final class PreflightChecks {
                     "the quorum requires both of its two voters, so restarting either one interrupts clients",
                     "add a third member first, or remove one"));
         }
-        if (!args.allowLearners()) {
-            context.cluster().listed().stream()
-                    .filter(ListedMember::learner)
-                    .map(this::learner)
-                    .forEach(found::add);
-        }
+
         for (MemberReport.Answered a : context.cluster().answered()) {
             a.status()
                     .downgrade()

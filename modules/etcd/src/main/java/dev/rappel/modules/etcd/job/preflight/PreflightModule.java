@@ -21,7 +21,7 @@ import dev.rappel.modules.etcd.access.survey.MemberAccessByHost;
 import dev.rappel.modules.etcd.access.survey.MembersOutsidePlay;
 import dev.rappel.modules.etcd.change.binary.ArchiveRequest;
 import dev.rappel.modules.etcd.change.binary.LocalReleaseCache;
-import dev.rappel.modules.etcd.format.version.EtcdVersions;
+import dev.rappel.modules.etcd.change.binary.ReleaseArchive;
 import dev.rappel.modules.etcd.member.discovery.Member;
 import dev.rappel.modules.etcd.member.discovery.MemberDiscovery;
 import dev.rappel.modules.etcd.member.discovery.MemberTimeouts;
@@ -189,46 +189,22 @@ public record PreflightModule(MemberDiscovery discovery, LocalReleaseCache relea
         if (!findings.isEmpty()) {
             return new Change.Blocked<>(ProblemsText.seen(findings), ProblemsText.help(findings));
         }
-        List<Act> warnings = new ArrayList<>();
-        if (PreflightChecks.left(state.situation, call.args()) > 0) {
-            state.situation.releases().archives().forEach(archive -> warnings.add(archive.notice()));
-        }
-
-        PreflightChecks.outage(state.situation, call.args())
-                .ifPresent(outage -> warnings.add(Act.quiet(Act.Kind.CHECK, "clients", outage)));
-        if (PreflightChecks.keepsAuthentication(state.situation, call.args())) {
-            warnings.add(Act.quiet(
-                    Act.Kind.CHECK,
-                    "authentication",
-                    "stays on, which etcd does not support between 3.4 and 3.5; nobody may add a user or set a"
-                            + " password until all members run one version"));
-        }
-        List<String> oneWay = PreflightChecks.oneWay(state.situation, call.args());
-        if (!oneWay.isEmpty()) {
-            warnings.add(
-                    Act.quiet(
-                            Act.Kind.CHECK,
-                            "way back",
-                            "no safe rollback for "
-                                    + String.join(", ", oneWay)
-                                    + ", which run a release older than 3.4.32; a member that fails remains on the new version"));
-        }
-        state.v2Bytes.ifPresent(bytes -> warnings.add(V2DataNotice.of(bytes, startDeadline(state, call.args()))));
-        removedMetrics(state, call.args()).notice().ifPresent(warnings::add);
-        VersionStep change = VersionStep.of(state.situation, call.args());
-        if (EtcdVersions.RANGE_STREAM.includes(change.from()) && !EtcdVersions.RANGE_STREAM.includes(change.to())) {
-            warnings.add(Act.quiet(
-                    Act.Kind.CHECK, "API", change.to() + " lacks the call RangeStream; its clients must use Range"));
-        }
-        // Warnings appear once, in the plan, and block nothing.
-        return warnings.isEmpty() || call.done().isPresent()
-                ? new Change.None<>()
-                : new Change.Some<>(warnings, state, Set.of());
+        // The check of each archive appears once, in the plan.
+        boolean installs = PreflightChecks.left(state.situation, call.args()) > 0
+                && call.done().isEmpty();
+        List<Act> checks = state.situation.releases().archives().stream()
+                .map(ReleaseArchive::notice)
+                .toList();
+        return installs && !checks.isEmpty() ? new Change.Some<>(checks, state, Set.of()) : new Change.None<>();
     }
 
     @Override
     public Notices notices(State state, ModuleCall<PreflightArguments> call) {
-        return PreflightChecks.notices(state.situation, call.args());
+        Notices notices = new PreflightNotices(state.situation, call.args()).find();
+        return state.v2Bytes.isEmpty()
+                ? notices
+                : notices.and(
+                        Notices.of(V2DataNotice.of(state.v2Bytes.getAsLong(), startDeadline(state, call.args()))));
     }
 
     @Override

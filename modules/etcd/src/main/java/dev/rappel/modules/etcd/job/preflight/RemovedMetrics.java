@@ -1,6 +1,8 @@
 package dev.rappel.modules.etcd.job.preflight;
 
-import dev.rappel.engine.module.Act;
+import dev.rappel.engine.module.Note;
+import dev.rappel.engine.module.NoteKind;
+import dev.rappel.engine.text.QuantityText;
 import dev.rappel.modules.etcd.format.config.ResourceTable;
 import dev.rappel.modules.etcd.format.version.MinorVersion;
 import java.util.ArrayList;
@@ -17,6 +19,7 @@ import java.util.stream.Stream;
  * derives the table from the etcd binaries.
  */
 record RemovedMetrics(List<String> names, Set<String> remaining, MinorVersion to) {
+    private static final NoteKind REMOVED = new NoteKind("etcd-removed-metrics");
     private static final String TABLE = "metrics.tsv";
 
     /** The smallest number of metrics that is shortened to a pattern. */
@@ -41,15 +44,12 @@ record RemovedMetrics(List<String> names, Set<String> remaining, MinorVersion to
                 .toList();
     }
 
-    /** Returns the plan's notice; empty if no metric is removed. */
-    Optional<Act> notice() {
+    /** Returns empty if no metric is removed. */
+    Optional<Note> note() {
         return names.isEmpty()
                 ? Optional.empty()
-                : Optional.of(Act.quiet(
-                        Act.Kind.CHECK,
-                        "metrics",
-                        "%d not exported by %s; check dashboards and alerts:\n%s"
-                                .formatted(names.size(), to, String.join("\n", patterns()))));
+                : Optional.of(REMOVED.of("%s does not export %s; check dashboards and alerts: %s"
+                        .formatted(to, QuantityText.count(names.size(), "metric"), String.join(", ", patterns()))));
     }
 
     /** Returns the names, with {@code prefix_*} for a group of which the target version exports none. */

@@ -2,9 +2,7 @@ package dev.rappel.modules.etcd.job.preflight;
 
 import dev.rappel.engine.value.VersionNumber;
 import dev.rappel.modules.etcd.access.survey.ClusterProblem;
-import dev.rappel.modules.etcd.change.binary.ArchiveVersionReader;
 import dev.rappel.modules.etcd.format.version.EtcdVersions;
-import dev.rappel.modules.etcd.format.version.MinimumPatches;
 import dev.rappel.modules.etcd.format.version.MinorVersion;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -52,14 +50,6 @@ record VersionStep(MinorVersion from, MinorVersion to, boolean walkable, List<Cl
                     "from " + from + " to " + to + " is more than one minor version",
                     firstStepHelp(from, to, args)));
         }
-        if (!args.anyPatch()) {
-            MinimumPatches minimums = MinimumPatches.of(from, to);
-            // A rollback may restore the previous version, whatever its patch.
-            if (!args.back()) {
-                tooOld(from, context.target(args.to())).ifPresent(found::add);
-            }
-            members(runs, minimums, from, to, found);
-        }
         return new VersionStep(from, to, near, found);
     }
 
@@ -101,42 +91,6 @@ record VersionStep(MinorVersion from, MinorVersion to, boolean walkable, List<Cl
 
     private static MinorVersion farthest(TreeSet<MinorVersion> others, MinorVersion to) {
         return others.first().compareTo(to) < 0 ? others.first() : others.last();
-    }
-
-    /** Returns a problem if the release is too old to be installed on a cluster that runs another minor version. */
-    static Optional<ClusterProblem> tooOld(MinorVersion from, VersionNumber target) {
-        MinorVersion to = MinorVersion.of(target);
-        MinimumPatches minimums = MinimumPatches.of(from, to);
-        if (ArchiveVersionReader.isMinor(target) || target.patch() >= minimums.target()) {
-            return Optional.empty();
-        }
-        String rollback = from.compareTo(to) < 0
-                ? "; to return to the "
-                        + to
-                        + " binaries that a downgrade kept on the hosts, run "
-                        + to.rollbackPlaybook()
-                        + (from.isNextTo(to) ? "" : " from " + to.towards(from))
-                : "";
-        return Optional.of(new ClusterProblem(
-                "the target",
-                target + " is too old a patch of " + to + ": " + minimums.fault(),
-                "use " + to + "." + minimums.target() + " or newer" + rollback));
-    }
-
-    private static void members(
-            Map<String, VersionNumber> runs,
-            MinimumPatches minimums,
-            MinorVersion from,
-            MinorVersion to,
-            List<ClusterProblem> found) {
-        runs.forEach((host, version) -> {
-            if (MinorVersion.of(version).equals(from) && version.patch() < minimums.members()) {
-                found.add(new ClusterProblem(
-                        host,
-                        "it runs " + version + ", which cannot be changed to " + to,
-                        "upgrade the member to " + from + "." + minimums.members() + " or newer first"));
-            }
-        });
     }
 
     private static String describe(Map<String, VersionNumber> runs) {

@@ -7,6 +7,9 @@ import dev.rappel.engine.module.GuardVerdict;
 import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.module.ModuleCall;
 import dev.rappel.engine.module.ModuleSpec;
+import dev.rappel.engine.module.NoteKind;
+import dev.rappel.engine.module.Notice;
+import dev.rappel.engine.module.Notices;
 import dev.rappel.engine.module.ObservationMethod;
 import dev.rappel.engine.module.ShellResource;
 import dev.rappel.engine.module.Step;
@@ -34,7 +37,10 @@ import dev.rappel.modules.etcd.cluster.impact.ImpactSettings;
 import dev.rappel.modules.etcd.cluster.impact.NoticeableStep;
 import dev.rappel.modules.etcd.format.version.EtcdVersions;
 import dev.rappel.modules.etcd.member.metrics.DatabaseUsage;
+import dev.rappel.modules.etcd.member.start.ChangeHazards;
+import dev.rappel.modules.etcd.member.start.PatchRules;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -48,9 +54,19 @@ public final class DefragModule implements DisruptingModule<DefragArguments, Def
      *
      * @param due whether it needs defragmenting
      * @param free the free disk space in bytes; empty if unknown or not needed
+     * @param anyPatch whether the operator accepts the bugs of its release
      */
     public record State(
-            long size, long unused, boolean learner, boolean due, OptionalLong free, Optional<VersionNumber> version) {}
+            long size,
+            long unused,
+            boolean learner,
+            boolean due,
+            OptionalLong free,
+            Optional<VersionNumber> version,
+            boolean anyPatch) {}
+
+    private static final NoteKind SNAPSHOT_RACE = new NoteKind("etcd-defrag-snapshot-race");
+    private static final NoteKind SPACE_UNKNOWN = new NoteKind("etcd-defrag-space-unknown");
 
     public static final ModuleSpec<DefragArguments> SPEC = ModuleSpec.of("etcd.defrag", DefragArguments.class, """
         Defragments the member's database if enough of it is unused, \
@@ -116,7 +132,8 @@ public final class DefragModule implements DisruptingModule<DefragArguments, Def
                         status.learner(),
                         due,
                         due ? free(host, connections) : OptionalLong.empty(),
-                        VersionNumber.parse(status.version()));
+                        VersionNumber.parse(status.version()),
+                        call.variables().read(PatchRules.AnyPatch.class).anyPatch());
             }
         });
     }
@@ -135,8 +152,7 @@ public final class DefragModule implements DisruptingModule<DefragArguments, Def
 
     @Override
     public Change<State> diff(State state, ModuleCall<DefragArguments> call) {
-        // Defragment only once per run, because clients keep writing.
-        if (call.done().isPresent() || !state.due || call.args().readOnly()) {
+        if (!defragments(state, call)) {
             return new Change.None<>();
         }
         // A member that cannot write its WAL exits (server/etcdserver/raft.go).
@@ -152,15 +168,43 @@ public final class DefragModule implements DisruptingModule<DefragArguments, Def
                 .withAddedEffects(List.of(
                         NoticeableStep.DEFRAGMENT,
                         new Disruption(new Disruption.Unit(call.args().access().unit()), Disruption.Extent.TEMPORARY)));
-        Act annotated = state.version
-                .flatMap(EtcdVersions::inconsistencyWarning)
-                .or(() -> state.version
-                        .filter(EtcdVersions.DEFRAG_DURING_SNAPSHOT::includes)
-                        .map(release -> "etcd " + release.written()
-                                + " can corrupt its data if it receives a snapshot from the leader meanwhile"))
-                .map(warning -> act.withNote("warning: " + warning + "; upgrade it first with etcd-patch.yml"))
-                .orElse(act);
-        return new Change.Some<>(List.of(annotated), state, Set.of("size", "unused", "due"));
+        return new Change.Some<>(List.of(act), state, Set.of("size", "unused", "due"));
+    }
+
+    /** It does so only once per run, because clients keep writing. */
+    private static boolean defragments(State state, ModuleCall<DefragArguments> call) {
+        return state.due && call.done().isEmpty() && !call.args().readOnly();
+    }
+
+    @Override
+    public Notices notices(State state, ModuleCall<DefragArguments> call) {
+        if (!defragments(state, call)) {
+            return Notices.NONE;
+        }
+        List<Notice> notices = new ArrayList<>();
+        state.version.flatMap(release -> ofRelease(release, state.anyPatch)).ifPresent(notices::add);
+        if (state.free.isEmpty()) {
+            notices.add(SPACE_UNKNOWN.of("cannot check the free disk space for a copy of the database"));
+        }
+        return Notices.of(notices);
+    }
+
+    private static Optional<Notice> ofRelease(VersionNumber release, boolean anyPatch) {
+        Optional<String> inconsistency = EtcdVersions.inconsistencyWarning(release);
+        if (inconsistency.isPresent()) {
+            return Optional.of(
+                    ChangeHazards.UNSAFE_DEFRAG
+                            .of(inconsistency.get(), anyPatch)
+                            .withRemedy(
+                                    "upgrade it first with etcd-patch.yml. That needs a cluster without an alarm: during one, take a backup and accept this"));
+        }
+        // Only a member that lags gets a snapshot, and the guard has just seen this one serve.
+        return EtcdVersions.DEFRAG_DURING_SNAPSHOT.includes(release)
+                ? Optional.of(
+                        SNAPSHOT_RACE.of(
+                                "etcd " + release.written()
+                                        + " can corrupt its data if it receives a snapshot from the leader meanwhile; later patches do not"))
+                : Optional.empty();
     }
 
     @Override
@@ -218,13 +262,6 @@ public final class DefragModule implements DisruptingModule<DefragArguments, Def
     /** Gives the reason if the database is left as it is. */
     @Override
     public Optional<Message> message(State state, ModuleCall<DefragArguments> call) {
-        if (state.due
-                && state.free.isEmpty()
-                && call.done().isEmpty()
-                && !call.args().readOnly()) {
-            return Optional.of(
-                    new Message(new Value.Text("cannot check the free disk space for a copy of the database"), 0));
-        }
         if (state.due || call.done().isPresent() || call.args().readOnly()) {
             return Optional.empty();
         }

@@ -6,6 +6,7 @@ import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.module.Module;
 import dev.rappel.engine.module.ModuleCall;
 import dev.rappel.engine.module.ModuleSpec;
+import dev.rappel.engine.module.NoteKind;
 import dev.rappel.engine.module.ObservationMethod;
 import dev.rappel.engine.module.PauseWarning;
 import dev.rappel.engine.module.Undo;
@@ -25,6 +26,7 @@ import java.util.stream.LongStream;
 
 /** Ends a roll between 3.4 and 3.5 in which somebody has changed a user. It needs no login, whose password may be that change. */
 public record PasswordWatchModule() implements Module<PasswordWatchArguments, EmptyPasswords> {
+    private static final NoteKind UNWATCHED = new NoteKind("etcd-passwords-unwatched");
     private static final String REVISION = "revision";
 
     public static final ModuleSpec<PasswordWatchArguments> SPEC = ModuleSpec.of(
@@ -82,7 +84,8 @@ public record PasswordWatchModule() implements Module<PasswordWatchArguments, Em
                     .withAddedEffects(
                             List.of(
                                     new PauseWarning(
-                                            "nothing watches the passwords during the pause, so nobody may add a user or set a password; `resume` checks them first")));
+                                            UNWATCHED.of(
+                                                    "nothing watches the passwords during the pause, so nobody may add a user or set a password; `resume` checks them first"))));
             return call.done().isPresent() ? new Change.None<>() : new Change.Some<>(List.of(check), state, Set.of());
         }
         boolean changed = call.resumed()

@@ -17,6 +17,10 @@ public record HostProblem(String what, String help) {
         return new Change.Blocked<>(what, help);
     }
 
+    public Hazard toHazard(HazardKind kind) {
+        return toHazard(kind, false);
+    }
+
     /** @param waived whether the operator has set the kind's waiver */
     public Hazard toHazard(HazardKind kind, boolean waived) {
         Hazard hazard = kind.of(what, waived);

@@ -36,7 +36,7 @@ public record StoredAuth(long revision, AccessRules rules, SortedMap<String, Str
                                 .help("run the task with `become: true`"));
     }
 
-    private static StoredAuth read(BackendSummary.Source source, long length) throws IOException {
+    public static StoredAuth read(BackendSummary.Source source, long length) throws IOException {
         SortedMap<String, String> hashes = new TreeMap<>();
         SortedMap<String, List<String>> users = new TreeMap<>();
         SortedMap<String, List<Grant>> roles = new TreeMap<>();

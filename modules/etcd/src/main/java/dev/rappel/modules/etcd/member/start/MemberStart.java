@@ -56,6 +56,9 @@ public record MemberStart(
         NEW_BINARY,
         /** The binary is the one that ran before a version change. */
         PUT_BACK,
+        ANY_PATCH,
+        /** The playbook has the task {@code etcd.preflight}, which judges the releases. */
+        HAS_PREFLIGHT,
         /** A task before the start edits {@code /etc/fstab} or a mount unit. */
         MOUNTS_EDITED,
         /** A plan has only read the text of an earlier command. It leaves a fault that costs no data to the run. */

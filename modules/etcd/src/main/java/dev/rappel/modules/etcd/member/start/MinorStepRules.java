@@ -3,15 +3,16 @@ package dev.rappel.modules.etcd.member.start;
 import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.value.VersionNumber;
+import dev.rappel.modules.etcd.access.database.HostDatabase;
 import dev.rappel.modules.etcd.access.survey.ClusterQuery;
 import dev.rappel.modules.etcd.format.version.EtcdVersions;
-import dev.rappel.modules.etcd.format.version.MinimumPatches;
 import dev.rappel.modules.etcd.format.version.MinorVersion;
 import dev.rappel.modules.etcd.member.discovery.HostProblem;
 import dev.rappel.modules.etcd.member.discovery.UnreadableWalEntries;
 import dev.rappel.modules.etcd.member.discovery.V2KeysCheck;
 import dev.rappel.modules.etcd.member.passwords.KeptAuthentication;
 import dev.rappel.modules.etcd.member.passwords.PasswordLog;
+import dev.rappel.modules.etcd.member.passwords.StoredAuth;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -107,19 +108,29 @@ final class MinorStepRules {
                         && start.occasion() != Occasion.ROLLBACK;
         List<Fault> faults = new ArrayList<>();
         // The database is read, because 3.4 before 3.4.31 crashes when a 3.5 peer is asked for this.
-        if (probe.nextDatabase().filter(database -> database.summary().auth()).isPresent()) {
+        boolean authenticates = probe.nextDatabase()
+                .filter(database -> database.summary().auth())
+                .isPresent();
+        if (authenticates) {
             faults.add(authentication(start, down));
         }
         Optional<MemberStart.Directories> own = start.directories();
-        // An earlier task may write the snapshot.
-        if (down
-                && own.isPresent()
-                && start.certaintyOf(Stream.of(StartInput.CLUSTER)) != StartInput.Certainty.UNKNOWN
-                && PasswordLog.isReplayed(
-                        probe.host(), own.get().data(), own.get().wal())) {
-            faults.add(Fault.advice(new HostProblem(
-                    "if the cluster has users, a member that joins later would give them empty passwords",
-                    SNAPSHOT_HELP)));
+        if (own.isPresent() && hasPasswords(probe, own.get())) {
+            if (!authenticates) {
+                faults.add(Fault.advice(new HostProblem(
+                        "the cluster has users, and a password that is set while 3.4 and 3.5 are mixed becomes an empty one on 3.4",
+                        "set none until all members run one version")));
+            }
+            // An earlier task may write the snapshot.
+            if (down
+                    && start.certaintyOf(Stream.of(StartInput.CLUSTER)) != StartInput.Certainty.UNKNOWN
+                    && PasswordLog.isReplayed(
+                            probe.host(), own.get().data(), own.get().wal())) {
+                faults.add(Fault.harm(new HostProblem(
+                                "a member that joins later would replay the log of 3.5, and give the cluster's users empty passwords",
+                                SNAPSHOT_HELP))
+                        .restingOn(StartInput.CLUSTER));
+            }
         }
         start.config().settings().stream()
                 .filter(key -> down
@@ -130,6 +141,13 @@ final class MinorStepRules {
                         "configure the member with flags or variables instead of a file"))
                 .forEach(problem -> faults.add(Fault.harm(problem).restingOn(StartInput.OPTIONS)));
         return Collections.unmodifiableList(faults);
+    }
+
+    private static boolean hasPasswords(StartProbe probe, MemberStart.Directories directories)
+            throws Failure, InterruptedException {
+        return HostDatabase.read(probe.host(), directories.data() + "/member/snap/db", StoredAuth::read)
+                .filter(auth -> !auth.hashes().isEmpty())
+                .isPresent();
     }
 
     private static Fault authentication(MemberStart start, boolean down) {
@@ -145,8 +163,7 @@ final class MinorStepRules {
                 .filter(release -> release.parts().size() > 2)
                 .allMatch(EtcdVersions.MATCHING_PERMISSION_CHECKS::includes);
         return compared
-                ? Fault.advice(new HostProblem(
-                        what, "set no password meanwhile; the bundled playbooks check that with etcd.password_watch"))
+                ? Fault.harm(KeptAuthentication.RISK).waivedBy(KeptAuthentication.VARIABLE, true)
                 : Fault.harm(new HostProblem(
                         "authentication can stay on only with " + KeptAuthentication.RELEASES,
                         "use such releases, or run etcdctl auth disable first"));
@@ -168,36 +185,5 @@ final class MinorStepRules {
                                         + ", and accept empty passwords",
                                 SNAPSHOT_HELP))
                         .restingOn(StartInput.CLUSTER));
-    }
-
-    /** Gives the advice of etcd's upgrade and downgrade guides. */
-    static List<Fault> release(MemberStart start, StartProbe probe) throws Failure, InterruptedException {
-        // The plan of an etcd module has known the version, and has given this advice.
-        boolean repeated = start.has(MemberStart.Trait.STRICT) && !probe.host().isPlanning();
-        Optional<MinorVersion> left = repeated || start.has(MemberStart.Trait.PUT_BACK)
-                ? Optional.empty()
-                : leftMinor(start, probe)
-                        .filter(from -> from.isNextTo(start.minor().orElseThrow()));
-        if (left.isEmpty()) {
-            return List.of();
-        }
-        MinorVersion from = left.get();
-        VersionNumber version = start.version().orElseThrow();
-        MinorVersion to = MinorVersion.of(version);
-        MinimumPatches minimums = MinimumPatches.of(from, to);
-        List<HostProblem> advice = new ArrayList<>();
-        if (version.parts().size() > 2 && version.patch() < minimums.target()) {
-            advice.add(new HostProblem(
-                    version + " is too old a patch of " + to + ": " + minimums.fault(),
-                    "use " + to + "." + minimums.target() + " or newer"));
-        }
-        start.member()
-                .runningVersion()
-                .filter(running -> running.patch() < minimums.members())
-                .ifPresent(running -> advice.add(new HostProblem(
-                        "etcd does not support the step from " + running + " to " + to,
-                        "upgrade to " + from + "." + minimums.members() + " or newer first")));
-
-        return advice.stream().map(Fault::advice).toList();
     }
 }

@@ -31,7 +31,7 @@ public enum StartCheck {
     FILES(new FilesRule(), Protects.AVAILABILITY, StartInput.OPTIONS, StartInput.FILES),
     CRL(new RevocationListRule(), Protects.AVAILABILITY, StartInput.OPTIONS, StartInput.FILES, StartInput.BINARY),
     PEER_TLS(new PeerTlsRule(), Protects.AVAILABILITY, StartInput.OPTIONS, StartInput.FILES),
-    RELEASE(MinorStepRules::release, Protects.AVAILABILITY, StartInput.BINARY, DATA);
+    RELEASE(new ReleaseRule(), Protects.AVAILABILITY, StartInput.BINARY, DATA);
 
     enum Protects {
         /** Data, membership or access control. If such a check cannot be made, the start is blocked. */
@@ -72,7 +72,7 @@ public enum StartCheck {
             case VERSION, WAL_ENTRIES, ACCESS_CONTROL -> keepsData && occasion != Occasion.PREFLIGHT;
             // These two query the cluster, which accepts no connection once its CA has expired.
             case PEER_URL, POD_PROBE -> keepsData && occasion != Occasion.OUTAGE;
-            case RELEASE -> occasion == Occasion.START || occasion == Occasion.REBOOT;
+            case RELEASE -> occasion == Occasion.START || occasion == Occasion.REBOOT || occasion == Occasion.ROLLBACK;
         };
     }
 

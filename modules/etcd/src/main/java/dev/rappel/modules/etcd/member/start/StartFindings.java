@@ -44,8 +44,10 @@ public record StartFindings(List<Finding> all) {
             if (!blocks && acceptedBy.isEmpty()) {
                 return (checked ? UNPROVEN : NOT_CHECKED).of(problem.toString());
             }
-            Hazard hazard = problem.toHazard(StartHazards.of(check), waivers.contains(check));
-            return acceptedBy.map(hazard::acceptedBy).orElse(hazard);
+            Hazard hazard = problem.toHazard(StartHazards.of(check));
+            return waivers.contains(check)
+                    ? hazard.acceptedBy(Waivers.VARIABLE)
+                    : acceptedBy.map(hazard::acceptedBy).orElse(hazard);
         }
     }
 

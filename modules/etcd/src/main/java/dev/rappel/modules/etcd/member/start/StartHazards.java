@@ -9,7 +9,9 @@ import dev.rappel.engine.module.HazardSource;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** The hazard of each {@link StartCheck}. Its name is {@code etcd-start-} and the check's. */
+/** The hazard of each {@link StartCheck}. Its name is {@code etcd-start-} and the check's, except for
+ * {@code release}, which shares its hazard with the preflight of a version change.
+ */
 public final class StartHazards implements HazardSource {
     private enum Declaration {
         FORCE_NEW_CLUSTER(
@@ -22,7 +24,9 @@ public final class StartHazards implements HazardSource {
                 "correct `data-dir`, or move the data there"),
         WAL_DIR(DATA_LOSS, "A member would start without its WAL", "correct `wal-dir`, or move the WAL there"),
         DATA_MOUNT(
-                DATA_LOSS, "A file system would hide a member's data, or a reboot would lose it", "correct the mount"),
+                DATA_LOSS,
+                "A file system would hide a member's data, or a reboot would lose it",
+                "correct the mount, or vouch for it with `etcd_assume_mounted`"),
         BINARY(OUTAGE, "A member's binary or image is missing, or does not run", "install it"),
         VERSION(
                 DATA_LOSS,
@@ -33,7 +37,7 @@ public final class StartHazards implements HazardSource {
         ACCESS_CONTROL(
                 LEAK,
                 "A 3.4 member would accept empty passwords, or any certificate of its CA",
-                "use the playbook of that version change"),
+                "use the playbook of that version change; `etcd_keep_authentication` accepts authentication that stays on"),
         MANIFEST(OUTAGE, "The kubelet cannot use a member's manifest", "correct the manifest"),
         IMAGE(
                 OUTAGE,
@@ -50,11 +54,7 @@ public final class StartHazards implements HazardSource {
                 "correct the probe, or disarm the alarm"),
         FILES(OUTAGE, "A member cannot open or use one of its files", "correct the file or its permissions"),
         CRL(OUTAGE, "etcd cannot parse a CRL, and would reject connections", "convert or remove the CRL"),
-        PEER_TLS(OUTAGE, "A member's peers would reject its certificate", "renew the certificate"),
-        RELEASE(
-                OUTAGE,
-                "A member would change its minor version from or to a patch that is too old for that step",
-                "use a newer patch");
+        PEER_TLS(OUTAGE, "A member's peers would reject its certificate", "renew the certificate");
 
         @SuppressWarnings("ImmutableEnumChecker") // a record of immutable values
         private final HazardKind kind;
@@ -65,12 +65,12 @@ public final class StartHazards implements HazardSource {
         }
     }
 
-    static HazardKind of(StartCheck check) {
-        return Declaration.valueOf(check.name()).kind;
+    public static HazardKind of(StartCheck check) {
+        return check == StartCheck.RELEASE ? ChangeHazards.OLD_PATCH : Declaration.valueOf(check.name()).kind;
     }
 
     @Override
     public List<HazardKind> hazards() {
-        return Stream.of(StartCheck.values()).map(StartHazards::of).toList();
+        return Stream.of(Declaration.values()).map(declared -> declared.kind).toList();
     }
 }

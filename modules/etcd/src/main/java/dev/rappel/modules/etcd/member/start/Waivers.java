@@ -11,7 +11,7 @@ import java.util.stream.Stream;
 /** The start checks whose findings the operator accepts. */
 public record Waivers(
         @Doc(
-                "The start checks whose hazards are accepted, separated by commas. `etcd-start-NAME` is the hazard of the check `NAME`.")
+                "The start checks whose hazards are accepted, separated by commas. The hazard of the check `NAME` is `etcd-start-NAME`.")
         @DefaultFromVariable(Waivers.VARIABLE)
         @ExampleValue("listen-urls")
         Optional<String> waiveChecks) {

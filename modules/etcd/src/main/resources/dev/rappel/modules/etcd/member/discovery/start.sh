@@ -40,7 +40,7 @@ extend() {
   look
   span "$start_timeout"
   [ "$seconds" = 0 ] || [ "$seconds" -ge "$limit" ] ||
-    echo "note warning: Rappel could not extend TimeoutStartSec, which is $start_timeout"
+    echo "unextended Rappel could not extend TimeoutStartSec, which is $start_timeout"
 }
 # Sets seconds to the time span $1 of systemctl show, or to 0 if it has no limit.
 span() {

@@ -5,7 +5,12 @@ import static dev.rappel.modules.etcd.cluster.consistency.Comparisons.byRevision
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.rappel.engine.module.Hazard;
+import dev.rappel.engine.module.Note;
+import dev.rappel.engine.module.Notice;
+import dev.rappel.engine.module.Notices;
 import dev.rappel.engine.text.Failure;
+import dev.rappel.modules.etcd.AcceptingHost;
 import dev.rappel.modules.etcd.ClusterStates;
 import dev.rappel.modules.etcd.Otherwise;
 import dev.rappel.modules.etcd.Trace34;
@@ -17,6 +22,7 @@ import dev.rappel.modules.etcd.access.survey.MemberReport;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SequencedMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -58,14 +64,13 @@ final class DataComparisonTest {
 
     @Test
     void a_difference_blocks_every_roll() {
-        assertThatThrownBy(() -> CompareModule.judge(byHash("ab-"), true))
-                .hasMessageContaining("not hold the same data");
+        assertThatThrownBy(() -> judge(byHash("ab-"), true)).hasMessageContaining("not hold the same data");
     }
 
     @Test
     void the_voters_that_answer_are_enough() throws Failure {
-        assertThat(CompareModule.judge(byHash("aa-"), false)).isEmpty();
-        assertThat(CompareModule.judge(byHash("a"), false)).isEmpty();
+        assertThat(judge(byHash("aa-"), false)).isEmpty();
+        assertThat(judge(byHash("a"), false)).isEmpty();
     }
 
     @Test
@@ -76,11 +81,30 @@ final class DataComparisonTest {
         DataComparison timedOut =
                 new DataComparison(two.cluster(), two.groups(), List.of(new ClusterProblem("h3", "timed out", "")));
 
-        assertThatThrownBy(() -> CompareModule.judge(byHash("a--"), false)).hasMessageContaining("cannot be compared");
-        assertThatThrownBy(() -> CompareModule.judge(timedOut, false)).hasMessageContaining("h3: timed out");
-        assertThat(CompareModule.judge(timedOut, true)).isPresent();
-        assertThat(CompareModule.judge(byHash("---"), true)).isPresent();
-        assertThat(CompareModule.judge(byHash(full, "a--"), false)).isPresent();
+        assertThatThrownBy(() -> judge(byHash("a--"), false)).hasMessageContaining("cannot be compared");
+        assertThatThrownBy(() -> judge(timedOut, false)).hasMessageContaining("h3: timed out");
+        assertThat(judge(timedOut, true)).singleElement().isInstanceOf(Note.class);
+        assertThat(judge(byHash("---"), true)).singleElement().isInstanceOf(Note.class);
+        assertThat(judge(byHash(full, "a--"), false)).singleElement().isInstanceOf(Note.class);
+    }
+
+    @Test
+    void the_operator_can_accept_a_roll_without_a_comparison() throws Failure {
+        AcceptingHost accepting = new AcceptingHost("etcd-not-compared");
+        CompareModule.judge(accepting, byHash("a--"), false, false);
+        AcceptingHost waiving = new AcceptingHost();
+        CompareModule.judge(waiving, byHash("a--"), true, true);
+
+        assertThat(Notices.of(accepting.recorded).hazards()).singleElement().matches(Hazard::isAcceptedByOption);
+        assertThat(Notices.of(waiving.recorded).hazards())
+                .extracting(Hazard::acceptance)
+                .containsExactly(Optional.of("etcd_comparison_optional"));
+    }
+
+    private static List<Notice> judge(DataComparison comparison, boolean optional) throws Failure {
+        AcceptingHost host = new AcceptingHost();
+        CompareModule.judge(host, comparison, optional, false);
+        return host.recorded;
     }
 
     @Test

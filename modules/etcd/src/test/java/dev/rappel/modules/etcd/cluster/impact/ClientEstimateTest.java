@@ -3,6 +3,7 @@ package dev.rappel.modules.etcd.cluster.impact;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rappel.engine.module.ClientForecast;
+import dev.rappel.engine.plan.Acceptances;
 import dev.rappel.modules.etcd.StatusBuilder;
 import dev.rappel.modules.etcd.access.rpc.MetricSamples;
 import dev.rappel.modules.etcd.cluster.impact.ClientEstimate.Cause;
@@ -21,7 +22,10 @@ final class ClientEstimateTest {
     private static final long GB = 1_000_000_000;
     private static final Set<String> HOSTS = Set.of("a", "b", "c");
     private static final PlannedWork DOWNGRADE = new PlannedWork(
-            EnumSet.allOf(NoticeableStep.class), HOSTS, PlannedWork.Interruption.RESTART, Optional.empty());
+            EnumSet.complementOf(EnumSet.of(NoticeableStep.CHANGE_VERSION)),
+            HOSTS,
+            PlannedWork.Interruption.RESTART,
+            Optional.empty());
     private static final Optional<WalScan> LONG_WAL = Optional.of(new WalScan(0, 430_000_000, 88_000, 100_000));
 
     private static ClusterFacts cluster(
@@ -127,8 +131,39 @@ final class ClientEstimateTest {
 
     @ParameterizedTest
     @CsvSource({"1800, 300, true", "2200, 1, true", "1400, 300, false", "1800, 30, false", "2200, 0, false"})
-    void writes_that_may_fill_the_quota_during_the_run_are_a_warning(long megabytes, int rate, boolean warns) {
+    void writes_that_may_fill_the_quota_during_the_run_are_a_note(long megabytes, int rate, boolean warns) {
         ClusterFacts unlimited = cluster(megabytes * 1_000_000, false, LONG_WAL, Map.of(), rate);
+
+        ClientForecast forecast = forecast(withQuota(unlimited), ImpactSettings.DEFAULTS);
+
+        assertThat(forecast.warning().orElse("").contains("reaches its quota")).isEqualTo(warns);
+        assertThat(forecast.hazards()).isEmpty();
+        assertThat(forecast.lines()).hasSizeLessThanOrEqualTo(forecast.warning().isPresent() ? 2 : 3);
+        assertThat(forecast(unlimited, ImpactSettings.DEFAULTS).warning().orElse(""))
+                .doesNotContain("reaches its quota");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"2100, true", "1800, false"})
+    void writes_that_will_fill_it_during_a_version_change_are_a_hazard(long megabytes, boolean harms) {
+        PlannedWork change = new PlannedWork(
+                Set.of(NoticeableStep.CHANGE_VERSION),
+                DOWNGRADE.restarted(),
+                PlannedWork.Interruption.RESTART,
+                Optional.empty());
+        ClusterFacts facts = withQuota(cluster(megabytes * 1_000_000, false, LONG_WAL, Map.of(), 300));
+
+        ClientForecast forecast = new ForecastText(facts, change, ImpactSettings.DEFAULTS).forecast("etcd");
+
+        assertThat(forecast.hazards())
+                .hasSize(harms ? 1 : 0)
+                .allMatch(hazard -> !hazard.isAccepted()
+                        && Acceptances.of(List.of("etcd-full-quota"))
+                                .applyTo(hazard)
+                                .isAccepted());
+    }
+
+    private static ClusterFacts withQuota(ClusterFacts unlimited) {
         List<ClusterFacts.Member> members = unlimited.members().stream()
                 .map(member -> new ClusterFacts.Member(
                         member.host(),
@@ -139,15 +174,13 @@ final class ClientEstimateTest {
                         member.wal(),
                         false))
                 .toList();
-        ClusterFacts facts =
-                new ClusterFacts(members, rate, unlimited.putBytesPerSecond(), unlimited.streams(), 0, List.of());
-
-        ClientForecast forecast = forecast(facts, ImpactSettings.DEFAULTS);
-
-        assertThat(forecast.warning().orElse("").contains("reaches its quota")).isEqualTo(warns);
-        assertThat(forecast.lines()).hasSizeLessThanOrEqualTo(forecast.warning().isPresent() ? 2 : 3);
-        assertThat(forecast(unlimited, ImpactSettings.DEFAULTS).warning().orElse(""))
-                .doesNotContain("reaches its quota");
+        return new ClusterFacts(
+                members,
+                unlimited.entriesPerSecond(),
+                unlimited.putBytesPerSecond(),
+                unlimited.streams(),
+                0,
+                List.of());
     }
 
     @Test

@@ -2,8 +2,8 @@ package dev.rappel.modules.etcd.job.preflight;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.rappel.engine.module.Hazard;
 import dev.rappel.engine.value.VersionNumber;
-import dev.rappel.modules.etcd.access.survey.ClusterProblem;
 import dev.rappel.modules.etcd.change.TestMember;
 import dev.rappel.modules.etcd.format.version.MinorVersion;
 import dev.rappel.modules.etcd.member.discovery.HostProblem;
@@ -21,18 +21,17 @@ final class LaterStepsTest {
                 "etcd-v" + version, "releases", VersionNumber.parse(version).orElseThrow(), architecture);
     }
 
-    private static List<ClusterProblem> problems(boolean anyPatch, String... versions) {
+    private static List<Hazard> problems(boolean anyPatch, String... versions) {
         return LaterSteps.ofReleases(
-                Stream.of(versions).map(v -> release(v, "amd64")).toList(), anyPatch);
+                        Stream.of(versions).map(v -> release(v, "amd64")).toList(), anyPatch)
+                .hazards();
     }
 
     @Test
     void a_patch_that_a_later_step_refuses_is_reported_in_both_directions() {
-        assertThat(ClusterProblem.seen(problems(false, "3.6.14", "3.7.1"))).contains("3.7.1 is too old a patch");
-        assertThat(problems(false, "3.6.14", "3.5.21", "3.4.23"))
-                .extracting(ClusterProblem::who)
-                .containsExactly("the step to 3.5", "the step to 3.4");
-        assertThat(problems(true, "3.6.14", "3.7.1")).isEmpty();
+        assertThat(problems(false, "3.6.14", "3.7.1").getFirst().text()).contains("3.7.1 is too old a patch");
+        assertThat(problems(false, "3.6.14", "3.5.21", "3.4.23")).hasSize(2).noneMatch(Hazard::isAccepted);
+        assertThat(problems(true, "3.6.14", "3.7.1")).singleElement().matches(Hazard::isAccepted);
         assertThat(problems(false, "3.5.36", "3.6.14", "3.7.4")).isEmpty();
     }
 

@@ -3,6 +3,8 @@ package dev.rappel.modules.etcd.job.preflight;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rappel.engine.module.Hazard;
+import dev.rappel.engine.module.Note;
+import dev.rappel.engine.module.Notices;
 import dev.rappel.engine.value.VersionNumber;
 import dev.rappel.modules.etcd.StatusBuilder;
 import dev.rappel.modules.etcd.access.rpc.AuthStatus;
@@ -40,7 +42,7 @@ final class PreflightChecksTest {
     private List<PackagedBinary> packaged = List.of();
     private List<String> others = List.of();
     private Optional<String> fixed = Optional.empty();
-    private boolean allowPackaged;
+    private boolean allowAll;
     private boolean back;
     private DowngradeStatus pending = DowngradeStatus.OFF;
     private static final long MUCH = 10L << 30;
@@ -135,37 +137,83 @@ final class PreflightChecksTest {
     @Test
     void a_patch_with_known_faults_is_no_target_unless_asked_for() {
         versions.replaceAll(_ -> "3.5.33");
-        assertThat(to("3.4.31"))
+        assertThat(hazards("3.4.31")).singleElement().satisfies(hazard -> {
+            assertThat(hazard.help()).contains("3.4.32", "--accept etcd-old-patch");
+            assertThat(hazard.isAccepted()).isFalse();
+        });
+        assertThat(hazards("3.4.32")).isEmpty();
+        assertThat(hazards("3.4.31", true))
+                .extracting(Hazard::acceptance)
+                .containsExactly(Optional.of("etcd_any_patch"));
+    }
+
+    @Test
+    void an_upgrade_without_a_rollback_is_a_hazard() {
+        versions.replaceAll(_ -> "3.4.23");
+        assertThat(hazards("3.5.33"))
                 .singleElement()
-                .satisfies(f -> assertThat(f.help()).contains("3.4.32"));
-        assertThat(to("3.4.32")).isEmpty();
-        assertThat(problems(situation(), arguments("3.4.31", Optional.empty(), true)))
-                .isEmpty();
+                .satisfies(hazard -> assertThat(hazard.text()).contains("no safe rollback to 3.4.23"));
+        assertThat(hazards("3.4.45")).isEmpty();
+
+        versions.replaceAll(_ -> "3.4.32");
+        assertThat(hazards("3.5.33")).isEmpty();
+    }
+
+    @Test
+    void a_learner_is_a_hazard() {
+        assertThat(hazards("3.6.14")).isEmpty();
+        learner = true;
+        assertThat(hazards("3.6.14")).singleElement().satisfies(hazard -> {
+            assertThat(hazard.help()).contains("etcdctl member promote 3", "--accept etcd-learner");
+            assertThat(hazard.isAccepted()).isFalse();
+        });
+        allowAll = true;
+        assertThat(hazards("3.6.14"))
+                .extracting(Hazard::acceptance)
+                .containsExactly(Optional.of("etcd_allow_learners"));
+    }
+
+    @Test
+    void authentication_that_stays_on_is_recorded() {
+        versions.replaceAll(_ -> "3.5.33");
+        account = AuthStatus.ON;
+        allowAll = true;
+
+        assertThat(to("3.4.45")).isEmpty();
+        assertThat(hazards("3.4.45"))
+                .extracting(Hazard::acceptance)
+                .containsExactly(Optional.of("etcd_keep_authentication"));
     }
 
     @Test
     void a_binary_of_a_package_is_replaced_only_where_the_package_stays_as_it_is() {
         packaged = List.of(new PackagedBinary("/usr/bin/etcd", "etcd-server", false, "dpkg"));
-        assertThat(to("3.6.14")).hasSize(3).first().satisfies(f -> {
-            assertThat(f.seen()).contains("/usr/bin/etcd", "the package etcd-server");
-            assertThat(f.help()).contains("apt-mark hold etcd-server");
+        assertThat(hazards("3.6.14")).singleElement().satisfies(hazard -> {
+            assertThat(hazard.text()).contains("/usr/bin/etcd", "the package etcd-server");
+            assertThat(hazard.help()).contains("apt-mark hold etcd-server", "--accept etcd-packaged-binary");
         });
-        allowPackaged = true;
-        assertThat(to("3.6.14")).isEmpty();
-        allowPackaged = false;
+        allowAll = true;
+        assertThat(hazards("3.6.14"))
+                .extracting(Hazard::acceptance)
+                .containsExactly(Optional.of("etcd_allow_packaged"));
+        allowAll = false;
         packaged = List.of(new PackagedBinary("/usr/bin/etcd", "etcd-server", true, "dpkg"));
-        assertThat(to("3.6.14")).isEmpty();
+        assertThat(hazards("3.6.14")).isEmpty();
         packaged = List.of(new PackagedBinary("/usr/bin/etcd", "etcd", false, "rpm"));
-        assertThat(ClusterProblem.help(to("3.6.14"))).contains("dnf versionlock add etcd");
+        assertThat(hazards("3.6.14").getFirst().remedy()).contains("dnf versionlock add etcd");
     }
 
     @Test
     void a_binary_that_another_member_runs_too_is_reported_as_long_as_it_would_be_replaced() {
         others = List.of("etcd-events.service");
-        assertThat(to("3.6.14")).hasSize(3).first().satisfies(f -> {
-            assertThat(f.seen()).startsWith("etcd-events.service runs the same binary");
-            assertThat(f.help()).contains("etcd_allow_shared: true");
+        assertThat(hazards("3.6.14")).singleElement().satisfies(hazard -> {
+            assertThat(hazard.text()).startsWith("etcd-events.service runs the same binary");
+            assertThat(hazard.help()).contains("--accept etcd-shared-binary");
         });
+        allowAll = true;
+        assertThat(hazards("3.6.14")).extracting(Hazard::acceptance).containsExactly(Optional.of("etcd_allow_shared"));
+        others = List.of();
+        assertThat(hazards("3.6.14")).isEmpty();
     }
 
     @Test
@@ -188,8 +236,8 @@ final class PreflightChecksTest {
     void upwards_every_member_must_have_a_patch_that_can() {
         versions.replaceAll(_ -> "3.5.33");
         versions.set(2, "3.5.21");
-        assertThat(to("3.6.14")).singleElement().satisfies(f -> {
-            assertThat(f.who()).isEqualTo("h3");
+        assertThat(hazards("3.6.14")).singleElement().satisfies(f -> {
+            assertThat(f.hosts()).containsExactly("h3");
             assertThat(f.help()).contains("3.5.32");
         });
     }
@@ -201,12 +249,12 @@ final class PreflightChecksTest {
     @Test
     void upwards_a_new_binary_must_read_the_log_that_is_there() {
         versions.replaceAll(_ -> "3.6.14");
-        assertThat(to("3.7.3")).singleElement().satisfies(f -> {
-            assertThat(f.seen()).contains("crashes on log entries written by 3.5");
+        assertThat(hazards("3.7.3")).singleElement().satisfies(f -> {
+            assertThat(f.text()).contains("crashes on log entries written by 3.5");
             assertThat(f.help()).contains("3.7.4");
         });
         back = true;
-        assertThat(to("3.7")).isEmpty();
+        assertThat(hazards("3.7.1")).isEmpty();
     }
 
     /** Its members of 3.5 end with the first one that runs 3.4, and tell nobody before. */
@@ -238,7 +286,7 @@ final class PreflightChecksTest {
         account = AuthStatus.ON;
         assertThat(ClusterProblem.seen(to("3.5"))).contains("authentication is enabled");
         versions.replaceAll(_ -> "3.5.31");
-        assertThat(ClusterProblem.help(to("3.6"))).contains("upgrade the member to 3.5.32 or newer first");
+        assertThat(hazards("3.6").getFirst().remedy()).contains("upgrade the member to 3.5.32 or newer first");
     }
 
     @Test
@@ -323,13 +371,11 @@ final class PreflightChecksTest {
     }
 
     @Test
-    void clients_of_a_cluster_of_one_are_told_to_wait_until_it_has_arrived() {
-        PreflightArguments down = arguments("3.6.14", Optional.empty(), false);
-        assertThat(PreflightChecks.outage(situation(), down)).isEmpty();
-        size = 1;
-        assertThat(PreflightChecks.outage(situation(), down)).hasValue("wait while h1 restarts: it is the only voter");
-        assertThat(PreflightChecks.outage(situation(), arguments("3.7.1", Optional.empty(), false)))
-                .isEmpty();
+    void what_the_clients_lose_is_a_note_until_the_cluster_has_arrived() {
+        assertThat(notices(arguments("3.6.14", Optional.empty(), false)).notes())
+                .extracting(Note::name)
+                .containsExactly("etcd-removed-metrics", "etcd-missing-call");
+        assertThat(notices(arguments("3.7.1", Optional.empty(), false)).all()).isEmpty();
     }
 
     @Test
@@ -346,8 +392,6 @@ final class PreflightChecksTest {
         assertThat(told)
                 .contains("h2: alarm NOSPACE")
                 .contains("more than one minor")
-                .contains("3.5.31 is too old")
-                .contains("h3: it is a learner")
                 .contains("h1, h2, h3: etcd.service has Type=forking")
                 .contains("h1, h2, h3: its architecture is x86_64, but the release is for aarch64")
                 .contains("h1, h2, h3: only 1 MiB free at /data")
@@ -359,9 +403,9 @@ final class PreflightChecksTest {
     @Test
     void where_only_a_minor_is_wanted_it_is_the_patch_of_the_archive_that_counts() {
         offered = Optional.of("3.6.10");
-        assertThat(to("3.6"))
+        assertThat(hazards("3.6"))
                 .singleElement()
-                .satisfies(f -> assertThat(f.seen()).contains("3.6.10 is too old"));
+                .satisfies(f -> assertThat(f.text()).contains("3.6.10 is too old"));
         offered = Optional.of("3.6.17");
         assertThat(to("3.6")).isEmpty();
         versions.replaceAll(_ -> "3.6.14");
@@ -385,8 +429,15 @@ final class PreflightChecksTest {
     }
 
     private List<Hazard> hazards(String version) {
-        return PreflightChecks.notices(situation(), arguments(version, Optional.empty(), false))
-                .hazards();
+        return hazards(version, false);
+    }
+
+    private List<Hazard> hazards(String version, boolean anyPatch) {
+        return notices(arguments(version, Optional.empty(), anyPatch)).hazards();
+    }
+
+    private Notices notices(PreflightArguments args) {
+        return new PreflightNotices(situation(), args).find();
     }
 
     private List<ClusterProblem> to(String version) {
@@ -399,14 +450,14 @@ final class PreflightChecksTest {
                 from.map(f -> VersionNumber.parse(f).orElseThrow()),
                 Optional.empty(),
                 Optional.empty(),
-                false,
-                allowPackaged,
-                false,
+                allowAll,
+                allowAll,
+                allowAll,
                 2.5,
                 anyPatch,
                 back,
                 Optional.empty(),
-                KeptAuthentication.NO,
+                new KeptAuthentication(allowAll),
                 Waivers.NONE,
                 MemberAccess.DEFAULTS,
                 ArchiveOptions.DEFAULT,

@@ -39,8 +39,8 @@ final class RemovedMetricsTest {
 
     @Test
     void there_is_no_notice_if_nothing_is_removed_or_known() {
-        assertThat(between(6, 7).notice()).isEmpty();
-        assertThat(between(6, 6).notice()).isEmpty();
-        assertThat(between(7, 8).notice()).isEmpty();
+        assertThat(between(6, 7).note()).isEmpty();
+        assertThat(between(6, 6).note()).isEmpty();
+        assertThat(between(7, 8).note()).isEmpty();
     }
 }

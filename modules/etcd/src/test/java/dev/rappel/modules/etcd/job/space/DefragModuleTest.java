@@ -3,6 +3,7 @@ package dev.rappel.modules.etcd.job.space;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rappel.engine.module.Change;
+import dev.rappel.engine.module.Hazard;
 import dev.rappel.engine.module.ModuleCall;
 import dev.rappel.engine.module.ObservationMethod;
 import dev.rappel.engine.value.DataSize;
@@ -18,6 +19,7 @@ import io.grpc.stub.StreamObserver;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import org.junit.jupiter.api.Test;
@@ -43,11 +45,25 @@ final class DefragModuleTest {
 
     @ParameterizedTest
     @CsvSource({"3.4.45, false", "3.5.0, true", "3.5.5, true", "3.5.6, false"})
-    void warns_of_releases_that_a_crash_makes_inconsistent(String version, boolean warns) throws Exception {
-        var state = new DefragModule.State(GB, 0, false, true, OptionalLong.empty(), VersionNumber.parse(version));
-        var change = (Change.Some<DefragModule.State>) new DefragModule().diff(state, call("http://127.0.0.1:1"));
-        assertThat(change.acts().getFirst().description().contains("inconsistent"))
-                .isEqualTo(warns);
+    void a_release_that_a_crash_makes_inconsistent_is_a_hazard(String version, boolean harms) {
+        assertThat(hazards(version, true, false))
+                .extracting(Hazard::name)
+                .isEqualTo(harms ? List.of("etcd-unsafe-defrag") : List.of());
+    }
+
+    @Test
+    void that_hazard_has_a_waiver_and_needs_a_defragmentation() {
+        assertThat(hazards("3.5.2", true, false)).noneMatch(Hazard::isAccepted);
+        assertThat(hazards("3.5.2", true, true))
+                .extracting(Hazard::acceptance)
+                .containsExactly(Optional.of("etcd_any_patch"));
+        assertThat(hazards("3.5.2", false, false)).isEmpty();
+    }
+
+    private static List<Hazard> hazards(String version, boolean due, boolean anyPatch) {
+        var state =
+                new DefragModule.State(GB, 0, false, due, OptionalLong.empty(), VersionNumber.parse(version), anyPatch);
+        return new DefragModule().notices(state, call("http://127.0.0.1:1")).hazards();
     }
 
     @Test
@@ -78,7 +94,7 @@ final class DefragModuleTest {
     private static Change<DefragModule.State> change(OptionalLong free) {
         return new DefragModule()
                 .diff(
-                        new DefragModule.State(5 * GB, 2 * GB, false, true, free, Optional.empty()),
+                        new DefragModule.State(5 * GB, 2 * GB, false, true, free, Optional.empty(), false),
                         call("http://127.0.0.1:1"));
     }
 

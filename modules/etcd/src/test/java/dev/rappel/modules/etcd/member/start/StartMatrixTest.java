@@ -57,7 +57,7 @@ final class StartMatrixTest {
             files              B   B   B   B   B   B   B   B   B   B   B   B   B   B   -   B
             crl                B   B   B   B   B   B   B   B   B   B   B   B   B   B   -   B
             peer-tls           B   B   B   B   B   B   B   B   B   B   B   B   B   B   -   B
-            release            W   W   W   W   W   W   W   W   W   -   -   -   -   -   -   -
+            release            B   B   B   B   B   B   B   B   B   -   -   -   -   -   -   -
             """;
 
     /** The bytes before a v2 request in the entry 300. */
@@ -177,7 +177,8 @@ final class StartMatrixTest {
         if (hazard.isEmpty()) {
             return review.notices().notes().toString().contains(symptom) ? "W" : "-";
         }
-        assertThat(hazard.get().name()).isEqualTo("etcd-start-" + check.id());
+        assertThat(hazard.get().name())
+                .isEqualTo(check == StartCheck.RELEASE ? "etcd-old-patch" : "etcd-start-" + check.id());
         assertThat(hazard.get().isAccepted()).isFalse();
         assertThat(start(way, host, new Waivers(Optional.of(check.id())))
                         .notices()
