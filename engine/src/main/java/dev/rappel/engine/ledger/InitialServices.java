@@ -1,5 +1,7 @@
 package dev.rappel.engine.ledger;
 
+import java.util.List;
+
 /** Reads from a ledger which services a host ran before its first change. */
 public final class InitialServices {
     /** The subject of the {@link HostRecord.State} that has an attribute for each running service. */
@@ -8,13 +10,13 @@ public final class InitialServices {
     private InitialServices() {}
 
     /** Returns false if that was not recorded. */
-    public static boolean wasStopped(Ledger ledger, String host, String unit) {
-        long firstChange = ledger.entries().stream()
+    public static boolean wasStopped(List<Entry> changes, List<HostRecord> records, String host, String unit) {
+        long firstChange = changes.stream()
                 .filter(change -> change.on().equals(host) && !change.onlyRead())
                 .mapToLong(Entry::id)
                 .min()
                 .orElse(Long.MAX_VALUE);
-        return ledger.records().stream()
+        return records.stream()
                 .filter(record -> record.on().equals(host) && record.nextEntry() <= firstChange)
                 .flatMap(record -> record.states().stream())
                 .filter(state -> state.subject().equals(RUNNING) && state.isKnown())

@@ -537,7 +537,8 @@ public final class MemberFinder {
 
         @Override
         public boolean wasStoppedAtFirst(String host, String unit) {
-            return InitialServices.wasStopped(ledger.get(), host, unit);
+            Ledger job = ledger.get();
+            return InitialServices.wasStopped(job.entries(), job.records(), host, unit);
         }
 
         private NameBindings bindings(TaskScope in, String host) {
