@@ -181,9 +181,9 @@ abstract class GuardScenario {
         List<String> play = play(nextValue());
         assertThat(rappel(0, "plan", play, "-e", "rappel_guards="))
                 .contains("guard-off")
-                .doesNotContain("guard: " + service.guard());
+                .doesNotContain("guard for " + service.guard());
         assertThat(rappel(0, "plan", play, "-e", "rappel_guards=" + service.guard()))
-                .contains("guard: " + service.guard());
+                .contains("guard for " + service.guard());
         assertThat(rappel(0, "guards", inventory(), service.guard(), "-v")).contains(" is healthy: 3 members");
     }
 

@@ -167,7 +167,7 @@ final class StaticPodIT {
             """;
         String fails = """
                 - systemd: {name: kubelet, state: stopped}
-                - fail: {msg: on purpose}
+                - command: {cmd: "false"}
             """;
         LoadReport report;
         try (LoadClient clients = LoadClient.start(roll.load("kubelet/").perSecond(TestRoll.RATE))) {

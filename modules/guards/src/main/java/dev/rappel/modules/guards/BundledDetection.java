@@ -20,13 +20,13 @@ final class BundledDetection {
     private BundledDetection() {}
 
     /** @param claimed the patterns of the processes that named guards are responsible for */
-    static Script script(List<GuardDocument> services, List<String> claimed, List<Disruption.Target> targets) {
+    static Script script(List<ServiceSignature> services, List<String> claimed, List<Disruption.Target> targets) {
         List<String> parameters = new ArrayList<>();
-        parameters.add(services.stream().map(GuardDocument::process).collect(Collectors.joining("\n")));
+        parameters.add(services.stream().map(ServiceSignature::process).collect(Collectors.joining("\n")));
         parameters.add(
                 services.stream().flatMap(service -> service.units().stream()).collect(Collectors.joining(" ")));
         parameters.add(String.join("\n", claimed));
-        for (GuardDocument service : services) {
+        for (ServiceSignature service : services) {
             Collections.addAll(
                     parameters,
                     service.service(),

@@ -9,17 +9,18 @@ import java.util.List;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** One document of a bundled file. Most commands need only its name, so it is parsed and compiled on first use. */
+/**
+ * One document of a bundled file, parsed and compiled on first use. {@code index.tsv} repeats its {@link
+ * ServiceSignature}, so that a command reads no file unless it finds a server.
+ */
 final class BundledService {
-    /** From {@code index.tsv}: the service, its file, and the words for a scan of the processes. */
     static final List<BundledService> ALL = resource("index.tsv")
             .lines()
-            .map(line -> line.split("\t", -1))
-            .map(fields -> new BundledService(
-                    fields[0], fields[1], List.of(fields[2].split(" ", -1)), BundledService::resource))
+            .filter(line -> !line.startsWith("#"))
+            .map(BundledService::parse)
             .toList();
 
-    private final String name;
+    private final ServiceSignature signature;
     private final String file;
     private final List<String> processWords;
     private final Function<String, String> resources;
@@ -28,15 +29,31 @@ final class BundledService {
     private @Nullable GuardDefinition definition;
 
     /** @param resources returns the text of a file by its name */
-    BundledService(String name, String file, List<String> processWords, Function<String, String> resources) {
+    BundledService(
+            ServiceSignature signature, String file, List<String> processWords, Function<String, String> resources) {
         this.resources = resources;
-        this.name = name;
+        this.signature = signature;
         this.file = file;
         this.processWords = processWords;
     }
 
+    private static BundledService parse(String line) {
+        String[] fields = line.split("\t", -1);
+        ServiceSignature signature = new ServiceSignature(
+                fields[0], fields[6], fields[4], words(fields[3]), Boolean.parseBoolean(fields[5]));
+        return new BundledService(signature, fields[1], words(fields[2]), BundledService::resource);
+    }
+
+    private static List<String> words(String field) {
+        return List.of(field.split(" ", -1));
+    }
+
+    ServiceSignature signature() {
+        return signature;
+    }
+
     String name() {
-        return name;
+        return signature.service();
     }
 
     String file() {
@@ -70,7 +87,7 @@ final class BundledService {
 
     /** Returns the script that prints what shows a server to be clustered, without logging in to it. */
     String evidenceScript() {
-        return resources.apply(name + ".sh");
+        return resources.apply(name() + ".sh");
     }
 
     private YamlNode root() {
@@ -86,7 +103,7 @@ final class BundledService {
     private boolean declares(YamlNode candidate) {
         YamlNode service =
                 ((YamlNode.Mapping) candidate).entry("service").orElseThrow().value();
-        return ((YamlNode.Scalar) service).text().equals(name);
+        return ((YamlNode.Scalar) service).text().equals(name());
     }
 
     private static String resource(String name) {

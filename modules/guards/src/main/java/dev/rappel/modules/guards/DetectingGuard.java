@@ -54,7 +54,7 @@ record DetectingGuard(BundledService bundled, List<String> claimed) implements D
 
     @Override
     public boolean mayRewriteConfig() {
-        return bundled.document().handoverRewritesConfig();
+        return bundled.signature().rewritesConfig();
     }
 
     @Override
@@ -65,7 +65,7 @@ record DetectingGuard(BundledService bundled, List<String> claimed) implements D
     @Override
     public Script detection(String host, List<Disruption.Target> targets, GuardSettings settings) {
         return BundledDetection.script(
-                BundledService.ALL.stream().map(BundledService::document).toList(), claimed, targets);
+                BundledService.ALL.stream().map(BundledService::signature).toList(), claimed, targets);
     }
 
     @Override

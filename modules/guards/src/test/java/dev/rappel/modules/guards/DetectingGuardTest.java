@@ -7,7 +7,6 @@ import dev.rappel.engine.module.GuardHazards;
 import dev.rappel.engine.module.GuardVerdict;
 import dev.rappel.engine.module.Notice;
 import dev.rappel.engine.module.ServiceMember;
-import dev.rappel.engine.registry.DeclaredGuard;
 import dev.rappel.engine.text.DiagnosticCollector;
 import dev.rappel.engine.value.Value;
 import java.time.Duration;
@@ -179,14 +178,12 @@ final class DetectingGuardTest {
     @Test
     void the_index_matches_the_bundled_files() {
         YamlGuardFormat format = new YamlGuardFormat();
-        List<String> declared = format.bundledNames().stream()
+        List<ServiceSignature> declared = format.bundledNames().stream()
                 .flatMap(name -> format.read(format.bundled(name).orElseThrow(), new DiagnosticCollector()).stream())
-                .map(DeclaredGuard::service)
+                .map(guard -> ServiceSignature.of(((FileGuard) guard).file().document()))
                 .toList();
 
-        assertThat(format.detecting(List.of()))
-                .extracting(DeclaredGuard::service)
-                .isEqualTo(declared);
+        assertThat(BundledService.ALL).extracting(BundledService::signature).isEqualTo(declared);
         assertThat(BundledService.ALL)
                 .allMatch(service -> !service.evidenceScript().isEmpty());
     }

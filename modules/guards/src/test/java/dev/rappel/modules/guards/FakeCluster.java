@@ -94,7 +94,11 @@ final class FakeCluster implements GuardSettings {
         FakeCluster cluster = new FakeCluster(extraKeys, roles);
         String file = FILE.replace("keys:\n", "keys:\n  out: {empty: bool}\n") + extraKeys;
         cluster.guard = new DetectingGuard(
-                new BundledService("ledger", "ledger", List.of(), name -> name.endsWith(".sh") ? EVIDENCE : file),
+                new BundledService(
+                        ServiceSignature.of(((FileGuard) read(file)).file().document()),
+                        "ledger",
+                        List.of(),
+                        name -> name.endsWith(".sh") ? EVIDENCE : file),
                 List.of());
         return cluster;
     }

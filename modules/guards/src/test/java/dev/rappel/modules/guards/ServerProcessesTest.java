@@ -28,20 +28,15 @@ final class ServerProcessesTest {
         return ServerProcesses.parse("ledger", "a", new ScriptResult(0, output, ""));
     }
 
-    private static GuardDocument document(String service, String pattern, String library) {
-        String file = FakeCluster.FILE
-                .replace("service: ledger", "service: " + service)
-                .replace("^ledgerd$", pattern);
-        return ((FileGuard) FakeCluster.read(file + "library: " + library + "\n"))
-                .file()
-                .document();
+    private static ServiceSignature signature(String service, String pattern, String library) {
+        return new ServiceSignature(service, pattern, library, List.of(), false);
     }
 
     private static List<String> detected(
-            List<GuardDocument> services, List<String> claimed, List<Disruption.Target> targets) throws Exception {
+            List<ServiceSignature> services, List<String> claimed, List<Disruption.Target> targets) throws Exception {
         ScriptResult result = new LocalHost().run(BundledDetection.script(services, claimed, targets));
         return services.stream()
-                .map(GuardDocument::service)
+                .map(ServiceSignature::service)
                 .filter(service -> {
                     ServerProcesses processes = BundledDetection.parse(service, result);
                     return !processes
@@ -97,11 +92,11 @@ final class ServerProcessesTest {
                                 "probe: line cluster \"$ledger_token\"; line self $PID; line member $PID; line role leader; line lag 0"));
         FakeCluster settings = new FakeCluster("");
         settings.variables.put("ledger_token", new Value.Text("$(exit) 'x'"));
-        List<GuardDocument> services = List.of(
-                document("ledger", pattern, "''"),
-                document("other", pattern + "x", "''"),
-                document("loaded", pattern, "'[stack]'"),
-                document("not_loaded", pattern, "libgalera"));
+        List<ServiceSignature> services = List.of(
+                signature("ledger", pattern, ""),
+                signature("other", pattern + "x", ""),
+                signature("loaded", pattern, "[stack]"),
+                signature("not_loaded", pattern, "libgalera"));
         List<Disruption.Target> reboot = List.of(new Disruption.WholeHost());
         assertThat(guard.inspect(host, settings)).isEmpty();
         assertThat(host.run(BundledDetection.script(services, List.of(), reboot))

@@ -346,6 +346,7 @@ variables:
 probe: |
   set -o pipefail
   fail() { echo "$*" >&2; exit 1; }
+  unsupported() { echo "$*" >&2; exit 78; }
   type -P awk >/dev/null || fail "awk is not installed"
 
   # query HOST:PORT COMMAND...
@@ -406,7 +407,7 @@ probe: |
   peers=$(table "$here" '' SENTINELS "$first" | sort)
   for name in $names; do
     [[ $name == "$first" || $(table "$here" '' SENTINELS "$name" | sort) == "$peers" ]] ||
-      fail "the masters $first and $name have different sets of Sentinels, which is not supported;" \
+      unsupported "the masters $first and $name have different sets of Sentinels, which is not supported;" \
         "if one lists a Sentinel that was removed, run SENTINEL RESET"
   done
 
