@@ -282,7 +282,7 @@ final class ControlPlaneIT {
         }
         try (KubernetesClient client = site.client()) {
             assertThat(run(roll, 0, RENEW, directory)).contains("not used: ca.key", "kube-apiserver restart");
-            run(roll, 0, RENEW, directory);
+            run(roll, 0, RENEW, directory, "--accept=etcd-certificate-loses-name"); // localhost, and the host's name
             assertThat(run(roll, REFUSED, RENEW, directory, drop))
                     .contains("apiserver-etcd-client.crt is still signed by the old CA");
             issue(ca, files, "apiserver-etcd-client");

@@ -1,5 +1,6 @@
 package dev.rappel.e2e.etcd.restore;
 
+import static dev.rappel.testkit.ExitCodes.FAILED;
 import static dev.rappel.testkit.ExitCodes.REFUSED;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -214,12 +215,12 @@ public final class BackupIT {
         String snapshot = "etcd_snapshot=" + RecoveryIT.snapshot(roll.directory());
         Operator.exec(roll, "etcd1", "ETCDCTL_API=2 etcdctl set /k v");
 
-        assertThat(Operator.run(roll, 1, BACKUP)).contains("--accept etcd-backup-omits-v2-keys");
+        assertThat(Operator.run(roll, FAILED, BACKUP)).contains("--accept etcd-backup-omits-v2-keys");
         assertThat(files(roll, ".db")).hasSize(2);
         Operator.run(roll, 0, BACKUP, "--accept", "etcd-backup-omits-v2-keys");
 
         Operator.exec(roll, "etcd1", "systemctl stop etcd");
-        assertThat(Operator.run(roll, 4, RESTORE, "-e", snapshot)).contains("etcd-restore-loses-v2-keys");
+        assertThat(Operator.run(roll, REFUSED, RESTORE, "-e", snapshot)).contains("etcd-restore-loses-v2-keys");
         Operator.run(roll, 0, RESTORE, "-e", snapshot, "--accept", "etcd-restore-loses-v2-keys");
         Operator.run(roll, 0, BACKUP);
     }

@@ -196,8 +196,8 @@ public final class RecoveryIT {
         for (LabMember member : members) {
             Path own = Files.createDirectories(directory.resolve(member.name()));
             for (String kind : List.of("server", "peer")) {
-                CertificateAuthority.Identity identity =
-                        ca.issue(member.name(), List.of(member.address(), "127.0.0.1", "localhost"), ca.newKey());
+                CertificateAuthority.Identity identity = ca.issue(
+                        member.name(), List.of(member.name(), member.address(), "127.0.0.1", "localhost"), ca.newKey());
                 Files.writeString(own.resolve(kind + ".pem"), identity.certificate());
                 Files.writeString(own.resolve(kind + "-key.pem"), identity.key());
             }

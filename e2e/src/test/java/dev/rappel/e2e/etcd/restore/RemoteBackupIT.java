@@ -67,9 +67,9 @@ final class RemoteBackupIT {
         roll.cluster().startAgain(ProgressListener.NO_OP);
         put("empty", 1);
 
-        assertThat(backUp(1)).contains("has lost data", "vault:prod/" + good, "etcd-backup-after-data-loss");
+        assertThat(backUp(FAILED)).contains("has lost data", "vault:prod/" + good, "etcd-backup-after-data-loss");
         put("heartbeat", 9);
-        backUp(1);
+        backUp(FAILED);
         assertThat(snapshots()).hasSize(2).contains(good);
         assertThat(metrics()).containsPattern("before_data_loss\\{.*} 1").containsPattern("uploaded\\{.*} 1");
 

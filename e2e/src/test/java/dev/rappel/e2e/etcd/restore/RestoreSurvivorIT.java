@@ -92,8 +92,8 @@ final class RestoreSurvivorIT {
         for (String event : List.of(
                 event("act_ended", "Save the survivor"),
                 event("act_ended", "Stage the restored data"),
-                event("act_ended", "Restart with the restored data(?=.*etcd1)"),
-                event("act_started", "start in the new cluster"),
+                event("act_ended", "/var/lib/etcd/member") + "(?=.*etcd1)",
+                event("(act_started|task_ended)", "Restart with the restored data"),
                 event("task_ended", "Restart with the restored data"))) {
             new Command(roll.directory()).killAt(event, List.of("resume", "-y"));
         }
