@@ -9,6 +9,7 @@
     stdin: set server {{haproxy_server}} state ready
     deadline: 30s
     disrupts: none
+    repeatable: true
     ok: [0, 1, 127] # remove the silences even if HAProxy is down or socat is missing
   delegate_to: "{{haproxy_host}}"
   register: enable
@@ -24,6 +25,7 @@
   uri:
     url: "{{alertmanager_url}}/api/v2/silence/{{item.id}}"
     method: DELETE
+    repeatable: true
     status_code: [200, 404]
   loop: "{{silences.json}}"
   when: item.createdBy == 'rappel-change-window' && item.status.state != 'expired'
@@ -36,6 +38,7 @@
     stdin: set server {{haproxy_server}} state ready
     deadline: 30s
     disrupts: none
+    repeatable: true
   when: enable.rc != 0 || enable.stdout != ''
   delegate_to: "{{haproxy_host}}"
   register: retry

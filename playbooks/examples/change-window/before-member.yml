@@ -14,6 +14,7 @@
   uri:
     url: "{{alertmanager_url}}/api/v2/silences"
     method: POST
+    repeatable: true # after-member.yml removes a second silence too
     body_format: json
     body:
       matchers: [{name: "{{alert_label}}", value: "{{alert_value}}", isRegex: false}]
@@ -31,6 +32,7 @@
     stdin: set server {{haproxy_server}} state drain
     deadline: 30s
     disrupts: none
+    repeatable: true
   delegate_to: "{{haproxy_host}}"
   register: drain
   until: drain.stdout == '' # any other answer is an error

@@ -4,12 +4,15 @@ import dev.rappel.engine.event.EventListener;
 import dev.rappel.engine.host.Hosts;
 import dev.rappel.engine.inventory.Inventory;
 import dev.rappel.engine.journal.Journal;
+import dev.rappel.engine.ledger.InheritedChange;
 import dev.rappel.engine.ledger.Place;
 import dev.rappel.engine.module.ClientForecast;
+import dev.rappel.engine.module.NoteKind;
 import dev.rappel.engine.module.Notices;
 import dev.rappel.engine.module.Parallel;
 import dev.rappel.engine.plan.PlayHazards;
 import dev.rappel.engine.plan.PlayPlan;
+import dev.rappel.engine.plan.disruption.CrashReview;
 import dev.rappel.engine.plan.observe.AbandonedReservations;
 import dev.rappel.engine.plan.observe.RestartingMembers;
 import dev.rappel.engine.plan.order.HostSorter;
@@ -26,7 +29,6 @@ import dev.rappel.engine.run.control.RunSettings;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.undo.RollbackPlanner;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
 
@@ -37,6 +39,9 @@ import java.util.function.Consumer;
  * @param forks the maximum number of hosts queried concurrently
  */
 public record Session(Inventory inventory, CallResolver calls, Hosts hosts, int forks) {
+    private static final NoteKind LEFT_OUT = new NoteKind("left-out");
+    private static final NoteKind OWED_FOLLOW_UP = new NoteKind("owed-follow-up");
+
     /**
      * The plans of all plays.
      *
@@ -82,14 +87,15 @@ public record Session(Inventory inventory, CallResolver calls, Hosts hosts, int 
                 .toList();
         if (calls.isReverting()) {
             return new Planned(
-                    withWarnings(written, new RollbackPlanner(written, inventory, calls, hosts, forks).plan()),
+                    withNotices(
+                            written, new RollbackPlanner(written, inventory, calls, hosts, forks).plan(), Notices.NONE),
                     new LearnedValues(),
                     false,
                     List.of(),
                     new TaskFiles(calls),
                     List.of());
         }
-        Map<Integer, List<String>> notBack = RestartingMembers.await(written, calls, hosts, progress);
+        Notices notBack = RestartingMembers.await(written, calls, hosts, progress);
         Planner planner = new Planner(inventory, calls, hosts, order, forks, unreachable);
         List<PlayPlan> plays = planner.plan(playbooks, progress);
         // Whether a resumed run may skip a call can depend on the work after it, which only a plan shows.
@@ -100,13 +106,14 @@ public record Session(Inventory inventory, CallResolver calls, Hosts hosts, int 
                     .map(play -> play.needing(needed))
                     .toList();
         }
-        plays = withWarnings(written, plays).stream()
-                .map(play -> play.withAddedWarnings(notBack.getOrDefault(play.number(), List.of())))
-                .toList();
+        Notices crashes = new CrashReview(written, inventory, calls, hosts, planner.learnedValues())
+                .of(plays, new Parallel(forks));
+        plays = withNotices(written, plays, notBack.and(crashes).and(owedFollowUps()));
         List<ClientForecast> forecasts = planner.forecasts(plays);
         Notices forecastHazards = Notices.of(forecasts.stream()
                 .flatMap(forecast -> forecast.hazards().stream())
                 .toList());
+
         return new Planned(
                 plays.stream()
                         .map(play -> play.number() == 0 ? play.withAdded(forecastHazards) : play)
@@ -118,17 +125,29 @@ public record Session(Inventory inventory, CallResolver calls, Hosts hosts, int 
                 forecasts);
     }
 
-    /** Adds the warnings about what earlier runs have left behind. */
-    private List<PlayPlan> withWarnings(List<Play> written, List<PlayPlan> plays) throws InterruptedException {
+    private Notices owedFollowUps() {
+        return Notices.of(calls.ledger().inherited().stream()
+                .filter(change -> change.role() == InheritedChange.Role.TRIGGER)
+                .map(change -> OWED_FOLLOW_UP
+                        .of("run %s stopped before the tasks that follow its change in \"%s\"; this run executes them"
+                                .formatted(
+                                        change.origin(), change.entry().place().title()))
+                        .on(change.host()))
+                .toList());
+    }
+
+    /** Adds the notices about what earlier runs have left behind. */
+    private List<PlayPlan> withNotices(List<Play> written, List<PlayPlan> plays, Notices found)
+            throws InterruptedException {
         List<String> leftOut = calls.ledger().leftOut();
-        List<String> warning = leftOut.isEmpty()
-                ? List.of()
-                : List.of(
-                        "left out, with any changes that earlier runs have made there: " + String.join(", ", leftOut));
+        Notices all = leftOut.isEmpty()
+                ? found
+                : found.and(Notices.of(LEFT_OUT.of("left out, with any changes that earlier runs have made there: "
+                        + String.join(", ", leftOut))));
         return new AbandonedReservations(calls, hosts, new Parallel(forks))
                 .addNotes(written, plays).stream()
                         .map(PlayHazards::addTo)
-                        .map(play -> play.number() == 0 ? play.withAddedWarnings(warning) : play)
+                        .map(play -> play.number() == 0 ? play.withAdded(all) : play)
                         .toList();
     }
 

@@ -4,6 +4,7 @@ import dev.rappel.ansible.bridge.InstalledModule;
 import dev.rappel.ansible.vars.HostScope;
 import dev.rappel.engine.module.Act;
 import dev.rappel.engine.module.Change;
+import dev.rappel.engine.module.CommandLike;
 import dev.rappel.engine.module.GuardVerdict;
 import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.module.Module;
@@ -23,6 +24,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Pattern;
 
 /**
  * One task's module, executed by ansible-core. To the engine it is a command: it may change anything, takes turns on
@@ -33,10 +35,16 @@ import java.util.Set;
  */
 public record FallbackModule(
         InstalledModule installed, Optional<NativePreview<?, ?>> preview, Optional<HostScope> variables)
-        implements Remover<FallbackArguments, FallbackState>, VariableReader {
+        implements CommandLike<FallbackArguments, FallbackState>,
+                Remover<FallbackArguments, FallbackState>,
+                VariableReader {
 
     static final ModuleSpec<FallbackArguments> SIGNATURE =
             ModuleSpec.of("fallback", FallbackArguments.class, "Runs a module of the installed ansible-core.", "");
+
+    /** The modules that execute what the user has written, instead of ensuring a state. */
+    private static final Pattern COMMAND_NAME =
+            Pattern.compile("(.*[._])?(command|shell|raw|script|expect|exec|query|uri)");
 
     public FallbackModule(InstalledModule installed, Optional<NativePreview<?, ?>> preview) {
         this(installed, preview, Optional.empty());
@@ -137,6 +145,20 @@ public record FallbackModule(
 
     private TaskExecution execution(HostAccess host, ModuleCall<FallbackArguments> call) {
         return new TaskExecution(installed, host, call, variables.orElseThrow());
+    }
+
+    /** Any module but a command is expected to be idempotent, as in Ansible. */
+    @Override
+    public boolean isRepeatable(ModuleCall<FallbackArguments> call) {
+        Map<String, Value> arguments = call.args().arguments();
+        if (!COMMAND_NAME.matcher(installed.name()).matches() || call.args().checkMode()) {
+            return true;
+        } else if (arguments.containsKey("creates") || arguments.containsKey("removes")) {
+            return true;
+        }
+        return installed.name().matches("(.*[._])?uri")
+                && arguments.getOrDefault("method", new Value.Text("GET")) instanceof Value.Text(String method)
+                && method.matches("(?i)GET|HEAD|OPTIONS");
     }
 
     @Override

@@ -28,6 +28,8 @@ import dev.rappel.engine.journal.NextCommands;
 import dev.rappel.engine.ledger.Ledger;
 import dev.rappel.engine.ledger.Place;
 import dev.rappel.engine.module.Note;
+import dev.rappel.engine.module.NoteKind;
+import dev.rappel.engine.module.Notices;
 import dev.rappel.engine.plan.Plan;
 import dev.rappel.engine.plan.planner.ObservedResult;
 import dev.rappel.engine.report.BlockedPlanText;
@@ -63,6 +65,8 @@ final class PlanAndRun {
     private static final Set<Failure.Kind> DIAGNOSED =
             Set.of(Failure.Kind.FAILED, Failure.Kind.PUT_BACK, Failure.Kind.REFUSED);
 
+    private static final NoteKind NO_HOST_REMAINS = new NoteKind("no-host-remains");
+
     private final CommandSpec spec;
     private final ConnectingCommandOptions work;
     private final RunOptions runOptions;
@@ -80,6 +84,9 @@ final class PlanAndRun {
 
     private Pace requestedPace = Pace.NONE;
     private boolean dryRun;
+
+    /** Finds what the command knows about its plan, and the engine does not. */
+    private Function<Plan, Notices> review = _ -> Notices.NONE;
 
     /** The saved plan that the command runs. */
     private Optional<Plan> savedPlan = Optional.empty();
@@ -127,6 +134,10 @@ final class PlanAndRun {
         dryRun = onlyShows;
     }
 
+    void reviewWith(Function<Plan, Notices> notices) {
+        review = notices;
+    }
+
     void setPace(Pace pace) {
         requestedPace = pace;
     }
@@ -138,7 +149,7 @@ final class PlanAndRun {
     /** Ends a run of which no host remains, so that it is no longer listed as unfinished. */
     void endWithoutHosts(RunHistory.Entry previous, Ledger ledger) throws Failure {
         if (dryRun) {
-            output.warnings(List.of("none of its hosts remains, so a resume would only end the run"));
+            output.note(NO_HOST_REMAINS.of("none of its hosts remains, so a resume would only end the run"));
             return;
         }
         Event.RunEnded ended = EmptyRun.record(StateDirectory.ofThisUser(), previous, ledger, secrets());
@@ -157,6 +168,7 @@ final class PlanAndRun {
      */
     void applies(Plan saved) {
         savedPlan = Optional.of(saved);
+        reviewWith(now -> AppliedPlanMarker.review(saved, now));
         if (runOptions.yes()
                 && saved.plays().stream().anyMatch(play -> !play.clusters().isEmpty())) {
             lockedAt = Optional.of(Instant.now());
@@ -192,6 +204,10 @@ final class PlanAndRun {
     /** Returns the same command, for a fleet. */
     FleetRun fleet(RolloutOptions rollout) {
         return new FleetRun(output, work, runOptions, rollout, interruption(), metrics);
+    }
+
+    Notices review(Plan plan) {
+        return review.apply(plan);
     }
 
     KnownSecrets secrets() {
@@ -235,17 +251,18 @@ final class PlanAndRun {
                     }
                     yield failed.code();
                 }
-                case PlanCreation.Result.Created made -> {
-                    made.reportTo(metrics);
-                    if (next.isEmpty() && !made.plan().resumed().isReverting()) {
-                        suggest(List.of(new NextCommands(made.plan(), secrets()).plan()));
+                case PlanCreation.Result.Created planned -> {
+                    planned.reportTo(metrics);
+                    if (next.isEmpty() && !planned.plan().resumed().isReverting()) {
+                        suggest(List.of(new NextCommands(planned.plan(), secrets()).plan()));
                     }
 
                     // If the new plan is blocked, its blocker is more useful than reporting that
                     // the saved plan is stale.
-                    if (!made.plan().blocked()) {
-                        condition.check(made.plan());
+                    if (!planned.plan().blocked()) {
+                        condition.check(planned.plan());
                     }
+                    PlanCreation.Result.Created made = planned.withAdded(review.apply(planned.plan()));
                     yield dryRun
                             ? new RunPreview(output, work)
                                     .endDryRun(new PlanReport(output, work).print(made, Optional.empty(), false))
@@ -303,10 +320,12 @@ final class PlanAndRun {
             Failure refusal = made.classify(refusal(made, resultsOnly, style));
             throw RepairAdvice.of(made, refusal.reason(), output).addTo(refusal);
         }
-        UnfinishedRunWarning.print(plan, output);
+
         Pace pace = pace(made, resumed);
-        // Only a run records that hosts were left out.
-        if (noOp && !printsResults && !output.json() && plan.resumed().leftOut().isEmpty()) {
+        // Only a run records that hosts were left out, and what was accepted.
+        boolean needsJournal =
+                !plan.resumed().leftOut().isEmpty() || !plan.hazards().isEmpty();
+        if (noOp && !printsResults && !output.json() && !needsJournal) {
             return ExitCode.DONE; // a run would only repeat the same checks
         }
         suggest(List.of());
@@ -333,7 +352,7 @@ final class PlanAndRun {
             RepairAdvice.of(made, ended.failure().orElseThrow().reason(), output)
                     .print(output);
         }
-        return ended.failure().map(f -> ExitCode.of(f.kind())).orElse(ExitCode.DONE);
+        return ExitCode.of(ended);
     }
 
     /** Returns the pace that was asked for, or else the one that the resumed run has not completed. */
@@ -358,7 +377,7 @@ final class PlanAndRun {
         BlockedPlanText blocked = new BlockedPlanText(made.plan());
         if (resultsOnly) {
             output.text(ResultText.withoutRun(style, made.plan(), observedEvents(made)));
-            UnfinishedRunWarning.print(made.plan(), output);
+
             suggest(List.of());
             return blocked.failure();
         } else if (!output.json()) {

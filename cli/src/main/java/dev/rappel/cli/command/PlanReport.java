@@ -32,7 +32,7 @@ record PlanReport(CommandOutput output, ConnectingCommandOptions options) {
             output.text(UnknownHostsText.lines(style, made.warnings()));
             output.text(List.of(text.end(made.plan(), saved.map(Path::toString))));
         }
-        UnfinishedRunWarning.print(made.plan(), output);
+
         if (made.plan().blocked()) {
             RepairAdvice.of(made, Failure.Reason.UNKNOWN, output).print(output);
         }

@@ -18,8 +18,10 @@ import dev.rappel.engine.fleet.RecordedFleet;
 import dev.rappel.engine.inventory.pattern.HostLimit;
 import dev.rappel.engine.journal.NextCommands;
 import dev.rappel.engine.journal.RecordedRun;
+import dev.rappel.engine.module.Notices;
 import dev.rappel.engine.plan.Acceptances;
 import dev.rappel.engine.plan.Plan;
+import dev.rappel.engine.plan.resume.ResumeHazards;
 import dev.rappel.engine.text.Failure;
 import java.util.List;
 import java.util.Optional;
@@ -155,9 +157,10 @@ public final class ResumeCommand implements Callable<Integer> {
                 : "resuming " + text.line(previous.run()));
         history.runs()
                 .rolledBackBy(previous.run())
-                .ifPresent(later -> run.output()
-                        .warnings(List.of("run " + later.name()
-                                + " has rolled this run back; resuming applies its change again")));
+                .ifPresent(later -> run.reviewWith(_ -> Notices.of(ResumeHazards.ROLLED_BACK_RUN
+                        .of("run " + later.name()
+                                + " has rolled this run back, and resuming would apply its change again")
+                        .about(later.name()))));
         List<String> hosts = RemainingHosts.of(chain);
         NextCommands commands = new NextCommands(plan.plan(), run.secrets());
         run.suggestIfUnreachable(

@@ -7,26 +7,20 @@ import dev.rappel.cli.fleet.RolloutOptions;
 import dev.rappel.cli.help.Examples;
 import dev.rappel.cli.help.OptionGroup;
 import dev.rappel.cli.help.OptionGroup.Heading;
-import dev.rappel.cli.session.AppliedPlanMarker;
 import dev.rappel.cli.session.ConnectingCommandOptions;
 import dev.rappel.cli.session.PaceOptions;
 import dev.rappel.cli.session.PlaybookOptions;
 import dev.rappel.cli.session.PlaybookRunOptions;
 import dev.rappel.cli.session.SavedPlan;
-import dev.rappel.cli.terminal.CommandOutput;
 import dev.rappel.cli.terminal.ExitCode;
 import dev.rappel.engine.fleet.ClusterPlans;
 import dev.rappel.engine.fleet.Shard;
 import dev.rappel.engine.journal.NextCommands;
 import dev.rappel.engine.module.NoteKind;
-import dev.rappel.engine.report.HostNameRanges;
 import dev.rappel.engine.text.Failure;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -53,6 +47,7 @@ import picocli.CommandLine.Spec;
             "7:a host is unreachable, refused the login or was lost during the run",
             "8:failed and rolled back, along with partly changed hosts of the same batch",
             "9:failed or aborted; manual action is needed",
+            "10:nothing has failed, but a part was not done, such as the reversal of a command",
             "11:paused by --stop-after, or by declining --confirm",
             "64:usage error",
             "65:invalid input file",
@@ -140,7 +135,7 @@ public final class RunCommand implements Callable<Integer> {
         if (savedFleet.isPresent()) {
             try (ClusterPlans _ = savedFleet.get().plans()) {
                 SavedPlan.warnOfUncompared(savedFleet.get().uncomparable(), run.output());
-                warnIfApplied(savedFleet.get(), run.output());
+
                 return runFleet(
                         run,
                         FleetInput.of(files.getFirst(), savedFleet.get().request(), options, run.secrets()),
@@ -189,11 +184,17 @@ public final class RunCommand implements Callable<Integer> {
             case SYNTAX_CHECK -> preview.checkSyntax(playbooks, selected, become);
             case LIST -> preview.list(playbooks, selected, become, previewOptions.listed());
             case DRY_RUN ->
-                preview.dryRun(playbooks, selected, become, paceOptions.pace(), now -> {
-                    run.suggest(List.of(new NextCommands(now, run.secrets()).plan()));
-                    condition.check(now);
-                    run.suggest(List.of());
-                });
+                preview.dryRun(
+                        playbooks,
+                        selected,
+                        become,
+                        paceOptions.pace(),
+                        now -> {
+                            run.suggest(List.of(new NextCommands(now, run.secrets()).plan()));
+                            condition.check(now);
+                            run.suggest(List.of());
+                        },
+                        run::review);
             case RUN -> run.execute(playbooks, selected, savedBecome, condition);
         };
     }
@@ -224,18 +225,5 @@ public final class RunCommand implements Callable<Integer> {
             }
             case RUN -> run.fleet(rolloutOptions).run(input, shard, Optional.ofNullable(name), saved);
         };
-    }
-
-    /** A run of the given name is continued, so what it has already applied is no surprise. */
-    private void warnIfApplied(ClusterPlans.Saved saved, CommandOutput output) {
-        Map<String, List<String>> clusters = new TreeMap<>();
-        AppliedPlanMarker.runsByCluster(saved)
-                .forEach((cluster, run) ->
-                        clusters.computeIfAbsent(run, _ -> new ArrayList<>()).add(cluster));
-        output.warnings(clusters.entrySet().stream()
-                .filter(run -> !run.getKey().equals(name))
-                .map(run -> saved.file() + " was already applied to " + HostNameRanges.brief(run.getValue())
-                        + " by run " + run.getKey())
-                .toList());
     }
 }

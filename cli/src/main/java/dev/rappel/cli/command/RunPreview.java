@@ -12,6 +12,8 @@ import dev.rappel.cli.terminal.ExitCode;
 import dev.rappel.cli.terminal.OutputCapabilities;
 import dev.rappel.engine.fleet.FleetRequest;
 import dev.rappel.engine.fleet.Shard;
+import dev.rappel.engine.module.Notices;
+import dev.rappel.engine.plan.Plan;
 import dev.rappel.engine.report.HostNameRanges;
 import dev.rappel.engine.report.OutputSanitizer;
 import dev.rappel.engine.run.PaceRules;
@@ -26,6 +28,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 
 /** Does what the {@link PreviewOptions} ask for. Nothing here takes a lock, asks for approval or changes a host. */
 record RunPreview(CommandOutput output, ConnectingCommandOptions connectionOptions) {
@@ -104,7 +107,12 @@ record RunPreview(CommandOutput output, ConnectingCommandOptions connectionOptio
 
     /** @param condition what a run would require of the plan */
     ExitCode dryRun(
-            List<Path> playbooks, PlaybookOptions options, boolean become, Pace pace, PlanAndRun.Condition condition)
+            List<Path> playbooks,
+            PlaybookOptions options,
+            boolean become,
+            Pace pace,
+            PlanAndRun.Condition condition,
+            Function<Plan, Notices> review)
             throws Failure, InterruptedException {
         try (PlanCreation planning = new PlanCreation(output, connectionOptions, become)) {
             return switch (planning.plan(playbooks, options)) {
@@ -116,7 +124,8 @@ record RunPreview(CommandOutput output, ConnectingCommandOptions connectionOptio
                         // A dry run asks nothing, so it needs no terminal.
                         new PaceRules(made.plan(), made.session().loaded().plays()).check(pace, true);
                     }
-                    yield endDryRun(new PlanReport(output, connectionOptions).print(made, Optional.empty(), false));
+                    yield endDryRun(new PlanReport(output, connectionOptions)
+                            .print(made.withAdded(review.apply(made.plan())), Optional.empty(), false));
                 }
             };
         }

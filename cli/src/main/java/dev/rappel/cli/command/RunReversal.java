@@ -15,9 +15,13 @@ import dev.rappel.engine.journal.RecordedRun;
 import dev.rappel.engine.ledger.Ledger;
 import dev.rappel.engine.ledger.Subjects;
 import dev.rappel.engine.ledger.UndoOptions;
+import dev.rappel.engine.module.Notices;
 import dev.rappel.engine.module.Undo;
 import dev.rappel.engine.plan.Acceptances;
+import dev.rappel.engine.plan.Plan;
 import dev.rappel.engine.plan.PlanRequest;
+import dev.rappel.engine.plan.PlayPlan;
+import dev.rappel.engine.plan.resume.ResumeHazards;
 import dev.rappel.engine.report.NextCommandText;
 import dev.rappel.engine.report.OutputSanitizer;
 import dev.rappel.engine.text.Failure;
@@ -71,6 +75,10 @@ final class RunReversal {
                     .irreversible()
                     .forEach(change -> lines.add(
                             style.line("  cannot be undone: " + change.place().host() + "  " + change.line())));
+            List<String> staying = latest.run().notUndone();
+            if (latest.run().irreversible().isEmpty()) {
+                staying.forEach(line -> lines.add(style.line("  " + line)));
+            }
             NextCommandText.lines(latest.run().reversalsOfRemainingActs())
                     .forEach(line -> lines.add("  " + style.text(line)));
             history.runs().latestUndoable().ifPresent(other -> {
@@ -80,7 +88,7 @@ final class RunReversal {
                         .forEach(line -> lines.add("  " + style.text(line)));
             });
             run.output().text(lines);
-            return ExitCode.DONE;
+            return staying.isEmpty() ? ExitCode.DONE : ExitCode.INCOMPLETE;
         }
         requireKnown(options);
         // Without its state, which a resumed run may have superseded.
@@ -211,7 +219,7 @@ final class RunReversal {
                 loaded = standIn(recorded, admitted.isEmpty() ? changed : admitted, options.withoutTags());
             }
             if (!runsAlways.get()) {
-                warnOfLostHooks(admitted);
+                run.reviewWith(this::lostHooks);
             }
             return Optional.of(planning.plan(loaded, request));
         };
@@ -219,15 +227,22 @@ final class RunReversal {
                 request.become(), Optional.of(undo), step, Optional.of(latest), recorded::requireSameServices);
     }
 
-    private void warnOfLostHooks(List<String> hosts) {
-        if (chain.stream()
-                .flatMap(entry -> entry.run().plan().plays().stream())
-                .anyMatch(play -> hosts.stream().anyMatch(play::runsHooksOn))) {
-            run.output()
-                    .warnings(List.of(
-                            "the run had hooks, and this undo runs none of them: the playbook, a hook's file or an -e file"
-                                    + " cannot be read any more. Restore it, or do their work by hand"));
+    /** Returns the hazard for the hosts that had hooks, and that an undo without the playbook interrupts. */
+    private Notices lostHooks(Plan undo) {
+        PlayPlan reversal = undo.plays().getFirst();
+        List<String> hosts = reversal.hosts().stream()
+                .filter(host -> reversal.interruptsFrom(0, host))
+                .filter(host -> chain.stream()
+                        .flatMap(entry -> entry.run().plan().plays().stream())
+                        .anyMatch(play -> play.runsHooksOn(host)))
+                .toList();
+        if (hosts.isEmpty()) {
+            return Notices.NONE;
         }
+        return Notices.of(ResumeHazards.UNDO_WITHOUT_HOOKS
+                .of("the run had hooks, and this undo would run none of them: the playbook, a hook's file or an -e file"
+                        + " cannot be read any more")
+                .on(hosts));
     }
 
     private static List<String> arguments(UndoOptions choices) {

@@ -57,7 +57,7 @@ record ClusterChanges(
             Optional<RecordedRun> resumed = checks.earlier().of(cluster);
             return sessions.plan(cluster.name(), resumed, made -> {
                 ClusterSessions.requireRunnable(made, resumed);
-                return change(cluster, made, gate);
+                return change(cluster, made.withAdded(planner.applied(cluster)), gate);
             });
         });
     }

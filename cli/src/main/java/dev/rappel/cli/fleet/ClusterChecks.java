@@ -14,7 +14,11 @@ import dev.rappel.engine.fleet.ServiceHealth;
 import dev.rappel.engine.journal.RecordedRun;
 import dev.rappel.engine.ledger.Entry;
 import dev.rappel.engine.ledger.Ledger;
+import dev.rappel.engine.module.Note;
+import dev.rappel.engine.plan.Plan;
+import dev.rappel.engine.plan.disruption.CrashReview;
 import dev.rappel.engine.plan.resolve.LearnedValues;
+import dev.rappel.engine.plan.resume.ResumeHazards;
 import dev.rappel.engine.text.Failure;
 import java.util.List;
 import java.util.Optional;
@@ -38,10 +42,29 @@ record ClusterChecks(ClusterSessions sessions, FleetPlanner.EarlierRuns earlier,
     static Optional<ClusterRecord> failedBeforeRun(
             ClusterSessions sessions, ClusterRecord cluster, PlanCreation.Result.Created made)
             throws Failure, InterruptedException {
-        List<String> problems = cluster.isStarted() || made.plan().isReadOnly()
-                ? List.of()
-                : services(made).problemsWithChange();
-        return problems.isEmpty() ? Optional.empty() : Optional.of(failedCanary(sessions, cluster, problems));
+        if (cluster.isStarted() || made.plan().isReadOnly()) {
+            return Optional.empty();
+        }
+        List<String> problems = services(made).problemsWithChange();
+        return problems.isEmpty()
+                ? crashedEarlier(sessions, cluster, made.plan())
+                : Optional.of(failedCanary(sessions, cluster, problems));
+    }
+
+    /** The plan of a cluster that has the whole change only notes a crash, but the fleet would go on to other clusters. */
+    private static Optional<ClusterRecord> crashedEarlier(ClusterSessions sessions, ClusterRecord cluster, Plan plan) {
+        String crashes = plan.notices().notes().stream()
+                .filter(note -> note.name().equals(CrashReview.CRASHED.name()))
+                .map(Note::line)
+                .collect(Collectors.joining("\n"));
+        if (crashes.isEmpty() || plan.changes() || sessions.accepts(ResumeHazards.CRASHED_CANARY)) {
+            return Optional.empty();
+        }
+        Failure failure = Failure.of(
+                        Failure.Kind.FAILED, "the cluster already has this change, and has crashed with it")
+                .why(crashes)
+                .help(ResumeHazards.CRASHED_CANARY.of(crashes).help());
+        return Optional.of(cluster.failedCanary(sessions.secrets().mask(failure)));
     }
 
     static ClusterRecord failedCanary(ClusterSessions sessions, ClusterRecord cluster, List<String> problems) {
@@ -101,9 +124,33 @@ record ClusterChecks(ClusterSessions sessions, FleetPlanner.EarlierRuns earlier,
         }
         ServiceHealth now = health(session, cluster.services());
         List<String> problems = now.problems(cluster.services());
-        return problems.isEmpty()
-                ? cluster.in(State.DONE)
-                : unhealthy(cluster.expecting(now.recount(cluster.services())), String.join("\n", problems));
+        if (problems.isEmpty()) {
+            return cluster.in(State.DONE);
+        }
+        String why = String.join("\n", problems);
+        return now.respawned(cluster.services()).isEmpty()
+                ? unhealthy(cluster, why)
+                : unhealthy(
+                        cluster,
+                        why,
+                        "nothing was rolled back\n"
+                                + ResumeHazards.CRASHED_CANARY.of(why).help());
+    }
+
+    @Override
+    public Optional<ClusterRecord> withAcceptedCrashes(ClusterRecord cluster) throws InterruptedException {
+        if (!sessions.accepts(ResumeHazards.CRASHED_CANARY)) {
+            return Optional.empty();
+        }
+        try {
+            ServiceHealth now = sessions.connect(
+                    cluster.name(), earlier.of(cluster), session -> health(session, cluster.services()));
+            return now.respawned(cluster.services()).isEmpty()
+                    ? Optional.empty()
+                    : Optional.of(cluster.expecting(now.recount(cluster.services())));
+        } catch (Failure unknown) {
+            return Optional.empty(); // The check reports it.
+        }
     }
 
     private ClusterRecord outdated(ClusterRecord cluster, String why) {
@@ -116,12 +163,16 @@ record ClusterChecks(ClusterSessions sessions, FleetPlanner.EarlierRuns earlier,
     }
 
     private ClusterRecord unhealthy(ClusterRecord cluster, String why) {
+        return unhealthy(cluster, why, "nothing was rolled back; resuming the fleet checks the cluster again");
+    }
+
+    private ClusterRecord unhealthy(ClusterRecord cluster, String why, String help) {
         return cluster.in(
                 State.UNHEALTHY,
                 sessions.secrets()
                         .mask(Failure.of(Failure.Kind.FAILED, "the cluster has not stayed healthy after its change")
                                 .why(why)
-                                .help("nothing was rolled back; resuming the fleet checks the cluster again")));
+                                .help(help)));
     }
 
     /** Returns the inputs of a cluster's latest run. For the log of an older version, its journal has the files. */

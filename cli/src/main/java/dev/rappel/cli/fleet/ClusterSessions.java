@@ -7,9 +7,11 @@ import dev.rappel.cli.session.PlaybookOptions;
 import dev.rappel.cli.session.PlaybookSession;
 import dev.rappel.cli.session.RepairAdvice;
 import dev.rappel.cli.session.SharedConnections;
+import dev.rappel.cli.session.UnfinishedWork;
 import dev.rappel.cli.terminal.CommandOutput;
 import dev.rappel.engine.fleet.Revision;
 import dev.rappel.engine.journal.RecordedRun;
+import dev.rappel.engine.module.HazardKind;
 import dev.rappel.engine.plan.Plan;
 import dev.rappel.engine.plan.resolve.WriteScope;
 import dev.rappel.engine.plan.saved.PlanDifference;
@@ -38,6 +40,7 @@ final class ClusterSessions implements AutoCloseable {
     private final SharedConnections connections;
     private final CommandOutput output;
     private final Consumer<DiagnosticCollector> printer;
+    private final UnfinishedWork unfinished = new UnfinishedWork();
     private final HeapTrimmer heap = new HeapTrimmer();
     private final Set<String> printed = ConcurrentHashMap.newKeySet();
 
@@ -55,6 +58,11 @@ final class ClusterSessions implements AutoCloseable {
 
     FleetInventory inventory() {
         return inventory;
+    }
+
+    /** Whether the command accepts a kind of hazard in every cluster. */
+    boolean accepts(HazardKind hazard) {
+        return inventory.input().request().accepted().names().contains(hazard.name());
     }
 
     KnownSecrets secrets() {
@@ -122,6 +130,7 @@ final class ClusterSessions implements AutoCloseable {
         heap.trim();
         return PlanCreation.sharing(
                 connections,
+                unfinished,
                 output.silent(),
                 connectionOptions,
                 inventory.input().become(),

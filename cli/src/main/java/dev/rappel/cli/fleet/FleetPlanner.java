@@ -13,10 +13,12 @@ import dev.rappel.engine.fleet.HostMembersProbe;
 import dev.rappel.engine.fleet.HostMembersProbe.Share;
 import dev.rappel.engine.fleet.SkipReason;
 import dev.rappel.engine.journal.RecordedRun;
+import dev.rappel.engine.module.Notices;
 import dev.rappel.engine.plan.Plan;
 import dev.rappel.engine.plan.check.LocalInputs;
 import dev.rappel.engine.plan.planner.ObservedResult;
 import dev.rappel.engine.plan.resolve.WriteScope;
+import dev.rappel.engine.report.BlockedPlanText;
 import dev.rappel.engine.run.control.TimeSource;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.value.Value;
@@ -256,6 +258,7 @@ final class FleetPlanner {
             }
             if (saved.isPresent() && !cluster.isStarted()) {
                 requireApproved(cluster, saved.get(), plan);
+                plan = requireNotApplied(cluster, made);
             }
             Map<String, Share> ids = clusterIds(made);
             clusterIds.put(cluster.name(), ids);
@@ -291,6 +294,21 @@ final class FleetPlanner {
                             .help("to change the cluster again, create a new plan")
                             .reason(SkipReason.ALREADY_APPLIED);
         }
+    }
+
+    /** A plan of commands or restarts still matches the cluster that it was applied to. Returns it with that hazard. */
+    private Plan requireNotApplied(ClusterRecord cluster, PlanCreation.Result.Created made) throws Failure {
+        Plan plan = made.withAdded(applied(cluster)).plan();
+        if (plan.blocked()) {
+            throw new BlockedPlanText(plan).failure().reason(SkipReason.ALREADY_APPLIED);
+        }
+        return plan;
+    }
+
+    /** Returns the hazard of a cluster that an earlier run of the saved plan has finished. */
+    Notices applied(ClusterRecord cluster) {
+        String run = appliedBy.get(cluster.name());
+        return run == null || cluster.isStarted() ? Notices.NONE : AppliedPlanMarker.appliedBy(run);
     }
 
     private static Map<String, Share> clusterIds(PlanCreation.Result.Created made)

@@ -215,7 +215,11 @@ public final class FleetRun {
                             opened.directory(), saved.request().plan()));
             signals.resumeWith(new NextCommands(start.request().plan(), output.secrets()).resume(name));
             if (job.retriesFailed()) {
-                opened.resume(new FleetEntry.Resumed(Instant.now(), policy, start.revision()));
+                opened.resume(new FleetEntry.Resumed(
+                        Instant.now(),
+                        policy,
+                        start.revision(),
+                        start.request().plan().request().accepted().names()));
             }
             List<ClusterRecord> _ = opened.update(
                     Instant.now(),
@@ -285,7 +289,8 @@ public final class FleetRun {
                     FleetState.outcome(result).isEmpty() ? fleet : history.withReversals(fleet, output.secrets()),
                     result);
             recordOutcomes(result);
-            return interrupted ? ExitCode.INTERRUPTED : exitCode(result);
+            ExitCode code = exitCode(result);
+            return interrupted && code != ExitCode.NEEDS_A_PERSON ? ExitCode.INTERRUPTED : code;
         }
 
         private void requireSameRun(FleetState state, FleetEntry.Started wanted, ClusterChecks checks) throws Failure {

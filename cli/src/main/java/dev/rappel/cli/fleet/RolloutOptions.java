@@ -33,7 +33,8 @@ public final class RolloutOptions {
     @Option(
             names = "--wave-soak",
             paramLabel = "TIME",
-            description = "How long a wave must stay healthy before the next starts (default: 0s).")
+            description =
+                    "How long a wave must stay healthy before the next starts (default: 15s, for the first only).")
     private @Nullable String soak;
 
     @Option(
@@ -48,11 +49,13 @@ public final class RolloutOptions {
         if (maxFailed != null && maxFailed < 0) {
             throw Failure.of(Failure.Kind.USAGE, "--max-failed takes a number from 0");
         }
+        Duration time = soak == null ? earlier.soak() : OptionValues.duration("--wave-soak", soak);
         return new RolloutPolicy(
                 waves == null ? earlier.waves() : WaveSizes.parse(waves),
                 parallel.or(earlier),
                 maxFailed == null ? earlier.maxFailed() : maxFailed,
-                soak == null ? earlier.soak() : OptionValues.duration("--wave-soak", soak));
+                time,
+                soak == null ? earlier.skipsCanarySoak() : time.isZero());
     }
 
     Duration firstWaveTimeout() throws Failure {

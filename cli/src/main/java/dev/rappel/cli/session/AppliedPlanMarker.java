@@ -4,7 +4,10 @@ import dev.rappel.engine.fleet.ClusterPlans;
 import dev.rappel.engine.fleet.ClusterRecord;
 import dev.rappel.engine.fleet.FleetLog;
 import dev.rappel.engine.fleet.RecordedFleet;
+import dev.rappel.engine.journal.RecordedRun;
+import dev.rappel.engine.module.Notices;
 import dev.rappel.engine.plan.Plan;
+import dev.rappel.engine.plan.resume.ResumeHazards;
 import dev.rappel.engine.text.Failure;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -25,12 +28,29 @@ public final class AppliedPlanMarker {
         try {
             Files.createFile(file(run, saved));
         } catch (IOException unwritable) {
-            // A repeat of the plan is refused all the same, as out of date.
+            // A repeat of the plan is then refused only if it is out of date.
         }
     }
 
     static boolean exists(Path run, Plan saved) {
         return Files.exists(file(run, saved));
+    }
+
+    /** Returns the hazard of a saved plan that a run has finished, if it still has work. */
+    public static Notices review(Plan saved, Plan now) {
+        try {
+            Optional<RecordedRun> applied =
+                    now.hasPendingWork() ? RunHistory.ofThisUser().thatApplied(saved) : Optional.empty();
+            return applied.map(run -> appliedBy(run.name())).orElse(Notices.NONE);
+        } catch (Failure unreadable) {
+            return Notices.NONE; // A run cannot write its own journal then, and says so.
+        }
+    }
+
+    public static Notices appliedBy(String run) {
+        return Notices.of(ResumeHazards.APPLIED_PLAN
+                .of("run " + run + " has applied this plan, and its work would be done again")
+                .about(run));
     }
 
     /** Returns the fleet run that has finished applying a saved plan, for each cluster where that was not undone. */
@@ -51,7 +71,7 @@ public final class AppliedPlanMarker {
                 }
             }
         } catch (Failure unreadable) {
-            // The history only improves a message: a stale plan is refused without it too.
+            // A stale plan is refused without the history too.
         }
         return runs;
     }

@@ -297,10 +297,14 @@ public record History(StateDirectory state) {
     }
 
     private List<Run> recentFleets() throws Failure {
-        List<Run> recent = new ArrayList<>();
+        return recentFleetLogs().stream().<Run>map(OfFleet::new).toList();
+    }
+
+    List<RecordedFleet> recentFleetLogs() throws Failure {
+        List<RecordedFleet> recent = new ArrayList<>();
         for (Path directory : fleets().stream().limit(RunHistory.MAX_RECENT).toList()) {
             try {
-                FleetLog.read(directory).map(OfFleet::new).ifPresent(recent::add);
+                FleetLog.read(directory).ifPresent(recent::add);
             } catch (Failure unreadable) {
                 // `currentFirst` reports it if it is the latest.
             }

@@ -9,6 +9,7 @@ import dev.rappel.engine.inventory.Inventory;
 import dev.rappel.engine.journal.RecordedRun;
 import dev.rappel.engine.ledger.Ledger;
 import dev.rappel.engine.module.InferredVariables;
+import dev.rappel.engine.module.Notices;
 import dev.rappel.engine.module.ReportsUnreachableHosts;
 import dev.rappel.engine.module.Silences;
 import dev.rappel.engine.plan.Acceptances;
@@ -58,6 +59,7 @@ public final class PlanCreation implements AutoCloseable {
     private Optional<SharedConnections> owned = Optional.empty();
     private Optional<PlaybookSession> site = Optional.empty();
     private Optional<Instant> locksFirst = Optional.empty();
+    private UnfinishedWork unfinished = new UnfinishedWork();
 
     /** Supplies the ledger that a plan continues. */
     @FunctionalInterface
@@ -179,6 +181,22 @@ public final class PlanCreation implements AutoCloseable {
                         unreachable);
             }
 
+            /** Adds notices about the whole plan. */
+            public Created withAdded(Notices notices) {
+                if (notices.isEmpty()) {
+                    return this;
+                }
+                Plan noted = plan.withAdded(notices);
+                return new Created(
+                        scope() == WriteScope.HOSTS ? noted : noted.forReading(),
+                        learnedValues,
+                        printsMessages,
+                        observedResults,
+                        session,
+                        took,
+                        unreachable);
+            }
+
             public boolean coversAllHosts() {
                 return unreachable.isEmpty();
             }
@@ -269,6 +287,7 @@ public final class PlanCreation implements AutoCloseable {
     /** Creates an instance for one of several sessions. */
     public static PlanCreation sharing(
             SharedConnections connections,
+            UnfinishedWork unfinished,
             CommandOutput output,
             ConnectingCommandOptions connectionOptions,
             boolean become,
@@ -280,6 +299,7 @@ public final class PlanCreation implements AutoCloseable {
                 resumed.map(run -> Continuation.after(
                         run, run.hosts().stream().map(Event.HostSummary::host).toList())));
         creation.shared = Optional.of(connections);
+        creation.unfinished = unfinished;
         return creation;
     }
 
@@ -415,6 +435,13 @@ public final class PlanCreation implements AutoCloseable {
             inferred = found.byHost();
             opened = inferred.isEmpty() ? opened : withVariables(opened, inferred, request);
         }
+        Notices notInherited = Notices.NONE;
+        // A rehearsal has no history.
+        if (continuation.isEmpty() && scope.isEmpty()) {
+            UnfinishedWork.Inheritance inheritance = unfinished.inherit(opened, request);
+            opened = opened.with(inheritance.calls());
+            notInherited = inheritance.notices();
+        }
         AtomicReference<String> task = new AtomicReference<>("");
         SessionPlanner.Planned planned;
         try (WaitLine _ = waiting(() -> "observing " + hosts + awaited(silences) + task.get())) {
@@ -422,13 +449,14 @@ public final class PlanCreation implements AutoCloseable {
                     .plan(id, request, List.copyOf(unreachable.keySet()), title -> task.set(": " + title));
         }
         return new Result.Created(
-                planned.plan(),
-                planned.learnedValues(),
-                planned.printsMessages(),
-                planned.observedResults(),
-                opened,
-                Duration.ofNanos(System.nanoTime() - start),
-                List.copyOf(unreachable.keySet()));
+                        planned.plan(),
+                        planned.learnedValues(),
+                        planned.printsMessages(),
+                        planned.observedResults(),
+                        opened,
+                        Duration.ofNanos(System.nanoTime() - start),
+                        List.copyOf(unreachable.keySet()))
+                .withAdded(scope.isPresent() ? Notices.NONE : notInherited.and(unfinished.review(planned.plan())));
     }
 
     /** Returns a session on the same connections whose hosts have further variables. */

@@ -31,6 +31,10 @@ public record PlaybookSession(
         hosts = List.copyOf(hosts);
     }
 
+    PlaybookSession with(CallResolver other) {
+        return new PlaybookSession(loaded, inventory, hosts, other, connections, secrets, forks);
+    }
+
     /** Returns a session that excludes the given hosts and shares the connections of this session. */
     PlaybookSession without(Collection<String> excluded) {
         List<Playbook> remaining = loaded.playbooks().stream()

@@ -1,13 +1,13 @@
 package dev.rappel.cli.session;
 
 import dev.rappel.engine.event.NextCommand;
-import dev.rappel.engine.journal.JournalReader;
 import dev.rappel.engine.journal.RecordedRun;
 import dev.rappel.engine.ledger.OpenHooks;
 import dev.rappel.engine.plan.Plan;
 import dev.rappel.engine.plan.PlanDirectory;
 import dev.rappel.engine.plan.PlanRequest;
 import dev.rappel.engine.plan.resolve.WriteScope;
+import dev.rappel.engine.plan.resume.DrainedHosts;
 import dev.rappel.engine.platform.DurableFiles;
 import dev.rappel.engine.secret.KnownSecrets;
 import dev.rappel.engine.text.Failure;
@@ -25,7 +25,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -100,7 +99,7 @@ public record RunHistory(Path directory, Optional<Path> former) {
         return recent(onHosts(), MAX_RECENT);
     }
 
-    private List<Path> onHosts() throws Failure {
+    List<Path> onHosts() throws Failure {
         return newestFirst().stream()
                 .filter(run -> RunMarker.read(run) == WriteScope.HOSTS)
                 .toList();
@@ -174,32 +173,6 @@ public record RunHistory(Path directory, Optional<Path> former) {
         return unfinished;
     }
 
-    /** Returns the {@code after} hooks that ended runs on the plan's inventory have left undone, by the name of the run. */
-    public Map<String, List<OpenHooks>> dueHooksBefore(Plan plan) throws Failure {
-        Map<String, List<OpenHooks>> due = new TreeMap<>();
-        for (Entry entry : withWorkLeft()) {
-            RecordedRun run = entry.run();
-            if (!(run.state() instanceof RecordedRun.State.Running)
-                    && !run.dueHooks().isEmpty()
-                    && (run.isUndo() || !run.next().isEmpty())
-                    && shareInventory(run.plan(), plan)
-                    && withSuccessors(entry).size() == 1) {
-                due.put(run.name(), dueHooks(run, since(run.began())));
-            }
-        }
-        due.values().removeIf(List::isEmpty);
-        return due;
-    }
-
-    /** Returns the recent runs that may have left work. Reads only the end of the others, because every plan asks. */
-    List<Entry> withWorkLeft() throws Failure {
-        List<Path> runs = onHosts().stream()
-                .limit(MAX_SEARCHED)
-                .filter(run -> !JournalReader.endsWithNothingLeft(journalOf(run)))
-                .toList();
-        return recent(runs, MAX_SEARCHED);
-    }
-
     /** Returns the latest of the recent runs whose changes are still in place and can be reverted. */
     public Optional<RecordedRun> latestUndoable() throws Failure {
         for (Entry entry : recent(onHosts(), MAX_SEARCHED)) {
@@ -249,10 +222,8 @@ public record RunHistory(Path directory, Optional<Path> former) {
     /** Returns the later run that has repeated a stopped one or rolled it back. */
     public Optional<RecordedRun> supersededBy(RecordedRun stopped) throws Failure {
         List<RecordedRun> later = stopped.isDone() ? List.of() : since(stopped.began());
-        // A repetition skips the tasks that react to the earlier changes, and the hooks of hosts that it does not
-        // change.
-        boolean needsResume = !stopped.missedFollowUps().tasks().isEmpty()
-                || !dueHooks(stopped, later).isEmpty();
+        // A repetition skips the hooks of hosts that it does not change.
+        boolean needsResume = !dueHooks(stopped, later).isEmpty();
         return later.reversed().stream()
                 .filter(other -> supersedes(other, stopped))
                 .filter(other -> !needsResume || isRollback(other.plan(), stopped))
@@ -366,7 +337,7 @@ public record RunHistory(Path directory, Optional<Path> former) {
                 : Optional.empty();
     }
 
-    private static Path journalOf(Path run) {
+    static Path journalOf(Path run) {
         return run.resolve("journal.jsonl");
     }
 
@@ -442,20 +413,26 @@ public record RunHistory(Path directory, Optional<Path> former) {
     }
 
     /** One of them may have further inventories, which add the variables of the hooks, for example. */
-    private static boolean shareInventory(Plan one, Plan other) {
-        List<String> ones = PlanDirectory.inventories(one);
-        List<String> others = PlanDirectory.inventories(other);
-        return one.request().cluster().equals(other.request().cluster())
-                && (ones.containsAll(others) || others.containsAll(ones));
+    static boolean overlap(List<String> inventories, List<String> others) {
+        return inventories.containsAll(others) || others.containsAll(inventories);
     }
 
-    /** Omits the hosts on which a later run has finished its own hooks. */
+    static boolean shareInventory(Plan one, Plan other) {
+        return one.request().cluster().equals(other.request().cluster())
+                && overlap(PlanDirectory.inventories(one), PlanDirectory.inventories(other));
+    }
+
+    /** Whether a later run has finished its own hooks on the host of a due hook, or has dismissed that hook. */
+    static boolean hasSettled(RecordedRun later, RecordedRun run, OpenHooks due) {
+        return (shareInventory(later.plan(), run.plan()) && later.hasClosedHooksOf(due.host()))
+                || DrainedHosts.isDismissed(due, run.origin(), later.acceptances());
+    }
+
+    /** Omits the hooks that a later run has settled. */
     private static List<OpenHooks> dueHooks(RecordedRun run, List<RecordedRun> later) {
         return run.dueHooks().stream()
                 .filter(open -> later.stream()
-                        .noneMatch(other -> !other.name().equals(run.name())
-                                && shareInventory(other.plan(), run.plan())
-                                && other.hasClosedHooksOf(open.host())))
+                        .noneMatch(other -> !other.name().equals(run.name()) && hasSettled(other, run, open)))
                 .toList();
     }
 }

@@ -1,5 +1,6 @@
 package dev.rappel.cli.terminal;
 
+import dev.rappel.engine.event.Event;
 import dev.rappel.engine.text.Failure;
 
 /** The exit codes of {@code rappel}. Their meanings are stable across releases. */
@@ -15,7 +16,7 @@ public enum ExitCode {
     UNREACHABLE(7),
     PUT_BACK(8),
     NEEDS_A_PERSON(9),
-    /** With {@code rehearse}: nothing failed, but not every change could be rehearsed. */
+    /** Nothing has failed, but a run, an {@code undo} or a rehearsal has done less than it was asked to. */
     INCOMPLETE(10),
     /** A roll has paused between two members, as it was asked to. */
     PAUSED(11),
@@ -31,6 +32,14 @@ public enum ExitCode {
 
     public int number() {
         return number;
+    }
+
+    public static ExitCode of(Event.RunEnded ended) {
+        if (ended.failure().isEmpty()) {
+            return ended.isIncomplete() ? INCOMPLETE : DONE;
+        }
+        Failure.Kind kind = ended.failure().get().kind();
+        return kind == Failure.Kind.INTERRUPTED && ended.needsAttention() ? NEEDS_A_PERSON : of(kind);
     }
 
     public static ExitCode of(Failure.Kind kind) {

@@ -15,9 +15,8 @@ import org.jline.utils.Signals;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Handles SIGINT, SIGTERM and SIGHUP. The first stop request interrupts the command, which then
- * stops at a safe point. The second exits immediately and lists unfinished changes. SIGHUP (a
- * closed terminal) also interrupts the command, but does not count as a stop request.
+ * Handles SIGINT, SIGTERM and SIGHUP. The first of them interrupts the command, which then stops at a safe point. Only a
+ * second SIGINT exits immediately, and lists the unfinished changes.
  */
 public final class SignalHandling {
     private static final int TERMINATED = 143;
@@ -74,7 +73,7 @@ public final class SignalHandling {
     }
 
     boolean isStopRequested() {
-        return stopRequests.get() > 0;
+        return terminated || stopRequests.get() > 0;
     }
 
     /** Sets the command that an abort prints from now on. */
@@ -87,9 +86,10 @@ public final class SignalHandling {
         return terminated && code == ExitCode.INTERRUPTED.number() ? TERMINATED : code;
     }
 
+    /** Handles SIGTERM like a hang-up. A supervisor may send it twice, to the process and to its group. */
     void terminate() {
         terminated = terminated || stopRequests.get() == 0;
-        requestStop();
+        hangUp();
     }
 
     /** Handles SIGHUP by stopping the command at a safe point. A closed terminal never causes an immediate exit. */
@@ -99,7 +99,7 @@ public final class SignalHandling {
 
     /** Returns why the command was interrupted. */
     public StopCause cause() {
-        return Objects.requireNonNullElse(cause.get(), StopCause.SHUTDOWN);
+        return Objects.requireNonNullElse(cause.get(), StopCause.HANG_UP);
     }
 
     /** Interrupts the command at most once, because a second interrupt could abort its cleanup. */
@@ -111,7 +111,7 @@ public final class SignalHandling {
 
     void requestStop() {
         if (stopRequests.incrementAndGet() == 1) {
-            interrupt(terminated ? StopCause.SHUTDOWN : StopCause.OPERATOR);
+            interrupt(StopCause.OPERATOR);
             return;
         }
         int code = ExitCode.INTERRUPTED.number();

@@ -114,7 +114,7 @@ final class OperatorOutputTest {
     }
 
     @Test
-    void a_new_plan_warns_of_the_handler_that_a_killed_run_still_owes() throws Exception {
+    void a_new_run_executes_the_handler_that_a_killed_run_still_owes() throws Exception {
         write("site.yml", """
                 - hosts: all
                   tasks:
@@ -134,15 +134,13 @@ final class OperatorOutputTest {
 
         assertThat(shell(0, ".", "state", "rappel status")).contains("one  \"Load\"");
         assertThat(shell(0, ".", "state", "rappel plan --no-save other.yml -i hosts.yml"))
-                .doesNotContain("warning");
+                .doesNotContain("note");
         String plan = "rappel plan ./site.yml -i hosts.yml";
-        assertThat(shell(0, ".", "state", plan)).containsSubsequence("warning: run", "one  \"Load\"");
-        String run = shell(0, ".", "state", "rappel run -y site.yml -i hosts.yml");
-        assertThat(directory.resolve("loaded")).doesNotExist();
+        assertThat(shell(0, ".", "state", plan)).containsSubsequence("this run executes them", "Load");
 
-        shell(0, ".", "state", run.substring(run.indexOf("rappel resume")).strip() + " -y");
+        shell(0, ".", "state", "rappel run -y plan-*.json");
         assertThat(directory.resolve("loaded")).hasContent("new");
-        assertThat(shell(0, ".", "state", plan)).doesNotContain("warning");
+        assertThat(shell(0, ".", "state", plan)).doesNotContain("Load");
     }
 
     @Test
@@ -267,7 +265,7 @@ final class OperatorOutputTest {
     }
 
     @Test
-    void other_plans_warn_of_a_due_hook_until_the_printed_command_has_run() throws Exception {
+    void other_plans_name_a_due_hook_until_the_printed_command_has_run() throws Exception {
         writeRollWithHooks();
         playbook("health.yml", "debug: {msg: well}");
         write("other.yml", Files.readString(directory.resolve("hosts.yml")));
@@ -276,17 +274,11 @@ final class OperatorOutputTest {
         assertThat(rappel("run @/health.yml -i @/other.yml").err()).doesNotContain("hook");
         assertThat(rappel("run @/health.yml -i @/hosts.yml").err())
                 .contains("one has not finished its `after` hook: Enable");
-        String warning = rappel("run @/roll.yml -i @/hosts.yml -y").expect(0).err();
+        String blocked = rappel("run @/roll.yml -i @/hosts.yml -y").expect(4).out();
         assertThat(directory.resolve("drained")).exists();
 
         write("repaired", "");
-        rappel(warning.lines()
-                                .filter(line -> line.contains("finish it first"))
-                                .findFirst()
-                                .orElseThrow()
-                                .replaceFirst(".*: rappel ", "")
-                        + " -y")
-                .expect(0);
+        rappel(blocked.replaceFirst("(?s).*rappel (resume \\S+).*", "$1 -y")).expect(0);
         assertThat(directory.resolve("drained")).doesNotExist();
         assertThat(rappel("run @/health.yml -i @/hosts.yml").err()).doesNotContain("hook");
     }

@@ -139,7 +139,9 @@ final class ResumedStatusTest {
         assertThat(run()).contains("two started, not finished");
         Files.delete(directory.resolve("enable.two"));
 
-        assertThat(rappel(command, "-y", "-l", "!two")).contains("it is left out, and so may stay drained", "Done");
+        // Neither interrupts another host here.
+        String limit = command.equals("resume") ? "one" : "!two";
+        assertThat(rappel(command, "-y", "-l", limit)).contains("may have left a host drained", "Done");
 
         String plan = run("--check");
         Matcher offer = Pattern.compile("finish it first: rappel (" + command + " \\S+ -l all)")
@@ -147,7 +149,7 @@ final class ResumedStatusTest {
         assertThat(offer.find()).as(plan).isTrue();
         assertThat(rappel("status")).contains(offer.group(1));
         assertThat(rappel((offer.group(1) + " -y").split(" "))).contains("✓ two Enable", "Done");
-        assertThat(run("--check")).doesNotContain("between its hooks");
+        assertThat(run("--check")).doesNotContain("drained");
     }
 
     @Test
@@ -164,7 +166,7 @@ final class ResumedStatusTest {
     }
 
     @Test
-    void a_new_run_warns_of_the_handler_that_a_left_out_host_has_missed() throws Exception {
+    void a_new_run_executes_the_handler_that_a_left_out_host_has_missed() throws Exception {
         write("site.yml", """
             - hosts: all
               tasks:
@@ -174,18 +176,14 @@ final class ResumedStatusTest {
                 - {name: Reload, shell: {cmd: 'touch @/{{inventory_hostname}}.loaded'}}
             """);
         write("broken", "");
-        assertThat(run("--no-rollback")).contains("a new run would skip");
+        assertThat(run("--no-rollback")).contains("are still due");
         Files.delete(directory.resolve("broken"));
         assertThat(rappel("resume", "-y", "-l", "!zed")).contains("Left out: zed");
 
-        String plan = run("--check");
-        assertThat(plan).contains("A new run skips them unless it changes the host again: zed \"Reload\"");
-        Matcher offer = Pattern.compile("rappel (resume \\S+ -l all)").matcher(plan);
-        assertThat(offer.find()).as(plan).isTrue();
-        assertThat(rappel((offer.group(1) + " -y").split(" "))).contains("zed done");
+        assertThat(run()).contains("note: zed: run", "this run executes them");
 
         assertThat(directory.resolve("zed.loaded")).exists();
-        assertThat(run("--check")).doesNotContain("A new run skips");
+        assertThat(run("--check")).doesNotContain("this run executes them");
     }
 
     private void write(String file, String text) throws IOException {

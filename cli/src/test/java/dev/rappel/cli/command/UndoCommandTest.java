@@ -1,6 +1,7 @@
 package dev.rappel.cli.command;
 
 import static dev.rappel.testkit.ExitCodes.FAILED;
+import static dev.rappel.testkit.ExitCodes.INCOMPLETE;
 import static dev.rappel.testkit.ExitCodes.NEEDS_ATTENTION;
 import static dev.rappel.testkit.ExitCodes.REFUSED;
 import static dev.rappel.testkit.ExitCodes.ROLLED_BACK;
@@ -96,9 +97,9 @@ final class UndoCommandTest {
         assertThat(rappel("undo").expect(REFUSED).out()).contains("-new", "+old", "cannot be undone");
         assertThat(read("one.conf")).isEqualTo("new\n");
 
-        rappel("undo", "-y").expect(0);
+        rappel("undo", "-y").expect(INCOMPLETE);
         assertThat(read("one.conf") + read("two.conf")).isEqualTo("old\nold\n");
-        assertThat(rappel("undo", "-y").expect(0).out()).contains("Nothing to undo", "Migrate");
+        assertThat(rappel("undo", "-y").expect(INCOMPLETE).out()).contains("Nothing to undo", "Migrate");
         rappel("report", "--out", directory + "/report.html").expect(0);
         assertThat(read("report.html")).contains("undone");
     }
@@ -370,7 +371,8 @@ final class UndoCommandTest {
         write("two.conf", "by hand\n");
 
         rappel("undo", "-y", "-l", "two").expect(REFUSED);
-        assertThat(Path.of(saved(rappel("undo", "-y", "-l", "one").expect(0)))).hasContent("new\nmore");
+        assertThat(Path.of(saved(rappel("undo", "-y", "-l", "one").expect(INCOMPLETE))))
+                .hasContent("new\nmore");
         assertThat(read("one.conf")).isEqualTo("old\n");
     }
 
@@ -393,7 +395,7 @@ final class UndoCommandTest {
         assertThat(blocked.text()).contains("new has gained content");
         assertThat(read("data/db")).isEqualTo("live");
 
-        Outcome undone = resolve(blocked, "--overwrite").expect(0);
+        Outcome undone = resolve(blocked, "--overwrite").expect(INCOMPLETE);
         assertThat(Path.of(saved(undone), "db")).hasContent("live");
         assertThat(read("data/db") + read("new/db")).isEqualTo("stalelive");
         assertThat(undone.text()).doesNotContain("stays: " + directory + "/data");
@@ -431,7 +433,7 @@ final class UndoCommandTest {
             String link = directory + "/current";
             rappel("undo", "-y", "--skip", link).expect(REFUSED);
             last = rappel("undo", "-y", "--skip", link, "--skip", directory + "/releases/2")
-                    .expect(0);
+                    .expect(INCOMPLETE);
         }
         assertThat(last.text()).contains("stays: " + directory + "/current", "stays: " + directory + "/releases/2");
         assertThat(read("current/app")).isEqualTo("two");
@@ -455,7 +457,7 @@ final class UndoCommandTest {
         write("opt/tool", "edited");
         assertThat(rappel("undo", "-y").expect(REFUSED).text()).contains("since the run: " + directory + "/opt/tool");
         write("opt/tool", "1");
-        rappel("undo", "-y").expect(0);
+        rappel("undo", "-y").expect(INCOMPLETE);
         assertThat(directory.resolve("opt/tool")).doesNotExist();
     }
 
@@ -471,7 +473,7 @@ final class UndoCommandTest {
                         "-l",
                         "one")
                 .expect(0);
-        Outcome undone = rappel("undo", "-y").expect(0);
+        Outcome undone = rappel("undo", "-y").expect(INCOMPLETE);
         assertThat(Files.exists(directory.resolve("copy"))).as(undone.text()).isEqualTo(!made);
         assertThat(made ? Path.of(saved(undone)) : directory.resolve("copy")).hasContent("data");
     }
@@ -494,7 +496,7 @@ final class UndoCommandTest {
         write("app/two.conf", "by hand\n");
         Outcome blocked = rappel("undo", "-y").expect(REFUSED);
         write("app/two.conf", "old\n");
-        rappel("undo", "-y").expect(0);
+        rappel("undo", "-y").expect(INCOMPLETE);
         assertThat(directory.resolve("app")).isEmptyDirectory();
         assertThat(blocked.text()).contains("since the run: " + directory + "/app/two.conf\n");
     }
@@ -563,7 +565,7 @@ final class UndoCommandTest {
 
         assertThat(run(remove, "-l", "one").expect(0).text()).contains("cannot restore private keys");
         assertThat(rappel("undo").expect(REFUSED).text()).contains("tls/key cannot be restored");
-        assertThat(rappel("undo", "-y").expect(0).text()).contains("Done in part");
+        assertThat(rappel("undo", "-y").expect(INCOMPLETE).text()).contains("Done in part");
         assertThat(read("tls/cert")).isEqualTo("public");
         assertThat(directory.resolve("tls/key")).doesNotExist();
     }

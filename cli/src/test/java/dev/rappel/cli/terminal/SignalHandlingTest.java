@@ -2,6 +2,7 @@ package dev.rappel.cli.terminal;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.rappel.engine.run.control.StopCause;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -21,6 +22,13 @@ final class SignalHandlingTest {
     }
 
     @Test
+    void sigterm_lets_a_stopped_member_come_back() {
+        interruption.terminate();
+        assertThat(Thread.interrupted()).isTrue();
+        assertThat(interruption.cause()).isEqualTo(StopCause.HANG_UP);
+    }
+
+    @Test
     void a_hangup_interrupts_but_is_not_a_stop_request() {
         interruption.hangUp();
         assertThat(Thread.interrupted()).isTrue();
@@ -29,6 +37,6 @@ final class SignalHandlingTest {
         assertThat(halted).isEmpty();
         assertThat(interruption.code(130)).isEqualTo(143);
         interruption.terminate();
-        assertThat(halted).containsExactly(130);
+        assertThat(halted).isEmpty();
     }
 }

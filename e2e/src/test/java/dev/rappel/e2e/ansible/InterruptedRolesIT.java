@@ -45,7 +45,10 @@ final class InterruptedRolesIT {
             Killer killer = new Killer();
             LocalCommand.Result result = run(site, INTERRUPTED).onLine(killer).run();
             while (result.status() == KILLED) {
-                result = site.rappel("resume", "-y", "--json").onLine(killer).run();
+                // A kill at the end of a task may take effect only in the command after it.
+                result = site.rappel("resume", "-y", "--json", "--accept", "repeated-command")
+                        .onLine(killer)
+                        .run();
             }
 
             System.out.println(killer.tasks.size() + " kills in " + killer.modules);

@@ -242,7 +242,8 @@ final class ThroughAnsibleIT {
         run.destroyForcibly().waitFor();
         assertThat(site.on(RAPPEL, "ls /srv/between").lines()).containsExactly("first", "first.calls");
         site.on(RAPPEL, "touch /srv/between.go");
-        withAnsible(site.rappel("resume", String.valueOf(site.lastRun().getFileName()), "-y"))
+        withAnsible(site.rappel(
+                        "resume", String.valueOf(site.lastRun().getFileName()), "-y", "--accept", "repeated-command"))
                 .expect();
 
         assertThat(contents(RAPPEL, "/srv/between"))

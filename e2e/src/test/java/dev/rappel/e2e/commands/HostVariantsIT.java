@@ -319,7 +319,7 @@ final class HostVariantsIT {
     void hidepid_does_not_hide_the_command_of_a_killed_run(String task) throws Throwable {
         restricted(HIDEPID, () -> {
             killDuring("{" + task + "}");
-            expect(0, "resume", "--yes");
+            expect(0, "resume", "--yes", "--accept", "repeated-command");
             assertThat(exec("ls /srv/work /run/lock")).doesNotContain("overlap", "finished", "rappel-command");
         });
     }
@@ -389,7 +389,7 @@ final class HostVariantsIT {
         restricted(KILL_USER_PROCESSES, () -> {
             killDuring("command: work");
             await(LOGGED_OUT);
-            expect(0, "resume", "--yes");
+            expect(0, "resume", "--yes", "--accept", "repeated-command");
             assertThat(exec("ls /srv/work")).doesNotContain("overlap", "finished");
         });
     }

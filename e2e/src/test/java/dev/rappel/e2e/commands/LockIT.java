@@ -214,7 +214,9 @@ final class LockIT {
         assertThat(site.rappel("status").run().out())
                 .contains("the run was interrupted", "host1  \"Wait\": sh", "rappel resume 20");
         String _ = site.on("host1", "touch /srv/go");
-        LocalCommand.Result resumed = site.rappel("resume", "-y").run();
+        assertThat(site.rappel("resume", "-y").run().status()).isEqualTo(REFUSED);
+        LocalCommand.Result resumed =
+                site.rappel("resume", "-y", "--accept", "repeated-command").run();
         assertThat(resumed.status()).as(resumed.out() + resumed.err()).isZero();
         assertThat(resumed.out()).contains("2 changed, 1 unchanged");
         assertThat(site.on("host1", "cat /srv/last")).isEqualTo("said\n");

@@ -242,11 +242,17 @@ final class RoundTripIT {
 
     /** Follows the advice of a blocked plan until the undo runs, and returns its output. */
     private String undo(String run, RoundTripScenario scenario) throws Exception {
-        List<String> arguments = new ArrayList<>(List.of("undo", run));
+        List<String> arguments = new ArrayList<>(List.of("undo", run, "--accept", "point-of-no-return"));
         for (int attempt = 1; ; attempt++) {
             LocalCommand.Result undo = rappel(arguments.toArray(String[]::new));
             if (undo.status() != 4 || attempt == MAX_ATTEMPTS) {
-                assertThat(undo.status()).as("%s", story).isZero();
+                if (undo.out().contains("Nothing to undo")) {
+                    assertThat(undo.status()).as("%s", story).isIn(0, 10);
+                } else {
+                    assertThat(undo.status())
+                            .as("%s", story)
+                            .isEqualTo(undo.out().contains("not done:") ? 10 : 0);
+                }
                 return undo.out();
             }
             assertThat(!scenario.later().isEmpty() || scenario.steps().anyMatch(RoundTripScenario.Step::mayBlock))

@@ -1,6 +1,8 @@
 package dev.rappel.e2e.commands;
 
+import static dev.rappel.testkit.ExitCodes.FAILED;
 import static dev.rappel.testkit.ExitCodes.NEEDS_ATTENTION;
+import static dev.rappel.testkit.ExitCodes.REFUSED;
 import static dev.rappel.testkit.ExitCodes.ROLLED_BACK;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -32,7 +34,7 @@ final class ServiceCrashIT {
 
     @BeforeAll
     static void up() throws Exception {
-        site = Site.up(LabName.of("crash"), 1, directory);
+        site = Site.up(LabName.of("crash"), 2, directory);
         site.write("hosts.yml", site.inventory());
     }
 
@@ -141,8 +143,67 @@ final class ServiceCrashIT {
         resume(NEEDS_ATTENTION, "undone.service ran before the run", "it has crashed");
     }
 
+    @Test
+    void a_crashed_canary_without_a_guard_stops_a_resumed_roll_and_a_new_one() throws Exception {
+        prepareRoll("canary");
+        rappel(11, "run", "-y", "canary.yml", "-i", "hosts.yml", "--stop-after", "1");
+
+        crash("canary");
+
+        resume(REFUSED, "crashed-canary", "canary.service has crashed 1 time");
+        assertThat(rappel(REFUSED, "run", "-y", "canary.yml", "-i", "hosts.yml"))
+                .contains("crashed-canary");
+        assertThat(site.on("host2", "find /etc -name canary.conf")).isEmpty();
+        rappel(0, "resume", "-y", "--accept", "crashed-canary");
+    }
+
+    @Test
+    void a_crashed_canary_stops_a_fleet_until_that_is_accepted() throws Exception {
+        prepareRoll("fleet");
+        site.write("clusters.ini", "[all]\nhost1 cluster=a\nhost2 cluster=b\n");
+        String[] run = {"run", "-y", "fleet.yml", "-i", "hosts.yml", "-i", "clusters.ini", "--each", "cluster", "--json"
+        };
+        Path output = Files.createTempFile(directory, "output", ".txt");
+        Process fleet = site.started(output, run);
+        awaitEvent(fleet, output, "wave_soaking");
+
+        crash("fleet");
+
+        assertThat(fleet.waitFor()).as(Files.readString(output)).isEqualTo(FAILED);
+        assertThat(rappel(FAILED, "resume", "-y", "--wave-soak", "0s")).contains("--accept crashed-canary");
+        assertThat(rappel(FAILED, run)).contains("--accept crashed-canary");
+        assertThat(site.on("host2", "find /etc -name fleet.conf")).isEmpty();
+        String first = Files.readString(output).replaceFirst("(?s).*\"fleet_started\".*?\"run\":\"([^\"]+).*", "$1");
+        rappel(0, "resume", first, "-y", "--accept", "crashed-canary");
+        assertThat(site.on("host2", "find /etc -name fleet.conf")).isNotEmpty();
+    }
+
+    private static void prepareRoll(String name) throws Exception {
+        install("host1", name, RESPAWNING);
+        install("host2", name, RESPAWNING);
+        site.write(name + ".yml", """
+            - hosts: all
+              become: true
+              serial: 1
+              tasks:
+                - {copy: {content: new, dest: /etc/%1$s.conf, mode: "0644"}, notify: Restart}
+              handlers:
+                - {name: Restart, systemd: {name: %1$s.service, state: restarted}}
+            """.formatted(name));
+    }
+
+    private static String rappel(int status, String... arguments) throws Exception {
+        LocalCommand.Result result = site.rappel(arguments).run();
+        assertThat(result.status()).as(result.out() + result.err()).isEqualTo(status);
+        return result.out() + result.err();
+    }
+
     private static void install(String name, String unit) throws Exception {
-        String _ = site.on("host1", """
+        install("host1", name, unit);
+    }
+
+    private static void install(String host, String name, String unit) throws Exception {
+        String _ = site.on(host, """
             cat >/etc/systemd/system/%1$s.service <<'END'
             %2$s
             END
@@ -189,9 +250,7 @@ final class ServiceCrashIT {
     }
 
     private static void resume(int status, String... texts) throws Exception {
-        LocalCommand.Result result = site.rappel("resume", "-y").run();
-        String output = result.out() + result.err();
-        assertThat(result.status()).as(output).isEqualTo(status);
+        String output = rappel(status, "resume", "-y");
         assertThat(output.replaceAll("\\s+", " ")).contains(texts);
     }
 }

@@ -8,14 +8,24 @@ import java.util.Optional;
  *
  * @param services those that the run has interrupted, started or planned to interrupt, as observed at its end
  * @param remaining every act that was not reverted
+ * @param omitted a line for each thing that was asked for and not done, although nothing has failed
  */
-public record EndState(List<Service> services, List<Work> reverted, List<Work> remaining) {
+public record EndState(List<Service> services, List<Work> reverted, List<Work> remaining, List<String> omitted) {
     public static final EndState NONE = new EndState(List.of(), List.of(), List.of());
 
     public EndState {
         services = List.copyOf(services);
         reverted = List.copyOf(reverted);
         remaining = List.copyOf(remaining);
+        omitted = List.copyOf(omitted);
+    }
+
+    public EndState(List<Service> services, List<Work> reverted, List<Work> remaining) {
+        this(services, reverted, remaining, List.of());
+    }
+
+    public EndState withOmitted(List<String> lines) {
+        return new EndState(services, reverted, remaining, lines);
     }
 
     /**

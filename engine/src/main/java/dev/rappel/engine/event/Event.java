@@ -444,6 +444,16 @@ public sealed interface Event {
                 Duration took) {
             this(at, run, hosts, failure, next, took, EndState.NONE);
         }
+
+        /** Whether nothing has failed, and the run has nevertheless done less than it was asked to. */
+        public boolean isIncomplete() {
+            return !state.omitted().isEmpty();
+        }
+
+        /** Whether a host needs attention. After a stop request, the kind of the failure does not say so. */
+        public boolean needsAttention() {
+            return hosts.stream().anyMatch(host -> host.standing() == HostStatus.STUCK);
+        }
     }
 
     /** The result of a host. */

@@ -165,7 +165,7 @@ public record ClusterRecord(
     public ClusterRecord after(Event.RunEnded ended) {
         State result = ended.failure()
                 .map(cause -> cause.kind() == Failure.Kind.INTERRUPTED ? State.INTERRUPTED : State.FAILED)
-                .orElse(State.CHANGED);
+                .orElse(ended.isIncomplete() ? State.FAILED : State.CHANGED);
         return new ClusterRecord(
                         name,
                         result,
@@ -174,10 +174,23 @@ public record ClusterRecord(
                         runs,
                         supersededRuns,
                         took.plus(ended.took()),
-                        ended.failure(),
+                        failureOf(ended),
                         next,
                         baseline)
                 .withRollbackAmong(ended.next());
+    }
+
+    private static Optional<Failure> failureOf(Event.RunEnded ended) {
+        if (ended.isIncomplete()) {
+            return Optional.of(Failure.of(Failure.Kind.FAILED, "its run was done only in part")
+                    .why(String.join("\n", ended.state().omitted())));
+        }
+        return ended.failure()
+                .map(cause -> cause.kind() == Failure.Kind.INTERRUPTED && ended.needsAttention()
+                        ? Failure.of(Failure.Kind.STUCK, "stopped on request, with a service down")
+                                .why(cause.why())
+                                .help(cause.help())
+                        : cause);
     }
 
     /** Returns a copy with the rollback among a run's next commands. Resuming is left to the fleet's run. */

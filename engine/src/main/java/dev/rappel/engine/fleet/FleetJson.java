@@ -102,7 +102,8 @@ public record FleetJson(KnownSecrets secrets) {
                 "waves",
                 "parallel",
                 "max_failed",
-                field("wave_soak_ms").using(millis));
+                field("wave_soak_ms").using(millis),
+                omitEmpty("skips_canary_soak"));
         Codec<Plan> plan = new Codec<>((value, to) -> new PlanJson(to.secrets()).write(value), PlanJson::read);
         SCHEMA.record(
                 FleetRequest.class,
@@ -119,7 +120,7 @@ public record FleetJson(KnownSecrets secrets) {
                 field("shards").after("format"),
                 unmasked("by").after("shards"),
                 "revision");
-        SCHEMA.record(FleetEntry.Resumed.class, "at", event("resumed"), "policy", "revision");
+        SCHEMA.record(FleetEntry.Resumed.class, "at", event("resumed"), "policy", "revision", omitEmpty("accepted"));
         SCHEMA.record(FleetEntry.Updated.class, "at", event("updated"), "clusters");
         SCHEMA.sealed(FleetEntry.class, FleetJson::entryType);
     }

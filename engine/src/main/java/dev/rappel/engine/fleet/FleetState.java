@@ -4,6 +4,7 @@ import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.text.QuantityText;
 import java.time.Instant;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.SequencedMap;
@@ -27,6 +28,7 @@ public final class FleetState {
     private final FleetEntry.Started start;
     private final SequencedMap<String, ClusterRecord> clusters = new LinkedHashMap<>();
     private final SequencedMap<String, ClusterRecord> failed = new LinkedHashMap<>();
+    private final Set<String> accepted = new LinkedHashSet<>();
     private RolloutPolicy policy;
     private Optional<Revision> revision;
     private Instant last;
@@ -36,6 +38,7 @@ public final class FleetState {
         this.policy = start.policy();
         this.revision = start.revision();
         this.last = start.at();
+        accepted.addAll(start.request().plan().request().accepted().names());
         start.request().clusters().forEach(name -> clusters.put(name, ClusterRecord.waiting(name)));
     }
 
@@ -46,6 +49,7 @@ public final class FleetState {
             case FleetEntry.Resumed resumed -> {
                 policy = resumed.policy();
                 revision = resumed.revision();
+                accepted.addAll(resumed.accepted());
             }
             case FleetEntry.Updated updated -> updated.clusters().forEach(this::put);
         }
@@ -71,6 +75,11 @@ public final class FleetState {
     /** Returns the inputs with which the run was started or last resumed. */
     public synchronized Optional<Revision> revision() {
         return revision;
+    }
+
+    /** Returns the names of the hazards that the run, or any of its resumes, was told to accept. */
+    public synchronized List<String> accepted() {
+        return List.copyOf(accepted);
     }
 
     /** Returns the time of the last entry. */

@@ -4,6 +4,7 @@ import dev.rappel.engine.fleet.ClusterRecord.State;
 import dev.rappel.engine.module.Parallel;
 import dev.rappel.engine.text.Failure;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * Decides, when an operator resumes a fleet, what is left of each cluster's earlier result. None counts unobserved.
@@ -12,7 +13,7 @@ import java.util.List;
  *   <li>A cluster that has lost its change starts over, in its wave.
  *   <li>So does one for which edited files have new work, because a resumed run would skip the handlers that have run.
  *   <li>Any other with an earlier revision continues its run with the current one, which repeats no command.
- *   <li>One that was unhealthy soaks and is checked again.
+ *   <li>One that was unhealthy soaks and is checked again. A crash counts until the operator accepts it.
  *   <li>One that was skipped, has failed or needed no change is planned again.
  * </ul>
  */
@@ -21,6 +22,9 @@ public record Reassessment(Observer observer) {
     public interface Observer {
         /** See {@link Rollout.Clusters#check}. */
         ClusterRecord check(ClusterRecord cluster) throws InterruptedException;
+
+        /** Returns the cluster without the crashes so far, if it has any and the operator has accepted them. */
+        Optional<ClusterRecord> withAcceptedCrashes(ClusterRecord cluster) throws InterruptedException;
 
         /** Whether the cluster's latest run had the inputs that are there now. */
         boolean hasCurrentRevision(ClusterRecord cluster) throws Failure;
@@ -72,6 +76,11 @@ public record Reassessment(Observer observer) {
             return new Result(cluster.startingOver(), true);
         } else if (unfinished || !current) {
             return new Result(cluster, true);
+        }
+        Optional<ClusterRecord> accepted =
+                now.state() == State.UNHEALTHY ? observer.withAcceptedCrashes(cluster) : Optional.empty();
+        if (accepted.isPresent()) {
+            return new Result(accepted.get().in(State.CHANGED), false);
         }
         return new Result(cluster.state() == State.DONE ? now : cluster.in(State.CHANGED), false);
     }

@@ -181,9 +181,10 @@ public final class Rollout {
         if (changed.isEmpty() || state().stopReason().isPresent()) {
             return;
         }
-        if (policy.soak().isPositive() && isFollowed(wave)) {
-            listener.soaking(wave, policy.soak());
-            time.pause(policy.soak());
+        Duration soak = policy.soakOf(wave, changed);
+        if (soak.isPositive() && isFollowed(wave)) {
+            listener.soaking(wave, soak);
+            time.pause(soak);
         }
         new ClusterScheduler(policy.parallel(), _ -> Set.of())
                 .run(names(changed), name -> store(clusters.check(current(name))));

@@ -137,7 +137,7 @@ public record ServiceHealth(List<Observed> units, List<AffectedMember> unhealthy
                 .toList();
     }
 
-    /** Returns the same expectations with the present instances, so that a crash is reported only once. */
+    /** Returns the same expectations with the present instances, so that only a further crash is reported. */
     public List<RunningService> recount(List<RunningService> expected) {
         return expected.stream()
                 .map(service -> find(service)
@@ -148,6 +148,15 @@ public record ServiceHealth(List<Observed> units, List<AffectedMember> unhealthy
                                 service.member(),
                                 unit.status().instance()))
                         .orElse(service))
+                .toList();
+    }
+
+    /** Returns the expected services that run, but have crashed since they were last seen. */
+    public List<RunningService> respawned(List<RunningService> expected) {
+        return expected.stream()
+                .filter(service -> find(service)
+                        .filter(unit -> unit.liveness(Optional.of(service.instance())) == Liveness.RESPAWNED)
+                        .isPresent())
                 .toList();
     }
 

@@ -4,6 +4,6 @@ import dev.rappel.engine.text.Failure;
 
 /** Why a fleet skips a cluster, where the kind of the failure is not specific enough. */
 public enum SkipReason implements Failure.Reason {
-    /** The cluster no longer matches a saved plan, which an earlier run has applied to it. */
+    /** An earlier run has applied the saved plan to the cluster. */
     ALREADY_APPLIED
 }

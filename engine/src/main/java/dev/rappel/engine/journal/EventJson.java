@@ -94,7 +94,12 @@ public final class EventJson {
                 derived("well", Codec.BOOLEAN, (Event.RunEnded e) -> e.failure().isEmpty());
         SCHEMA.record(EndState.Service.class, "host", "name", "condition", "version", omitEmpty("leader"));
         SCHEMA.record(EndState.Work.class, "host", "task", "act", "certain");
-        SCHEMA.record(EndState.class, omitEmpty("services"), omitEmpty("reverted"), omitEmpty("remaining"));
+        SCHEMA.record(
+                EndState.class,
+                omitEmpty("services"),
+                omitEmpty("reverted"),
+                omitEmpty("remaining"),
+                omitEmpty("omitted"));
         event("run_ended", Event.RunEnded.class, "run", well, "hosts", "failure", "next", "took", inline("state"));
     }
 

@@ -44,6 +44,7 @@ public final class JournalReader {
         try {
             return EventJson.read(JSON.readTree(lastLine(file))) instanceof Event.RunEnded ended
                     && ended.failure().isEmpty()
+                    && !ended.isIncomplete()
                     && ended.next().isEmpty()
                     && ended.state().remaining().isEmpty();
         } catch (IOException | IllegalArgumentException | DateTimeException e) {

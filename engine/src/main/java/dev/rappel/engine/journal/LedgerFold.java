@@ -7,6 +7,7 @@ import dev.rappel.engine.ledger.Entry;
 import dev.rappel.engine.ledger.Entry.Mark;
 import dev.rappel.engine.ledger.Entry.State;
 import dev.rappel.engine.ledger.HostRecord;
+import dev.rappel.engine.ledger.InheritedChange;
 import dev.rappel.engine.ledger.Interruption;
 import dev.rappel.engine.ledger.Invocation;
 import dev.rappel.engine.ledger.Invocation.Trait;
@@ -20,6 +21,7 @@ import dev.rappel.engine.ledger.Settlement;
 import dev.rappel.engine.ledger.Subjects;
 import dev.rappel.engine.ledger.TaskIndex;
 import dev.rappel.engine.ledger.TaskOutcome;
+import dev.rappel.engine.ledger.UndoOptions;
 import dev.rappel.engine.module.Act;
 import dev.rappel.engine.module.BackgroundTask;
 import dev.rappel.engine.module.ModuleCall;
@@ -154,7 +156,7 @@ public final class LedgerFold {
                 entries.update(lost.entry(), entry -> entry.with(lost.suspected() ? Mark.SUSPECT : Mark.OUTDATED));
             }
             case Event.ServicesSeen seen -> {
-                ServiceWatch watch = new ServiceWatch(seen.services(), entries.nextId(), seen.restored());
+                ServiceWatch watch = new ServiceWatch(seen.services(), entries.nextId(), seen.restored(), false);
                 entries.update(seen.entry(), entry -> entry.withWatch(Optional.of(watch)));
             }
             case Event.LookupRan ran -> lookups.add(new Ledger.Lookup(ran.place(), ran.result()));
@@ -368,12 +370,20 @@ public final class LedgerFold {
     private void fail(Event.TaskFailed failed) {
         lastFailures.put(failed.place().host(), failed);
         Optional<Running> task = Optional.ofNullable(running.get(failed.place()));
+        if (failed.failure().kind() == Failure.Kind.UNREACHABLE) {
+            task.flatMap(found -> found.entry).ifPresent(id -> entries.update(id, LedgerFold::afterLostConnection));
+        }
         if (task.flatMap(found -> found.invocation).isPresent()) {
             putUnlessPinned(outcome(
                     failed.place(),
                     task.get(),
                     Optional.of(new TaskOutcome.Failed(failed.failure(), failed.rescuable()))));
         }
+    }
+
+    /** A command that has lost its connection counts as failed, but may have taken effect. */
+    private static Entry afterLostConnection(Entry change) {
+        return change.isCommand() && change.progress().done().isEmpty() ? change.with(Mark.CUT_OFF) : change;
     }
 
     private static TaskOutcome outcome(Place place, Running task, Optional<TaskOutcome.Failed> failed) {
@@ -516,12 +526,11 @@ public final class LedgerFold {
         boolean stopped = kind.filter(Failure.Kind::isStop).isPresent();
         if (kind.equals(Optional.of(Failure.Kind.PAUSED))) {
             // The finished batches have had their soak and their checks. What becomes of their services during the
-            // pause is for the operator to judge, and no reason for a rollback.
+            // pause is a hazard of the resumed run, and no reason for a rollback.
             batches.replaceAll(batch ->
                     new Ledger.Batch(batch.play(), batch.hosts(), batch.pinned() && !batch.ended(), batch.ended()));
             entries.all()
-                    .forEach(entry ->
-                            entries.replace(entry.withWatch(Optional.empty()).without(Mark.UNSOAKED)));
+                    .forEach(entry -> entries.replace(entry.withExpiredWatch().without(Mark.UNSOAKED)));
         }
         // A resumed run tries a hook again, even after a stop request.
         outcomes.values()
@@ -585,7 +594,8 @@ public final class LedgerFold {
                         .or(() -> Optional.ofNullable(changedUnder.lastEntry())
                                 .map(last -> new Ledger.PlaybookRollback(last.getKey(), List.copyOf(last.getValue())))),
                 hooks.all(),
-                totals);
+                totals,
+                carried.inherited());
     }
 
     /** Returns how to roll back the current play, if that takes a playbook. */
@@ -751,6 +761,14 @@ public final class LedgerFold {
     /** Whether this run is an {@code undo}. */
     public synchronized boolean isUndo() {
         return !carried.undoing().isEmpty();
+    }
+
+    synchronized List<InheritedChange> inherited() {
+        return carried.inherited();
+    }
+
+    public synchronized UndoOptions undoOptions() {
+        return carried.undoOptions();
     }
 
     /** Returns the change that a running task iteration has started last. */

@@ -17,6 +17,7 @@ import dev.rappel.engine.ledger.BatchFailure;
 import dev.rappel.engine.ledger.Entry;
 import dev.rappel.engine.ledger.Entry.State;
 import dev.rappel.engine.ledger.HostRecord;
+import dev.rappel.engine.ledger.InheritedChange;
 import dev.rappel.engine.ledger.Interruption;
 import dev.rappel.engine.ledger.Invocation;
 import dev.rappel.engine.ledger.Ledger;
@@ -121,7 +122,7 @@ final class LedgerJson {
                 "restarts",
                 omitEmpty("needs_process"),
                 omitEmpty("failed_dependents"));
-        SCHEMA.record(ServiceWatch.class, "services", "next_entry", omitEmpty("restored"));
+        SCHEMA.record(ServiceWatch.class, "services", "next_entry", omitEmpty("restored"), omitEmpty("expired"));
 
         StoredField acts = field("acts").using(ActJson.FOR_ROLLBACK.list());
         StoredField marks = field("marks").using(sortedByName(Entry.Mark.class));
@@ -131,6 +132,7 @@ final class LedgerJson {
         SCHEMA.define(Entry.Progress.class, progress.map(StoredProgress::toProgress, StoredProgress::of));
         SCHEMA.record(Entry.class, "id", inline("place"), "call", "batch", inline("intent"), inline("progress"));
 
+        SCHEMA.record(InheritedChange.class, "origin", "role", "entry");
         SCHEMA.record(TaskOutcome.Failed.class, "failure", omitEmpty("rescuable"));
         SCHEMA.record(TaskOutcome.class, inline("place"), "call", "result", "facts", inline("failure"));
         SCHEMA.record(BatchFailure.OpenBlock.class, "start", "always", "end");
@@ -180,7 +182,8 @@ final class LedgerJson {
                 "playbook_rollback",
                 omitEmpty("open_hooks"),
                 omitEmpty("totals")
-                        .using(SCHEMA.codec(BackgroundTask.Totals.class).byName()));
+                        .using(SCHEMA.codec(BackgroundTask.Totals.class).byName()),
+                omitEmpty("inherited"));
         SCHEMA.define(Plan.class, new Codec<>(LedgerJson::writePlan, LedgerJson::readPlan));
     }
 

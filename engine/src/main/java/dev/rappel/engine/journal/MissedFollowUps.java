@@ -4,12 +4,10 @@ import java.util.List;
 import java.util.function.UnaryOperator;
 
 /**
- * The pending tasks of a stopped run that a new run would skip. These tasks run only if an earlier task reports a
- * change, such as a reload after a configuration change. Only a resumed run still reports the earlier task as
- * changed.
+ * The pending tasks of a stopped run that run only if an earlier task reports a change, such as a reload after a
+ * configuration change.
  *
  * @param tasks one line per task
- *
  */
 public record MissedFollowUps(List<String> tasks) {
     public MissedFollowUps {
@@ -24,7 +22,7 @@ public record MissedFollowUps(List<String> tasks) {
     public String help(UnaryOperator<String> mask) {
         return tasks.isEmpty()
                 ? ""
-                : "continue with `rappel resume`: unless it changes the host again, a new run would skip\n  "
+                : "these tasks follow a change, and are still due:\n  "
                         + String.join("\n  ", tasks.stream().map(mask).toList());
     }
 }

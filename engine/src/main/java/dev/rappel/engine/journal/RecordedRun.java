@@ -7,6 +7,7 @@ import dev.rappel.engine.event.NextCommand;
 import dev.rappel.engine.json.ValueJson;
 import dev.rappel.engine.ledger.Entry;
 import dev.rappel.engine.ledger.HostRecord;
+import dev.rappel.engine.ledger.InheritedChange;
 import dev.rappel.engine.ledger.Ledger;
 import dev.rappel.engine.ledger.OpenHooks;
 import dev.rappel.engine.ledger.Outline;
@@ -20,6 +21,7 @@ import dev.rappel.engine.plan.Acceptances;
 import dev.rappel.engine.plan.HostIdentity;
 import dev.rappel.engine.plan.Plan;
 import dev.rappel.engine.plan.PlayPlan;
+import dev.rappel.engine.plan.disruption.CrashReview;
 import dev.rappel.engine.plan.resolve.Outlines;
 import dev.rappel.engine.secret.KnownSecrets;
 import dev.rappel.engine.secret.SecretsFile;
@@ -35,6 +37,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
@@ -155,14 +158,25 @@ public final class RecordedRun {
         return folded().unfinished();
     }
 
-    /** Returns the tasks that this run did not reach and a new run would skip. */
+    /** Returns the tasks that follow a change of this run, and that it did not reach. */
     public MissedFollowUps missedFollowUps() {
         return folded().missedFollowUps();
     }
 
-    /** Like {@link #missedFollowUps()}, for some of the hosts. */
-    public MissedFollowUps missedFollowUps(Predicate<String> hosts) {
-        return folded().missedFollowUps(hosts);
+    /** Returns the changes that a new run of the same playbook must take over, unless another run has. */
+    public List<InheritedChange> inheritableChanges() {
+        Ledger ledger = folded().ledger();
+        List<InheritedChange> changes = new ArrayList<>(ledger.cutOffCommands());
+        if (!isUndo()) {
+            changes.addAll(folded().owedFollowUps());
+            changes.addAll(CrashReview.canaries(ledger));
+        }
+        return changes;
+    }
+
+    /** Whether it has got past locking its hosts. */
+    public boolean hasBegunPlay() {
+        return folded().hasBegunPlay();
     }
 
     /** Returns the run's final event, synthesizing one if the journal has none. */
@@ -317,6 +331,11 @@ public final class RecordedRun {
                 .flatMap(List::stream)
                 .filter(Entry::isIrreversible)
                 .toList();
+    }
+
+    /** Returns a line for each change that is in place, and that no {@code undo} reverts. */
+    public List<String> notUndone() {
+        return Omissions.notUndone(folded().ledger(), _ -> true);
     }
 
     /** Whether a change that cannot be reverted has taken a whole service down, as a restore does. */
@@ -481,13 +500,14 @@ public final class RecordedRun {
                 && failure.filter(end -> end.kind() == Failure.Kind.PAUSED).isPresent();
     }
 
-    /** Returns the pace that the run was given, unless it has reached its pause. */
+    /** Returns the pace that the run was given. After its pause, only the soak remains. */
     public Optional<Event.PaceSet> unfinishedPace() {
         return events.stream()
                 .filter(Event.PaceSet.class::isInstance)
                 .map(Event.PaceSet.class::cast)
-                .findFirst()
-                .filter(_ -> !isPaused());
+                .filter(pace -> !isPaused() || pace.soak().isPresent())
+                .map(pace -> isPaused() ? new Event.PaceSet(pace.at(), false, pace.soak(), OptionalInt.empty()) : pace)
+                .findFirst();
     }
 
     /** Returns the hosts whose {@code after} hook is due. */

@@ -6,6 +6,7 @@ import dev.rappel.engine.event.Event.HostStatus;
 import dev.rappel.engine.event.Event.HostSummary;
 import dev.rappel.engine.event.Event.TaskEnd;
 import dev.rappel.engine.ledger.Entry;
+import dev.rappel.engine.ledger.InheritedChange;
 import dev.rappel.engine.ledger.Ledger;
 import dev.rappel.engine.ledger.OpenHooks;
 import dev.rappel.engine.ledger.Place;
@@ -25,8 +26,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * What a run reports about its hosts, live or from its journal: the summary, and the advice after a stop. What was
@@ -354,41 +355,89 @@ public final class RunState {
         return ledger().membersLeftDown();
     }
 
-    /** Returns the tasks that a new run would skip if this one ended now. */
-    public MissedFollowUps missedFollowUps() {
-        return missedFollowUps(_ -> true);
+    /** Returns the follow-ups that would be due if the run ended now. */
+    public synchronized MissedFollowUps missedFollowUps() {
+        Map<String, Set<String>> hostsByTask = new LinkedHashMap<>();
+        for (String host : hosts.keySet()) {
+            missedOn(host)
+                    .forEach(task -> hostsByTask
+                            .computeIfAbsent(task.title(), _ -> new LinkedHashSet<>())
+                            .add(host));
+        }
+        return new MissedFollowUps(hostsByTask.entrySet().stream()
+                .map(task -> String.join(", ", task.getValue()) + "  \"" + task.getKey() + "\"")
+                .toList());
     }
 
-    synchronized MissedFollowUps missedFollowUps(Predicate<String> selected) {
-        List<String> lines = new ArrayList<>();
-        for (PlayPlan play : plays) {
+    /** Returns the changes whose follow-ups are due, and the follow-ups of these changes that have finished. */
+    synchronized List<InheritedChange> owedFollowUps() {
+        List<InheritedChange> owed = new ArrayList<>();
+        for (String host : hosts.keySet()) {
+            Set<TaskIndex> followed = missedOn(host).stream()
+                    .flatMap(task -> task.follows().stream())
+                    .collect(Collectors.toSet());
+            List<InheritedChange> triggers = triggers(host).stream()
+                    .filter(change -> followed.contains(change.entry().place().taskIndex()))
+                    .toList();
+            owed.addAll(triggers);
+            changes(host, InheritedChange.Role.FINISHED_FOLLOW_UP).stream()
+                    .filter(change -> hasFollowed(change.entry(), triggers))
+                    .forEach(owed::add);
+        }
+        return owed;
+    }
+
+    private boolean hasFollowed(Entry change, List<InheritedChange> triggers) {
+        Place place = change.place();
+        if (change.state() != Entry.State.DONE || change.has(Entry.Mark.OUTDATED) || place.task() == Place.REMOVED) {
+            return false;
+        }
+        return isTriggered(plays.get(place.play()).tasks().get(place.task()), triggers);
+    }
+
+    private List<TaskPlan> missedOn(String host) {
+        List<InheritedChange> triggers = triggers(host);
+        List<TaskPlan> missed = new ArrayList<>();
+        for (PlayPlan play : triggers.isEmpty() ? List.<PlayPlan>of() : plays) {
             for (TaskPlan task : play.tasks()) {
-                TaskIndex index = new TaskIndex(play.number(), task.number());
-                String missed = task.hostPlans().stream()
-                        .filter(host -> selected.test(host.host()))
-                        .filter(host -> !task.follows().isEmpty() && isTriggered(task, host.host()))
-                        .filter(host -> !host.iterations().stream()
-                                .allMatch(outcome -> outcome instanceof PlannedOutcome.Same
-                                        || (outcome instanceof PlannedOutcome.Skipped
-                                                && expectedChanges(task, host.host()))))
-                        .filter(host -> of(host.host()).reached.getOrDefault(index, 0)
-                                < host.iterations().size())
-                        .map(TaskPlan.HostPlan::host)
-                        .collect(Collectors.joining(", "));
-                if (!missed.isEmpty()) {
-                    lines.add(missed + "  \"" + task.title() + "\"");
+                int reached = of(host).reached.getOrDefault(new TaskIndex(play.number(), task.number()), 0);
+                if (isTriggered(task, triggers)
+                        && reached < task.iterations(host).size()
+                        && hasWork(task, host)) {
+                    missed.add(task);
                 }
             }
         }
-        return new MissedFollowUps(lines);
+        return missed;
+    }
+
+    private boolean hasWork(TaskPlan task, String host) {
+        return !task.iterations(host).stream()
+                .allMatch(outcome -> outcome instanceof PlannedOutcome.Same
+                        || (outcome instanceof PlannedOutcome.Skipped && expectedChanges(task, host)));
+    }
+
+    private static boolean isTriggered(TaskPlan task, List<InheritedChange> triggers) {
+        return triggers.stream()
+                .anyMatch(
+                        change -> task.follows().contains(change.entry().place().taskIndex()));
     }
 
     /** A change that may still be in place keeps its follow-ups due. */
-    private boolean isTriggered(TaskPlan task, String host) {
-        return ledger.entries(host).stream()
-                .anyMatch(entry -> entry.isInEffect()
-                        && entry.reportsChange()
-                        && task.follows().contains(entry.place().taskIndex()));
+    private List<InheritedChange> triggers(String host) {
+        return changes(host, InheritedChange.Role.TRIGGER).stream()
+                .filter(change -> change.entry().isInEffect() && change.entry().reportsChange())
+                .toList();
+    }
+
+    /** Returns a host's changes that this run has inherited in a role, and all of its own in that role. */
+    private List<InheritedChange> changes(String host, InheritedChange.Role role) {
+        return Stream.concat(
+                        ledger.inherited().stream()
+                                .filter(change ->
+                                        change.role() == role && change.host().equals(host)),
+                        ledger.entries(host).stream().map(entry -> new InheritedChange(ledger.origin(), role, entry)))
+                .toList();
     }
 
     /** Whether the plan has foreseen the changes that a task follows, so that it skips the task for another reason. */

@@ -90,7 +90,10 @@ public final class WaysOn {
                 .toList();
         boolean isLeftOut = due.stream().anyMatch(ledger.leftOut()::contains);
         if (!ledger.isUndo()) {
-            return isLeftOut ? List.of(NextCommands.onAllHosts(commands.resume(run))) : List.of();
+            if (isLeftOut) {
+                return List.of(NextCommands.onAllHosts(commands.resume(run)));
+            }
+            return due.stream().allMatch(ledger::hasStoppedOnPurpose) ? List.of() : List.of(commands.resume(run));
         }
         List<NextCommand> ways = new ArrayList<>();
         if (!due.isEmpty()) {
@@ -114,13 +117,11 @@ public final class WaysOn {
     }
 
     /**
-     * A new run would skip the tasks that react to a change which this one has made. It would also repeat an outage that
-     * only a resume knows to be over, such as a restore, and lose the writes since.
+     * A new run would be blocked by a due hook. It would also repeat an outage that only a
+     * resume knows to be over, such as a restore, and lose the writes since.
      */
     private boolean mayRunAgain() {
-        return ledger.undoing().isEmpty()
-                && state.missedFollowUps().tasks().isEmpty()
-                && !ledger.hasIrreversibleOutage();
+        return ledger.undoing().isEmpty() && ledger.dueHooks().isEmpty() && !ledger.hasIrreversibleOutage();
     }
 
     private Optional<NextCommand> reversal(String run, List<String> lost) {

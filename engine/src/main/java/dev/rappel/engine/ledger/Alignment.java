@@ -51,6 +51,30 @@ public final class Alignment {
                 : new Alignment(ledger.outline(), current).translate(ledger);
     }
 
+    /**
+     * Returns the changes of another run at their positions in the current playbook, without those of removed tasks.
+     *
+     * @throws Failure of kind REFUSED if one of their tasks cannot be identified
+     */
+    public static List<InheritedChange> align(List<InheritedChange> changes, Outline recorded, Outline current)
+            throws Failure {
+        if (recorded.equals(current)) {
+            return changes;
+        }
+        Alignment alignment = new Alignment(recorded, current);
+        alignment.requireUnambiguous(
+                changes.stream().map(InheritedChange::entry).toList());
+        return alignment.translate(changes);
+    }
+
+    private List<InheritedChange> translate(List<InheritedChange> changes) {
+        return changes.stream()
+                .map(change ->
+                        change.with(change.entry().at(translate(change.entry().place()))))
+                .filter(change -> change.entry().place().task() != Place.REMOVED)
+                .toList();
+    }
+
     private static Pairing<Integer> pairPlays(Outline recorded, Outline current) {
         Pairing<Integer> pairing = new Pairing<>(indexes(recorded), indexes(current));
         List<Function<PlayAddress, Object>> keys = List.of(
@@ -113,7 +137,7 @@ public final class Alignment {
 
     private Ledger translate(Ledger ledger) throws Failure {
         if (ledger.undoing().isEmpty()) {
-            requireUnambiguous(ledger);
+            requireUnambiguous(ledger.entries());
         }
         List<BatchFailure> failures = new ArrayList<>();
         for (BatchFailure failure : ledger.failures()) {
@@ -156,7 +180,8 @@ public final class Alignment {
                                 open.stage(),
                                 open.titles()))
                         .toList(),
-                ledger.totals());
+                ledger.totals(),
+                translate(ledger.inherited()));
     }
 
     private Ledger.DueBlocks translate(Ledger.DueBlocks due) {
@@ -181,8 +206,8 @@ public final class Alignment {
         return Optional.of(blocks);
     }
 
-    private void requireUnambiguous(Ledger ledger) throws Failure {
-        List<String> titles = ledger.entries().stream()
+    private void requireUnambiguous(List<Entry> changes) throws Failure {
+        List<String> titles = changes.stream()
                 .map(Entry::place)
                 .filter(place -> ambiguous.contains(place.taskIndex()))
                 .map(place -> "\"" + place.title() + "\"")

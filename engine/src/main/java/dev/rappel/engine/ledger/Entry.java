@@ -43,7 +43,7 @@ public record Entry(long id, Place place, Invocation invocation, int batch, Inte
      * @param started how many of the acts have started
      * @param done what the acts returned; present once the last of them has ended. A rollback keeps it only if the
      *     change was done
-     * @param watch empty until a service was seen to run with the change, and after a run has ended by itself
+     * @param watch empty until a service was seen to run with the change
      */
     public record Progress(
             int started,
@@ -96,6 +96,8 @@ public record Entry(long id, Place place, Invocation invocation, int batch, Inte
         EXCLUSIVE,
         /** The host became unreachable during it. */
         LOST,
+        /** It is a command whose end was not seen, although its state has moved on. */
+        CUT_OFF,
         /** Its task declared that it changed nothing. */
         REPORTED_UNCHANGED,
         /** Its task tolerated its failure, and therefore notified no handler. */
@@ -163,7 +165,12 @@ public record Entry(long id, Place place, Invocation invocation, int batch, Inte
     }
 
     public Optional<ServiceWatch> watch() {
-        return progress.watch();
+        return progress.watch().filter(watch -> !watch.expired());
+    }
+
+    /** Returns how its services were last seen to run with it, even if the run has paused or ended since. */
+    public Optional<ServiceWatch> lastSeen() {
+        return progress.watch().filter(watch -> !watch.restored());
     }
 
     public boolean has(Mark mark) {
@@ -261,6 +268,17 @@ public record Entry(long id, Place place, Invocation invocation, int batch, Inte
     /** Whether it is a command, of which only the operator can know that it need not run again. */
     public boolean isCommand() {
         return hasSideEffects() && isIrreversible();
+    }
+
+    /** Whether it is a command of which nobody knows whether it has taken effect, and that a resumed run would run again. */
+    public boolean hasUnknownOutcome() {
+        boolean isSettled = hasSucceeded() || has(Mark.DECLARED_DONE) || has(Mark.HOOKS_CLOSED);
+        return isCommand() && !isSettled && (state() == State.STARTED || has(Mark.CUT_OFF));
+    }
+
+    /** Whether it is a command that was recognized to do nothing but control services or reboot. */
+    public boolean onlyControlsServices() {
+        return invocation.has(Invocation.Trait.ONLY_CONTROLS_SERVICES);
     }
 
     public boolean disrupts() {
@@ -386,12 +404,17 @@ public record Entry(long id, Place place, Invocation invocation, int batch, Inte
     }
 
     public Entry withStarted(int count, List<Interruption> members) {
-        return with(new Progress(count, state(), progress.done(), members, progress.marks(), watch()));
+        return with(new Progress(count, state(), progress.done(), members, progress.marks(), progress.watch()));
     }
 
     public Entry withDone(Value.MapValue done) {
         return with(new Progress(
-                progress.started(), State.DONE, Optional.of(done), interruptions(), progress.marks(), watch()));
+                progress.started(),
+                State.DONE,
+                Optional.of(done),
+                interruptions(),
+                progress.marks(),
+                progress.watch()));
     }
 
     public Entry with(State other) {
@@ -401,12 +424,18 @@ public record Entry(long id, Place place, Invocation invocation, int batch, Inte
         Optional<Value.MapValue> done = other.hasReached(State.REVERTING)
                 ? progress.done().or(() -> Optional.of(ModuleCall.nothing())).filter(_ -> hasSucceeded())
                 : progress.done();
-        return with(new Progress(progress.started(), other, done, interruptions(), progress.marks(), watch()));
+        Entry moved = with(
+                new Progress(progress.started(), other, done, interruptions(), progress.marks(), progress.watch()));
+        return isCommand() && state() == State.STARTED && moved.isReverting() ? moved.with(Mark.CUT_OFF) : moved;
     }
 
     public Entry withWatch(Optional<ServiceWatch> other) {
         return with(
                 new Progress(progress.started(), state(), progress.done(), interruptions(), progress.marks(), other));
+    }
+
+    public Entry withExpiredWatch() {
+        return withWatch(lastSeen().map(watch -> new ServiceWatch(watch.services(), watch.nextEntry(), false, true)));
     }
 
     public Entry with(Mark mark) {
@@ -424,7 +453,7 @@ public record Entry(long id, Place place, Invocation invocation, int batch, Inte
                 progress.done(),
                 interruptions(),
                 marks.collect(Collectors.toSet()),
-                watch()));
+                progress.watch()));
     }
 
     private Entry with(Progress other) {

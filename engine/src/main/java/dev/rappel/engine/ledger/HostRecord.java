@@ -42,7 +42,9 @@ public record HostRecord(
         /** When the backups of these subjects were deleted, because they hold secrets. */
         PRUNED,
         /** When all backups of the run were deleted, because they exceed the retention limits. */
-        DROPPED
+        DROPPED,
+        /** When an {@code undo} had to leave these subjects as they are, although nobody had asked for that. */
+        KEPT
     }
 
     /** @param attributes by name; none if the state is unknown */

@@ -23,6 +23,10 @@ public record Invocation(
         PROBE,
         /** Its task has {@code changed_when: false}. */
         NEVER_REPORTS_CHANGE,
+        /** It is a command whose arguments say that it may run again. */
+        REPEATABLE,
+        /** It is a command that does nothing but control services or reboot. */
+        ONLY_CONTROLS_SERVICES,
         /** Later tasks can read its result. */
         REGISTERS,
         /** Its result selects the phase of a procedure. */

@@ -11,7 +11,9 @@ import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * What a run and the runs before it have done. A run that continues another starts from its ledger and journals it, so
@@ -32,6 +34,7 @@ import java.util.stream.Collectors;
  * @param leftOut the hosts of earlier runs that this one goes on without; their entries stay as they are
  * @param playbookRollback present once a change was made that only a playbook can take back
  * @param totals what each background task has counted, by its name
+ * @param inherited the changes of other, unfinished runs that the first run has taken over
  */
 public record Ledger(
         String origin,
@@ -50,7 +53,8 @@ public record Ledger(
         List<String> leftOut,
         Optional<PlaybookRollback> playbookRollback,
         List<OpenHooks> openHooks,
-        Map<String, BackgroundTask.Totals> totals) {
+        Map<String, BackgroundTask.Totals> totals,
+        List<InheritedChange> inherited) {
     /** The ledger before the first run. */
     public static final Ledger EMPTY =
             new Ledger("", Outline.NONE, List.of(), List.of(), List.of(), List.of(), List.of());
@@ -69,6 +73,7 @@ public record Ledger(
         leftOut = List.copyOf(leftOut);
         openHooks = List.copyOf(openHooks);
         totals = Map.copyOf(totals);
+        inherited = List.copyOf(inherited);
     }
 
     /** Creates a ledger with what format 2 records. */
@@ -97,7 +102,8 @@ public record Ledger(
                 List.of(),
                 Optional.empty(),
                 List.of(),
-                Map.of());
+                Map.of(),
+                List.of());
     }
 
     /** @param hosts those that were changed under the recipe */
@@ -111,7 +117,12 @@ public record Ledger(
      * @param blocks innermost first; none if the playbook no longer has them
      * @param titles those of the {@code always} tasks that are due
      */
-    public record DueBlocks(String host, int play, List<BatchFailure.OpenBlock> blocks, List<String> titles) {}
+    public record DueBlocks(String host, int play, List<BatchFailure.OpenBlock> blocks, List<String> titles) {
+        /** Tells the operator what has not run. */
+        public String line() {
+            return "%s has not run its `always` tasks: %s".formatted(host, String.join(", ", titles));
+        }
+    }
 
     /** @param result the stored form of a {@link RecordedLookup} */
     public record Lookup(Place place, String result) {
@@ -251,6 +262,14 @@ public record Ledger(
         return openHooks.stream().anyMatch(open -> open.isDueOn(host));
     }
 
+    /** Whether the last thing that the playbook has done to a host's services is a stop, and the host has finished that play. */
+    public boolean hasStoppedOnPurpose(String host) {
+        return entries.reversed().stream()
+                .filter(entry -> entry.place().host().equals(host) && !entry.isInHook() && entry.controlsService())
+                .limit(1)
+                .anyMatch(last -> last.has(Entry.Mark.COMMITTED) && !last.isReverting() && !last.loadsService());
+    }
+
     /** Whether an {@code undo} of the selected hosts would revert a change that is still in place, or finish a block or a hook. */
     public boolean isUndoable(Predicate<String> selected) {
         return undoable().entrySet().stream()
@@ -287,7 +306,8 @@ public record Ledger(
                 hosts,
                 playbookRollback,
                 openHooks,
-                totals);
+                totals,
+                inherited);
     }
 
     /** Returns the ledger of an {@code undo} of these hosts, which supersedes an unfinished rollback. */
@@ -297,10 +317,12 @@ public record Ledger(
 
     /** Returns the ledger of a run that applies the playbook again after this {@code undo}. */
     public Ledger applyingAgain() {
-        return undoing(
-                List.of(),
-                UndoOptions.NONE,
-                entries.stream().filter(entry -> !entry.isUndone()).toList());
+        List<Entry> changes =
+                entries.stream().filter(entry -> !entry.isUndone()).toList();
+        List<HostRecord> states = records.stream()
+                .filter(taken -> taken.moment() != HostRecord.Moment.KEPT)
+                .toList();
+        return with(changes, states, inherited).undoing(List.of(), UndoOptions.NONE, changes);
     }
 
     private Ledger undoing(List<String> hosts, UndoOptions options, List<Entry> changes) {
@@ -321,7 +343,8 @@ public record Ledger(
                 leftOut,
                 playbookRollback,
                 openHooks,
-                totals);
+                totals,
+                inherited);
     }
 
     /**
@@ -351,7 +374,7 @@ public record Ledger(
 
     /** Returns the titles of the commands that have run on any host. */
     public List<String> commands() {
-        return entries.stream()
+        return Stream.concat(entries.stream(), inherited(InheritedChange.Role.CUT_OFF).stream())
                 .filter(Entry::isCommand)
                 .map(entry -> entry.place().title())
                 .distinct()
@@ -360,15 +383,39 @@ public record Ledger(
 
     /** Returns a ledger in which the commands with these titles need not run again where they have run. */
     public Ledger declaringDone(List<String> titles) {
-        List<Entry> marked = entries.stream()
-                .map(entry -> entry.isCommand() && titles.contains(entry.place().title())
+        UnaryOperator<Entry> mark =
+                entry -> entry.isCommand() && titles.contains(entry.place().title())
                         ? entry.with(Entry.Mark.DECLARED_DONE).without(Entry.Mark.OUTDATED)
-                        : entry)
+                        : entry;
+        return with(
+                entries.stream().map(mark).toList(),
+                records,
+                inherited.stream()
+                        .map(change -> change.with(mark.apply(change.entry())))
+                        .toList());
+    }
+
+    /** Returns a ledger that has taken over these changes too. */
+    public Ledger inheriting(List<InheritedChange> changes) {
+        return with(
+                entries,
+                records,
+                Stream.concat(inherited.stream(), changes.stream()).toList());
+    }
+
+    /** Returns the entries of the inherited changes that have a role. */
+    public List<Entry> inherited(InheritedChange.Role role) {
+        return inherited.stream()
+                .filter(change -> change.role() == role)
+                .map(InheritedChange::entry)
                 .toList();
+    }
+
+    private Ledger with(List<Entry> otherEntries, List<HostRecord> otherRecords, List<InheritedChange> otherInherited) {
         return new Ledger(
                 origin,
                 outline,
-                marked,
+                otherEntries,
                 outcomes,
                 phases,
                 safeguards,
@@ -376,13 +423,33 @@ public record Ledger(
                 failures,
                 undoing,
                 lookups,
-                records,
+                otherRecords,
                 due,
                 undoOptions,
                 leftOut,
                 playbookRollback,
                 openHooks,
-                totals);
+                totals,
+                otherInherited);
+    }
+
+    /** Returns the commands that were cut off, and have neither run again nor been declared done. */
+    public List<InheritedChange> cutOffCommands() {
+        record Call(String host, TaskIndex task, String item) {}
+        Map<Call, InheritedChange> last = new LinkedHashMap<>();
+        Stream.concat(
+                        inherited.stream().filter(change -> change.role() == InheritedChange.Role.CUT_OFF),
+                        entries.stream()
+                                .filter(Entry::isCommand)
+                                .map(entry -> new InheritedChange(origin, InheritedChange.Role.CUT_OFF, entry)))
+                .forEach(change -> {
+                    Place place = change.entry().place();
+                    String item = change.entry().invocation().item().orElse("#" + place.iteration());
+                    last.put(new Call(place.host(), place.taskIndex(), item), change);
+                });
+        return last.values().stream()
+                .filter(change -> change.entry().hasUnknownOutcome())
+                .toList();
     }
 
     public Ledger with(Outline other) {
@@ -403,7 +470,8 @@ public record Ledger(
                 leftOut,
                 playbookRollback,
                 openHooks,
-                totals);
+                totals,
+                inherited);
     }
 
     public Ledger withPhases(Predicate<Phase> wanted) {
@@ -424,7 +492,8 @@ public record Ledger(
                 leftOut,
                 playbookRollback,
                 openHooks,
-                totals);
+                totals,
+                inherited);
     }
 
     /** Returns a line for each member that an open change has declared to take down, and that is not known to be back. */

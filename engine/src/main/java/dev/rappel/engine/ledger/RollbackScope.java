@@ -76,7 +76,7 @@ public record RollbackScope(
                 point < 0 ? Optional.empty() : Optional.of(open.get(point)));
     }
 
-    /** Returns the scope of an {@code undo}, which knows no point of no return because the operator has approved it. */
+    /** Returns the scope of an {@code undo}, which passes a point of no return once the operator has accepted that. */
     public static RollbackScope everything(List<Entry> entries) {
         Map<Boolean, List<Entry>> byKind = entries.stream().collect(Collectors.partitioningBy(Entry::isIrreversible));
         return new RollbackScope(

@@ -73,7 +73,7 @@ public final class Settlement {
                             .with(Mark.COMMITTED);
         }
         // After a failure, an operator may stop or kill a service to repair it, which is no reason for a rollback.
-        settled = settled.withWatch(Optional.empty()).without(Mark.SUSPECT);
+        settled = settled.withExpiredWatch().without(Mark.SUSPECT);
         boolean outdated = isRepeated(entry.place())
                 || entry.has(Mark.SUSPECT)
                 || (settled.state() == State.FAILED && hasFailed(entry.place()));

@@ -1,5 +1,6 @@
 package dev.rappel.engine.plan;
 
+import dev.rappel.engine.text.BundledPlaybooks;
 import dev.rappel.engine.text.LocalPaths;
 import dev.rappel.engine.text.syntax.ShellWords;
 import java.nio.file.Files;
@@ -52,8 +53,20 @@ public final class PlanDirectory {
 
     /** Returns the inventories with absolute paths, by which two environments with the same file names differ. */
     public static List<String> inventories(Plan plan) {
-        Path directory = existing(plan).orElseGet(LocalPaths::directory);
-        return plan.request().inventories().stream()
+        return inventories(plan.request(), existing(plan).orElseGet(LocalPaths::directory));
+    }
+
+    /** Returns the playbooks with absolute paths, or their names if they are bundled. */
+    public static List<String> playbooks(PlanRequest request, Path directory) {
+        return request.playbooks().stream()
+                .map(playbook -> BundledPlaybooks.contain(playbook)
+                        ? BundledPlaybooks.shorten(playbook)
+                        : LocalPaths.in(directory, playbook).normalize().toString())
+                .toList();
+    }
+
+    public static List<String> inventories(PlanRequest request, Path directory) {
+        return request.inventories().stream()
                 .map(inventory -> inventory.contains(",")
                         ? inventory
                         : LocalPaths.in(directory, inventory).normalize().toString())

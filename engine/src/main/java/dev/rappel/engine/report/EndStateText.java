@@ -18,20 +18,23 @@ final class EndStateText {
     private static final String UNVERIFIED = " (not verified)";
     private static final String PARTIAL = " (may be partially applied)";
 
+    private static final String OMITTED = "not done";
+
     record Section(String heading, List<String> items) {}
 
     private EndStateText() {}
 
     static List<Section> sections(EndState state) {
-        if (state.equals(EndState.NONE)) {
-            return List.of();
+        if (hasOnlyOmissions(state)) {
+            return state.omitted().isEmpty() ? List.of() : List.of(new Section(OMITTED, state.omitted()));
         }
         return Stream.of(
                         new Section(
                                 "services at the end",
                                 byHosts(state.services(), EndState.Service::host, EndState.Service::describe)),
                         new Section("reverted", work(state.reverted(), UNVERIFIED)),
-                        new Section("stays", work(state.remaining(), PARTIAL)))
+                        new Section("stays", work(state.remaining(), PARTIAL)),
+                        new Section(OMITTED, state.omitted()))
                 .filter(section -> !section.items().isEmpty())
                 .toList();
     }
@@ -69,16 +72,24 @@ final class EndStateText {
         return members.stream().filter(selected).map(EndState.Service::host).toList();
     }
 
-    /** Returns the lists of what was reverted, and of what stays. */
+    /** Returns the lists of what was reverted, what stays, and what was not done. */
     static List<String> lines(OutputSanitizer style, EndState state, boolean verbose) {
-        if (state.equals(EndState.NONE)) {
-            return List.of();
+        List<String> lines = new ArrayList<>();
+        if (!hasOnlyOmissions(state)) {
+            int limit = verbose ? Integer.MAX_VALUE : MAX_LISTED;
+            lines.addAll(list(style, "reverted", state.reverted(), UNVERIFIED, limit));
+            lines.addAll(list(style, "stays", state.remaining(), PARTIAL, limit));
         }
-        int limit = verbose ? Integer.MAX_VALUE : MAX_LISTED;
-        return Stream.concat(
-                        list(style, "reverted", state.reverted(), UNVERIFIED, limit).stream(),
-                        list(style, "stays", state.remaining(), PARTIAL, limit).stream())
-                .toList();
+        if (!state.omitted().isEmpty()) {
+            lines.add("  " + OMITTED + ":");
+            state.omitted().forEach(line -> lines.addAll(style.wrap(0, "    ", style.line(line))));
+        }
+        return lines;
+    }
+
+    /** A run that succeeds does not list its work. */
+    private static boolean hasOnlyOmissions(EndState state) {
+        return state.withOmitted(List.of()).equals(EndState.NONE);
     }
 
     /** Like {@link #lines}, as short as possible. */

@@ -4,6 +4,8 @@ import dev.rappel.engine.fleet.ClusterRecord;
 import dev.rappel.engine.fleet.ClusterRecord.State;
 import dev.rappel.engine.fleet.FleetPlan;
 import dev.rappel.engine.fleet.RolloutPolicy;
+import dev.rappel.engine.module.Note;
+import dev.rappel.engine.module.NoteKind;
 import dev.rappel.engine.plan.Plan;
 import dev.rappel.engine.text.QuantityText;
 import dev.rappel.engine.text.TerminalCapabilities.TextStyle;
@@ -20,6 +22,8 @@ import java.util.stream.Stream;
 /** Renders the plan of a fleet: each distinct set of changes once, then the clusters that will not be changed. */
 public final class FleetPlanText {
     private static final int MAX_LISTED_WAVES = 8;
+
+    private static final NoteKind DIVIDED = new NoteKind("divided-cluster");
 
     private final OutputSanitizer style;
     private final FleetText fleetText;
@@ -46,8 +50,10 @@ public final class FleetPlanText {
         for (FleetPlan.Divided divided : plan.divided()) {
             lines.addAll(style.wrap(
                     0,
-                    "warning: ",
-                    style.line(divided.describe(plan.request().each()) + "; they are never changed at the same time")));
+                    Note.LABEL,
+                    style.line(DIVIDED.of(divided.describe(plan.request().each())
+                                    + "; they are never changed at the same time")
+                            .line())));
         }
         return lines;
     }
@@ -141,12 +147,19 @@ public final class FleetPlanText {
                 ? sizes.stream().map(String::valueOf).collect(Collectors.joining(", "))
                 : policy.waves().written();
         return "Waves of " + waves + ", at most " + policy.parallel() + " at once, "
-                + (policy.soak().isZero() ? "no soak" : DurationText.print(policy.soak()) + " of soak between them")
+                + soak(policy)
                 + ". "
                 + (policy.maxFailed() == 0
                         ? "Any failure stops the fleet."
                         : "The fleet stops at any failure in the first wave, or at more than " + policy.maxFailed()
                                 + " later.");
+    }
+
+    private static String soak(RolloutPolicy policy) {
+        if (policy.soaksOnlyCanary()) {
+            return DurationText.print(RolloutPolicy.CANARY_SOAK) + " of soak for the services of the first";
+        }
+        return policy.soak().isZero() ? "no soak" : DurationText.print(policy.soak()) + " of soak between them";
     }
 
     private List<String> names(String prefix, List<String> names) {

@@ -15,7 +15,12 @@ import java.util.stream.Stream;
 public final class FleetReport {
     private FleetReport() {}
 
-    private record Page(List<String> stopReason, List<String> next, List<Row> rows, List<Problem> problems) {}
+    private record Page(
+            List<String> stopReason,
+            List<String> accepted,
+            List<String> next,
+            List<Row> rows,
+            List<Problem> problems) {}
 
     private record Row(String name, String state, String wave, String took, String run, String tone) {}
 
@@ -39,6 +44,7 @@ public final class FleetReport {
                         fleet.isDone() ? "good" : fleet.isRunning() ? "" : "bad"),
                 new Page(
                         fleet.state().stopReason().stream().toList(),
+                        fleet.state().accepted(),
                         fleet.next().stream().map(NextCommand::line).toList(),
                         clusters.stream().map(FleetReport::row).toList(),
                         clusters.stream().flatMap(FleetReport::problem).toList()));

@@ -31,6 +31,13 @@ public record FleetText(OutputSanitizer style) {
     /** Returns the state of a cluster in a word or two. */
     static String label(ClusterRecord cluster) {
         Failure.Kind kind = cluster.failure().map(Failure::kind).orElse(Failure.Kind.FAILED);
+        if (cluster.failure()
+                .filter(failure -> failure.is(SkipReason.ALREADY_APPLIED))
+                .isPresent()) {
+            return "already applied";
+        } else if (cluster.state() == State.INTERRUPTED && kind == Failure.Kind.STUCK) {
+            return "NEEDS ATTENTION";
+        }
         return switch (cluster.state()) {
             case WAITING -> "not planned";
             case PENDING -> "pending";
@@ -39,12 +46,7 @@ public record FleetText(OutputSanitizer style) {
                 switch (kind) {
                     case UNREACHABLE -> "unreachable";
                     case LOCKED -> "locked";
-                    case STALE ->
-                        cluster.failure()
-                                        .filter(failure -> failure.is(SkipReason.ALREADY_APPLIED))
-                                        .isPresent()
-                                ? "already applied"
-                                : "out of date";
+                    case STALE -> "out of date";
                     case INVALID, USAGE -> "invalid";
                     case FAILED, PUT_BACK, STUCK -> "failed";
                     default -> "blocked";

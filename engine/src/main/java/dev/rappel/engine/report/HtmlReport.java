@@ -125,7 +125,7 @@ public final class HtmlReport {
                 run.state() instanceof RecordedRun.State.Running
                         ? "Still running."
                         : failure.map(f -> RunSummaryText.verdict(f.kind()))
-                                .orElseGet(() -> RunSummaryText.successVerdict(run.hosts())),
+                                .orElseGet(() -> RunSummaryText.successVerdict(run.hosts(), run.endState())),
                 run.isDone() ? "good" : "bad");
     }
 

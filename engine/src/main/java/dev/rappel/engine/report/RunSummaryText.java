@@ -197,12 +197,12 @@ public record RunSummaryText(
                     + OutputSanitizer.time(ended.took()) + "."
                     + (done + leftOut.size() == ended.hosts().size() ? " The later plays have not run yet." : "");
         } else if (ended.failure().isEmpty()) {
-            TextStyle color = isPartial(ended.hosts()) ? TextStyle.WARNING : TextStyle.ADDED;
-            return style.paint(color, successVerdict(ended.hosts())) + " " + numbers + ".";
+            TextStyle color = isPartial(ended.hosts(), ended.state()) ? TextStyle.WARNING : TextStyle.ADDED;
+            return style.paint(color, successVerdict(ended.hosts(), ended.state())) + " " + numbers + ".";
         }
-        boolean stuck = ended.hosts().stream().anyMatch(h -> h.standing() == HostStatus.STUCK);
-        String word =
-                stuck ? "Manual action needed." : verdict(ended.failure().get().kind());
+        String word = ended.needsAttention()
+                ? "Manual action needed."
+                : verdict(ended.failure().get().kind());
         return style.paint(TextStyle.ERROR, word) + " " + numbers + ".";
     }
 
@@ -240,12 +240,13 @@ public record RunSummaryText(
         };
     }
 
-    private static boolean isPartial(List<HostSummary> hosts) {
-        return hosts.stream().anyMatch(host -> host.standing() == HostStatus.PARTLY_PUT_BACK);
+    private static boolean isPartial(List<HostSummary> hosts, EndState state) {
+        return !state.omitted().isEmpty()
+                || hosts.stream().anyMatch(host -> host.standing() == HostStatus.PARTLY_PUT_BACK);
     }
 
-    static String successVerdict(List<HostSummary> hosts) {
-        return isPartial(hosts) ? "Done in part." : "Done.";
+    static String successVerdict(List<HostSummary> hosts, EndState state) {
+        return isPartial(hosts, state) ? "Done in part." : "Done.";
     }
 
     static String verdict(Failure.Kind kind) {

@@ -57,7 +57,8 @@ record BatchRunner(
 
     /** Returns empty if no host has failed or was rolled back in order to bring its member back. */
     private Optional<Ending> afterStop(BatchTaskRunner runner, Set<String> crashed) throws InterruptedException {
-        StoppedBatch remainder = new StoppedBatch(log, control, runner, recovery);
+        StoppedBatch remainder =
+                new StoppedBatch(log, new PendingStarts(log.ledger(), playbook.plan()), control, runner, recovery);
         return remainder.bringMembersBack() instanceof Ending.Failed failed
                 ? Optional.of(finish(runner, Optional.of(failed), crashed))
                 : remainder.rollBack().map(Ending::of);

@@ -1,8 +1,15 @@
 package dev.rappel.engine.run;
 
 import dev.rappel.engine.event.Event;
+import dev.rappel.engine.journal.Omissions;
+import dev.rappel.engine.ledger.Entry;
+import dev.rappel.engine.ledger.Ledger;
 import dev.rappel.engine.ledger.OpenHooks;
 import dev.rappel.engine.ledger.OpenHooks.Stage;
+import dev.rappel.engine.ledger.Place;
+import dev.rappel.engine.module.Hazard;
+import dev.rappel.engine.module.Notices;
+import dev.rappel.engine.plan.resume.DrainedHosts;
 import dev.rappel.engine.playbook.model.Hook;
 import dev.rappel.engine.run.control.RunControl;
 import dev.rappel.engine.run.state.RunLog;
@@ -29,6 +36,11 @@ record HookRun(RunLog log, RunControl control, RunPlaybook playbook, BatchTaskRu
             close();
         }
         control.checkStop(List.of(host));
+        try {
+            requireNoOtherDrained();
+        } catch (Failure hazard) {
+            return Optional.of(hazard);
+        }
         playbook.resetHookValues(play(), host);
         try {
             log.emitDurably(progress(Stage.BEFORE_BEGUN));
@@ -42,6 +54,29 @@ record HookRun(RunLog log, RunControl control, RunPlaybook playbook, BatchTaskRu
         } finally {
             playbook.saveHookValues(play(), host);
         }
+    }
+
+    /** The plan expects each due hook to run first, but that of a host which does not serve cannot. */
+    private void requireNoOtherDrained() throws Failure {
+        List<OpenHooks> others = log.ledger().openHooks().stream()
+                .filter(open -> !open.host().equals(host) && !open.titles().isEmpty() && isPeer(open))
+                .toList();
+        // A member that is down gets no requests anyway.
+        if (others.isEmpty() || log.ledger().entries(host).stream().anyMatch(Entry::leavesMemberDown)) {
+            return;
+        }
+        Ledger ledger = log.ledger().ledger();
+        List<Hazard> hazards = others.stream()
+                .filter(open -> Omissions.includes(ledger, open))
+                .map(open -> DrainedHosts.beside(open, ledger.origin(), host))
+                .toList();
+        log.notices().admit(new Place(play(), Place.REMOVED, 0, host, "the `before` hook"), Notices.of(hazards));
+    }
+
+    /** Partitions roll at the same time, each with hooks of its own. */
+    private boolean isPeer(OpenHooks other) {
+        return other.play() == play()
+                && playbook.partitions(play()).partitionOf(host).contains(other.host());
     }
 
     /** Runs what remains of the second hook, even after a stop request. Returns its failure. */

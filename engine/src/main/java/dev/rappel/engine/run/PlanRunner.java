@@ -9,10 +9,12 @@ import dev.rappel.engine.inventory.Inventory;
 import dev.rappel.engine.journal.EventLog;
 import dev.rappel.engine.journal.Journal;
 import dev.rappel.engine.journal.NextCommands;
+import dev.rappel.engine.journal.Omissions;
 import dev.rappel.engine.journal.RecordedRun;
 import dev.rappel.engine.journal.WaysOn;
 import dev.rappel.engine.ledger.BatchFailure;
 import dev.rappel.engine.ledger.Ledger;
+import dev.rappel.engine.ledger.OpenHooks;
 import dev.rappel.engine.ledger.Place;
 import dev.rappel.engine.module.RollbackRecipe;
 import dev.rappel.engine.plan.Plan;
@@ -21,6 +23,7 @@ import dev.rappel.engine.plan.check.DelegatedHosts;
 import dev.rappel.engine.plan.observe.IdentityProbe;
 import dev.rappel.engine.plan.resolve.CallResolver;
 import dev.rappel.engine.plan.resolve.WriteScope;
+import dev.rappel.engine.plan.resume.DrainedHosts;
 import dev.rappel.engine.platform.Threads;
 import dev.rappel.engine.playbook.model.Play;
 import dev.rappel.engine.playbook.model.Playbook;
@@ -111,7 +114,7 @@ public final class PlanRunner {
      * failure of kind INTERRUPTED.
      */
     public Event.RunEnded run(Plan plan, List<Playbook> playbooks) {
-        return run(plan, playbooks, () -> StopCause.SHUTDOWN);
+        return run(plan, playbooks, () -> StopCause.HANG_UP);
     }
 
     /** @param cause says why this thread was interrupted */
@@ -211,7 +214,7 @@ public final class PlanRunner {
                     journal,
                     settings.holder(),
                     ProcessHandle.current().pid()));
-            control.setExemptions(new StopExemptions(log.ledger(), plan));
+            control.setExemptions(new StopExemptions(log.ledger(), new PendingStarts(log.ledger(), plan)));
             playbook = new RunPlaybook(inventory, calls, plays, plan);
             RunHosts hosts = new RunHosts(log, control, playbook, connections, machines, background);
 
@@ -274,10 +277,28 @@ public final class PlanRunner {
             EndState state = leavesWork
                     ? events.state().endState(states.atEnd(events.state().lostHosts()))
                     : EndState.NONE;
+            if (failure.isEmpty()) {
+                state = state.withOmitted(Omissions.of(log.ledger().ledger(), plan));
+            }
             Event.RunEnded ended = new Event.RunEnded(
-                    log.now(), settings.run(), events.state().hosts(), failure, next, watch.elapsed(), state);
+                    log.now(), settings.run(), hostsAtEnd(failure, state), failure, next, watch.elapsed(), state);
             log.emit(ended);
             return ended;
+        }
+
+        /** A stop request has not reached a safe point on a host where it leaves a service down. */
+        private List<Event.HostSummary> hostsAtEnd(Optional<Failure> failure, EndState state) {
+            List<Event.HostSummary> hosts = events.state().hosts();
+            if (failure.isEmpty() || failure.get().kind() != Failure.Kind.INTERRUPTED) {
+                return hosts;
+            }
+            Set<String> down = new PendingStarts(log.ledger(), plan).hostsLeftDown(state.services());
+            return hosts.stream()
+                    .map(host -> down.contains(host.host()) && host.standing() != Event.HostStatus.LEFT_OUT
+                            ? new Event.HostSummary(
+                                    host.host(), Event.HostStatus.STUCK, host.changed(), host.same(), host.skipped())
+                            : host)
+                    .toList();
         }
 
         private Optional<Failure> runAndCleanUp() {
@@ -320,11 +341,19 @@ public final class PlanRunner {
                 // The user asked to stop: leave the backups rather than delay the exit.
             }
             if (failure.isEmpty()) {
-                log.ledger()
-                        .openHooks()
-                        .forEach(open -> log.report(new Place(0, 0, 0, open.host(), ""), "warning: " + open.line()));
+                reportDueHooks();
             }
             return failure.map(found -> verdict.withAdvice(found, current, reserved));
+        }
+
+        /** The result itself names those that count as omitted. */
+        private void reportDueHooks() {
+            Ledger ledger = log.ledger().ledger();
+            for (OpenHooks open : ledger.openHooks()) {
+                if (!open.titles().isEmpty() && !Omissions.includes(ledger, open)) {
+                    log.notices().show(new Place(0, 0, 0, open.host(), ""), DrainedHosts.DUE_HOOK.of(open.line()));
+                }
+            }
         }
 
         private void lock() throws Failure, InterruptedException {

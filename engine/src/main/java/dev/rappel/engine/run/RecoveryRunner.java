@@ -5,9 +5,11 @@ import dev.rappel.engine.ledger.BatchFailure;
 import dev.rappel.engine.ledger.Entry;
 import dev.rappel.engine.ledger.Ledger;
 import dev.rappel.engine.ledger.Place;
+import dev.rappel.engine.ledger.RollbackScope;
 import dev.rappel.engine.ledger.UndoOptions;
 import dev.rappel.engine.module.Act;
 import dev.rappel.engine.plan.TaskPlan;
+import dev.rappel.engine.playbook.model.Hook;
 import dev.rappel.engine.run.control.RunControl;
 import dev.rappel.engine.run.rollback.HostFailure;
 import dev.rappel.engine.run.rollback.HostRollback;
@@ -53,7 +55,40 @@ record RecoveryRunner(
         BatchFailure failure = new BatchFailure(play, task, List.copyOf(states.values()));
         log.tryEmitDurably(
                 new Event.BatchFailed(log.now(), failure, control.settings().rollsBack()));
+        drainCrashed(failure);
         return handle(failure);
+    }
+
+    /**
+     * Runs the {@code before} hook of a host whose service has crashed after its turn, because the rollback interrupts
+     * it again. Nothing that happens in the hook stops the rollback. The {@code after} hook follows at the end of the run.
+     */
+    private void drainCrashed(BatchFailure failure) {
+        if (failure.hosts().size() != 1 || !log.ledger().openHooks().isEmpty()) {
+            return; // No two hosts are drained at once.
+        }
+        BatchFailure.HostState first = failure.hosts().getFirst();
+        String host = first.host();
+        // The plan of a resumed run has no hooks for a host that an earlier run has finished.
+        boolean hasPlannedHook = playbook.plan(failure.play()).tasks().stream()
+                .anyMatch(task -> task.hook().equals(Optional.of(Hook.BEFORE)) && task.mayChange(host));
+        if (!first.crashed() || !hasPlannedHook || !control.settings().rollsBack()) {
+            return;
+        }
+        List<Entry> reverted = RollbackScope.of(log.ledger().open(host), true).reverted();
+        if (reverted.stream().noneMatch(Entry::controlsService)) {
+            return;
+        }
+        try {
+            control.beginBatch(List.of(host));
+            new HookRun(log, control, playbook, runners.create(failure.play(), List.of(host)), host)
+                    .before()
+                    .ifPresent(why -> log.report(
+                            reverted.getLast().place(),
+                            "it is rolled back although its `before` hook has failed: " + why.why()));
+        } catch (InterruptedException stopped) {
+            // A stop request ends the hook, and not the rollback.
+        }
     }
 
     /** Handles a failure that is in the ledger. Returns the hosts that have failed, with the results of their rollbacks. */

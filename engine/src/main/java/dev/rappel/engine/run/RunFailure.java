@@ -39,7 +39,7 @@ record RunFailure(RunLog log, RunState state) {
     }
 
     /**
-     * Adds the playbook author's advice on how to continue, and the tasks that a new run would skip.
+     * Adds the playbook author's advice on how to continue, and the follow-ups that are due.
      *
      * @param play the last one that has started
      * @param reserved a line for each cluster that stays reserved
@@ -61,8 +61,7 @@ record RunFailure(RunLog log, RunState state) {
         if (failure.kind() == Failure.Kind.INTERRUPTED) {
             log.ledger().ledger().due().stream()
                     .filter(blocks -> !blocks.titles().isEmpty())
-                    .forEach(blocks -> help.add("%s has not run its `always` tasks: %s"
-                            .formatted(blocks.host(), String.join(", ", blocks.titles()))));
+                    .forEach(blocks -> help.add(blocks.line()));
         }
         help.addAll(log.ledger().ledger().dueHooks());
         help.addAll(reserved);

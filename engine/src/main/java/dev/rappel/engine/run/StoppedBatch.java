@@ -10,9 +10,10 @@ import java.util.List;
 import java.util.Optional;
 
 /** Handles the hosts of a batch whose members are down when a stop request ends its schedule. See {@link StopCause}. */
-record StoppedBatch(RunLog log, RunControl control, BatchTaskRunner runner, RecoveryRunner recovery) {
+record StoppedBatch(
+        RunLog log, PendingStarts starts, RunControl control, BatchTaskRunner runner, RecoveryRunner recovery) {
 
-    /** After a hang-up, runs the tasks of each such host until its member is back. */
+    /** After a hang-up, runs the tasks of each such host until its services are back. */
     Ending bringMembersBack() {
         if (!control.stopCause().equals(Optional.of(StopCause.HANG_UP))) {
             return Ending.NEXT;
@@ -31,7 +32,10 @@ record StoppedBatch(RunLog log, RunControl control, BatchTaskRunner runner, Reco
         runner.queue().admit(alone);
         Ending ending = Ending.NEXT;
         try {
-            while (ending.goesOn() && hasMemberDown(host) && !control.isUnanswered(host)) {
+            while (ending.goesOn()
+                    && !runner.isDone(host)
+                    && starts.isPendingInPlay(host)
+                    && !control.isUnanswered(host)) {
                 ending = runner.run(alone, runner.nextTask(host));
             }
         } catch (InterruptedException stopped) {
@@ -46,7 +50,7 @@ record StoppedBatch(RunLog log, RunControl control, BatchTaskRunner runner, Reco
                 runner.queue().hosts().stream().filter(this::hasMemberDown).toList();
         if (down.isEmpty()
                 || !control.settings().rollsBack()
-                || control.stopCause().orElse(StopCause.SHUTDOWN) == StopCause.SHUTDOWN) {
+                || control.stopCause().isEmpty()) {
             return Optional.empty();
         }
         return Optional.of(recovery.fail(

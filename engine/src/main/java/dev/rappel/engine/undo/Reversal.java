@@ -32,6 +32,7 @@ import java.util.stream.Stream;
  * @param interrupting those of them that stop, start, restart or reload a service
  * @param lines the plan, in the order of execution
  * @param kept why each subject stays as it is, by subject
+ * @param excluded those of them that stay because of {@code --skip}, or only because another one stays
  * @param expected what must hold afterwards, for each machine
  */
 public record Reversal(
@@ -40,6 +41,7 @@ public record Reversal(
         List<Entry> interrupting,
         List<Line> lines,
         SequencedMap<String, String> kept,
+        Set<String> excluded,
         List<Expected> expected) {
     /** A line of the plan, under the task that made the change. */
     public record Line(Place place, PlannedOutcome outcome) {
@@ -126,6 +128,7 @@ public record Reversal(
                 interrupting,
                 lines,
                 kept,
+                excluded,
                 expected);
     }
 }

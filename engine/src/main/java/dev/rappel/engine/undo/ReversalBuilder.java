@@ -90,7 +90,7 @@ final class ReversalBuilder {
         }
         selection
                 .bystanders()
-                .forEach(subject -> notes.keep(change, subject, "was changed together with a subject that stays"));
+                .forEach(subject -> notes.exclude(change, subject, "was changed together with a subject that stays"));
         if (selection.isSkipped()) {
             skipped.add(change);
         } else {
@@ -120,7 +120,7 @@ final class ReversalBuilder {
                 keepStopped(unit, source, recorded);
             }
             case SKIPPED -> {
-                notes.keep(source, subject, "is skipped");
+                notes.exclude(source, subject, "is skipped");
                 exempt.add(List.of(states.on(), unit.name()));
             }
             case FAILED_SINCE ->
@@ -316,6 +316,7 @@ final class ReversalBuilder {
                 interrupting(reverted),
                 lines,
                 notes.kept(),
+                notes.excluded(),
                 expected);
     }
 

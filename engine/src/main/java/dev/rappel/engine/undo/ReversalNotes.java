@@ -9,14 +9,18 @@ import dev.rappel.engine.undo.Decision.Action;
 import dev.rappel.engine.undo.Decision.Reason;
 import dev.rappel.engine.undo.Reversal.Line;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.SequencedMap;
+import java.util.Set;
 
 /** The lines of a reversal that are no acts: what stays, what blocks it, and what could not be checked. */
 final class ReversalNotes {
     private final List<Line> lines = new ArrayList<>();
     private final SequencedMap<String, String> kept = new LinkedHashMap<>();
+
+    private final Set<String> excluded = new HashSet<>();
 
     List<Line> lines() {
         return lines;
@@ -43,6 +47,18 @@ final class ReversalNotes {
         if (kept.putIfAbsent(subject.text(), why) == null) {
             note(change, "stays: " + subject.text() + " " + why);
         }
+    }
+
+    /** Like {@link #keep}, for a subject that stays because of {@code --skip}, or only because another one stays. */
+    void exclude(Entry change, Subject subject, String why) {
+        if (!kept.containsKey(subject.text())) {
+            excluded.add(subject.text());
+        }
+        keep(change, subject, why);
+    }
+
+    Set<String> excluded() {
+        return excluded;
     }
 
     static String skipOption(Subject subject) {
@@ -79,7 +95,8 @@ final class ReversalNotes {
                                 + " to save and revert it");
             case OBSTACLE -> block(change, sentence, skip);
             case GIVE_UP -> giveUp(change, subject, loadsService && subject instanceof FilePath);
-            case KEEP, SKIP -> keep(change, subject, decision.why());
+            case KEEP -> keep(change, subject, decision.why());
+            case SKIP -> exclude(change, subject, decision.why());
             case OVERWRITE -> note(change, sentence + "; " + overwriteEffect(decision));
             case REVERT -> {
                 if (isNewHome(history)) {

@@ -11,6 +11,7 @@ import dev.rappel.engine.ledger.Place;
 import dev.rappel.engine.ledger.RollbackScope;
 import dev.rappel.engine.ledger.TaskIndex;
 import dev.rappel.engine.module.Disruption;
+import dev.rappel.engine.module.Notice;
 import dev.rappel.engine.module.Notices;
 import dev.rappel.engine.module.Parallel;
 import dev.rappel.engine.plan.GuardedCluster;
@@ -24,6 +25,7 @@ import dev.rappel.engine.plan.allowance.PermitScope;
 import dev.rappel.engine.plan.resolve.CallResolver;
 import dev.rappel.engine.plan.resolve.LearnedValues;
 import dev.rappel.engine.plan.resume.RepeatWarning;
+import dev.rappel.engine.plan.resume.RepeatedCommands;
 import dev.rappel.engine.plan.resume.ReplayedValues;
 import dev.rappel.engine.playbook.model.Hook;
 import dev.rappel.engine.playbook.model.Play;
@@ -64,6 +66,8 @@ public final class RollbackPlanner {
 
     /** The hosts on which each task of an {@code always} or a hook is due. */
     private final Map<TaskIndex, Map<String, TaskPlan.HostPlan>> due = new HashMap<>();
+
+    private final List<Notice> repeatedCommands = new ArrayList<>();
 
     /** The hosts whose plans have a task with this title at this position share a task of the plan. */
     private record Position(int index, String title) {}
@@ -116,7 +120,11 @@ public final class RollbackPlanner {
             }
         }
         return plays(
-                result.lines(), "Undo " + ledger.origin(), "one host at a time", result.clusters(), result.notices());
+                result.lines(),
+                "Undo " + ledger.origin(),
+                "one host at a time",
+                result.clusters(),
+                result.notices().and(Notices.of(repeatedCommands)));
     }
 
     /**
@@ -169,13 +177,17 @@ public final class RollbackPlanner {
                 addAlways(failure.play(), host.host(), host.blocks());
             }
         }
+        // No hazard may keep a host from being restored. The run then stops before the command instead.
+        boolean restores = byHost.values().stream()
+                .flatMap(List::stream)
+                .anyMatch(line -> line.outcome().changes());
         return plays(
                 byHost,
                 "Rollback",
                 "finishes the rollback that followed the failure on "
                         + ledger.failures().getFirst().culprit(),
                 List.of(),
-                Notices.NONE);
+                restores ? Notices.NONE : Notices.of(repeatedCommands));
     }
 
     /** An {@code undo} also works without the playbook or its variables, but can then run none of its tasks. */
@@ -210,6 +222,8 @@ public final class RollbackPlanner {
         numbers.forEach(number -> {
             Task task = plays.get(play).tasks().get(number);
             addTask(play, host, number, RepeatWarning.addTo(knownLater(play, number), calls, task, host));
+            repeatedCommands.addAll(
+                    RepeatedCommands.ofUnknownCall(calls, task, host).all());
         });
     }
 

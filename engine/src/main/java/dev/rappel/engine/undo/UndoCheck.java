@@ -13,6 +13,7 @@ import dev.rappel.engine.module.Act;
 import dev.rappel.engine.module.Disruption;
 import dev.rappel.engine.module.GuardSettings;
 import dev.rappel.engine.module.GuardVerdict;
+import dev.rappel.engine.module.Hazard;
 import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.module.Notice;
 import dev.rappel.engine.module.Notices;
@@ -30,6 +31,7 @@ import dev.rappel.engine.plan.observe.ReservationOutlook;
 import dev.rappel.engine.plan.resolve.CallResolution;
 import dev.rappel.engine.plan.resolve.CallResolver;
 import dev.rappel.engine.plan.resolve.LearnedValues;
+import dev.rappel.engine.plan.resume.ResumeHazards;
 import dev.rappel.engine.playbook.model.Play;
 import dev.rappel.engine.text.Failure;
 import java.util.ArrayList;
@@ -42,6 +44,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /** Asks the hosts and the service guards, during planning, whether an {@code undo} can succeed, and in which order. */
@@ -172,7 +175,7 @@ record UndoCheck(List<Play> plays, Inventory inventory, CallResolver calls, Host
         RollbackScope scope = reversal.scope();
         List<Entry> pending =
                 scope.reverted().stream().filter(Entry::isInEffect).toList();
-        List<Notice> notices = new ArrayList<>();
+        List<Notice> notices = new ArrayList<>(pointsOfNoReturn(host, entries, pending));
         for (Entry entry : scope.checkpointsFor(pending)) {
             switch (finder(entry)
                     .canRevertTo(entry.intent().checkpoint().orElseThrow(), access(entry), settings(entry))) {
@@ -224,6 +227,36 @@ record UndoCheck(List<Play> plays, Inventory inventory, CallResolver calls, Host
                 .distinct()
                 .toList();
         return new HostFindings(host, lines, reversal.interrupting(), affected, restarted, notices, safeguards);
+    }
+
+    /**
+     * Returns a hazard for each play in which the undo reverts an edit that a rollback would keep.
+     *
+     * @param pending the changes as they are to be reverted
+     */
+    private static List<Hazard> pointsOfNoReturn(String host, List<Entry> entries, List<Entry> pending) {
+        Set<Long> reverted = pending.stream()
+                .filter(entry -> !entry.undoSteps().isEmpty() && !entry.controlsService())
+                .map(Entry::id)
+                .collect(Collectors.toSet());
+        Map<Integer, List<Entry>> byPlay = entries.stream()
+                // A command that only restarts a service has migrated nothing.
+                .map(entry -> entry.onlyControlsServices() ? entry.without(Entry.Mark.AFTER_SERVING) : entry)
+                .collect(Collectors.groupingBy(entry -> entry.place().play(), TreeMap::new, Collectors.toList()));
+        List<Hazard> hazards = new ArrayList<>();
+        for (List<Entry> play : byPlay.values()) {
+            RollbackScope scope = RollbackScope.of(play, true);
+            if (scope.pointOfNoReturn().isPresent()
+                    && scope.kept().stream().map(Entry::id).anyMatch(reverted::contains)) {
+                String title = scope.pointOfNoReturn().get().place().title();
+                hazards.add(ResumeHazards.POINT_OF_NO_RETURN
+                        .of("\"" + title + "\" has run while the new version was serving, and cannot be undone;"
+                                + " the old version may not read the data that it has left")
+                        .about(title)
+                        .on(host));
+            }
+        }
+        return hazards;
     }
 
     private <A extends Record, S> Optional<GuardVerdict.Denied> refusal(

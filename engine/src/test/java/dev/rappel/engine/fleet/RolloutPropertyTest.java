@@ -138,6 +138,11 @@ final class RolloutPropertyTest {
 
         /** One process. Unlike the command, it accepts edited files under the same name, which Rollout must survive. */
         private final class Attempt extends SilentListener implements Rollout.Clusters, Reassessment.Observer {
+            @Override
+            public Optional<ClusterRecord> withAcceptedCrashes(ClusterRecord cluster) {
+                return Optional.empty();
+            }
+
             private final FleetLog log;
             private final Shard shard;
             private final int release = files;

@@ -88,6 +88,18 @@ final class RolloutTest {
     }
 
     @Test
+    void by_default_only_a_canary_with_services_soaks() {
+        ClusterRecord idle = ClusterRecord.waiting("a");
+        List<ClusterRecord> serving = List.of(idle.expecting(List.of(RunningService.named("h1", "app"))));
+        RolloutPolicy none = new RolloutPolicy(RolloutPolicy.DEFAULT.waves(), 1, 0, Duration.ZERO, true);
+
+        assertThat(RolloutPolicy.DEFAULT.soakOf(1, serving)).isEqualTo(RolloutPolicy.CANARY_SOAK);
+        assertThat(RolloutPolicy.DEFAULT.soakOf(2, serving)).isZero();
+        assertThat(RolloutPolicy.DEFAULT.soakOf(1, List.of(idle))).isZero();
+        assertThat(none.soakOf(1, serving)).isZero();
+    }
+
+    @Test
     void a_failure_in_the_first_wave_stops_the_fleet_whatever_the_budget() throws Exception {
         results.put("a", cluster -> cluster.in(State.FAILED, broken));
 

@@ -5,15 +5,23 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.rappel.engine.event.Event;
 import dev.rappel.engine.journal.RecordedRun;
+import dev.rappel.engine.plan.Acceptances;
 import dev.rappel.engine.plan.PlannedOutcome;
+import dev.rappel.engine.plan.resume.ResumeHazards;
+import dev.rappel.engine.run.control.Pace;
 import dev.rappel.engine.text.Failure;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A strategy's {@code before} and {@code after}. The simulator adds kills, stop requests and {@code undo}. */
 final class HooksTest {
@@ -100,6 +108,42 @@ final class HooksTest {
         assertThat(trial.hosts.done())
                 .containsSubsequence("h1 put drained=after x", "h2 put drained=x")
                 .containsOnlyOnce("h1 put pid=new", "h1 put drained=x");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void the_rollback_of_a_crash_is_drained_and_no_hook_stops_it(boolean drains) throws Exception {
+        trial.putEverywhere("pid", "7");
+        trial.pace = new Pace(false, Optional.of(Duration.ofSeconds(5)), OptionalInt.empty(), false);
+        trial.onPause = () -> trial.hosts.of("h1").putAll(Map.of("pid", "8", "allowed", drains ? "yes" : "no"));
+        trial.putEverywhere("allowed", "yes");
+        String check = "{keep: {key: allowed}, register: allowed, until: \"allowed.text == 'yes'\", retries: 0}";
+
+        Event.RunEnded ended = trial.run(
+                hooked(DRAIN + ", " + check, ENABLE, "keep: {key: unit, value: new, mode: restarts_watched}"));
+
+        assertThat(ended.failure().map(Failure::kind)).contains(Failure.Kind.PUT_BACK);
+        assertThat(trial.hosts.done()).endsWith("h1 put drained=x", "h1 drop unit", "h1 put drained=after x");
+    }
+
+    @Test
+    void a_hook_that_stays_due_stops_the_next_host_and_leaves_the_run_incomplete() throws Exception {
+        trial.listener = event -> {
+            if (event instanceof Event.HostDone done && done.host().equals("h1")) {
+                trial.hosts.of("h1").remove("member");
+            }
+        };
+        String playbook = hooked(DRAIN, ENABLE, RESTART).replace("hosts: all", "hosts: h1:h2");
+
+        assertThat(trial.run(playbook).failure().orElseThrow().getMessage()).contains("drained-host");
+        assertThat(putOn("h2")).isEmpty();
+
+        trial.resumed = RecordedRun.read(trial.journal).orElseThrow().ledger(trial.secrets);
+        Files.delete(trial.journal);
+        trial.accepted = Acceptances.of(List.of(ResumeHazards.DRAINED_HOST.name()));
+        Event.RunEnded ended = trial.run(playbook);
+        assertThat(ended.failure()).isEmpty();
+        assertThat(ended.state().omitted()).containsExactly("h1 has not run its `after` hook: Enable");
     }
 
     @Test

@@ -75,6 +75,22 @@ final class PaceTest {
         assertThat(restarted()).containsExactly("h2", "h1", "h3");
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"", "  serial: 1\n"})
+    void a_resume_keeps_the_soak_after_a_pause_for_the_remaining_members(String strategy) throws Exception {
+        String playbook = PlayYaml.play(strategy, "keep: {key: unit, value: new, mode: restarts_watched}");
+        trial.putEverywhere("pid", "7");
+        trial.pace = new Pace(false, Optional.of(Duration.ofSeconds(5)), OptionalInt.of(1), false);
+        assertThat(trial.kindOf(playbook)).isEqualTo(Failure.Kind.PAUSED);
+        trial.pauses.clear();
+
+        Pace kept = Pace.NONE.orContinuing(RecordedRun.read(trial.journal), trial.plans.getFirst());
+
+        assertThat(kept.options()).containsExactly("--soak 5s");
+        assertThat(resume(playbook, kept).failure()).isEmpty();
+        assertThat(trial.pauses).containsExactly(Duration.ofSeconds(5), Duration.ofSeconds(5));
+    }
+
     @Test
     void parallel_partitions_share_the_count() throws Exception {
         trial.pace = stopAfter(1);

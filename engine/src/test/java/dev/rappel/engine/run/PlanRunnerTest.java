@@ -312,7 +312,7 @@ final class PlanRunnerTest {
     }
 
     @Test
-    void a_stopped_run_lists_the_tasks_that_a_new_run_would_skip() throws Exception {
+    void a_stopped_run_lists_the_follow_ups_that_are_due() throws Exception {
         Event.RunEnded end = interrupted("""
             - hosts: h1
               tasks:
@@ -326,11 +326,10 @@ final class PlanRunnerTest {
                   when: conf.text == 'one'
             """);
         assertThat(end.failure().orElseThrow().help())
-                .endsWith("continue with `rappel resume`: unless it changes the host again, a new run would skip\n"
-                        + "  h1  \"reload\"");
+                .endsWith("these tasks follow a change, and are still due:\n" + "  h1  \"reload\"");
         assertThat(end.next())
                 .extracting(NextCommand::purpose)
-                .containsExactly(NextCommand.Purpose.RESUME, NextCommand.Purpose.UNDO);
+                .containsExactly(NextCommand.Purpose.RESUME, NextCommand.Purpose.RUN_AGAIN, NextCommand.Purpose.UNDO);
     }
 
     @Test
@@ -349,7 +348,7 @@ final class PlanRunnerTest {
                 - keep: {key: c, value: one, mode: fails}
                   when: inventory_hostname == 'h2'
             """;
-        assertThat(trial.run(playbook).failure().orElseThrow().help()).endsWith("would skip\n  h2, h3  \"Restart\"");
+        assertThat(trial.run(playbook).failure().orElseThrow().help()).endsWith("still due:\n  h2, h3  \"Restart\"");
 
         // Resumed twice, as the first time it fails in the same way.
         for (String mode : List.of("fails", "plain")) {

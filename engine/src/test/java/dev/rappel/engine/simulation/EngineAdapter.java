@@ -18,10 +18,12 @@ import dev.rappel.engine.module.Module;
 import dev.rappel.engine.module.ModuleSource;
 import dev.rappel.engine.module.OnlyModule;
 import dev.rappel.engine.module.ServiceGuard;
+import dev.rappel.engine.plan.Acceptances;
 import dev.rappel.engine.plan.Plan;
 import dev.rappel.engine.plan.PlanRequest;
 import dev.rappel.engine.plan.PlayPlan;
 import dev.rappel.engine.plan.resolve.CallResolver;
+import dev.rappel.engine.plan.resume.ResumeHazards;
 import dev.rappel.engine.playbook.model.Playbook;
 import dev.rappel.engine.playbook.read.PlaybookContext;
 import dev.rappel.engine.playbook.read.PlaybookReader;
@@ -64,8 +66,13 @@ final class EngineAdapter {
                     new SequenceModule())
             .<ModuleSource>map(OnlyModule::new)
             .toList());
+    /** The operator accepts whatever is raised, and the checks require that it was. */
     private static final PlanRequest REQUEST = new PlanRequest(
-            List.of("p.yml"), List.of("hosts.ini"), Optional.empty(), List.of(), List.of(), List.of(), false);
+                    List.of("p.yml"), List.of("hosts.ini"), Optional.empty(), List.of(), List.of(), List.of(), false)
+            .accepting(Acceptances.of(List.of(
+                    ResumeHazards.REPEATED_COMMAND.name(),
+                    ResumeHazards.CRASHED_CANARY.name(),
+                    ResumeHazards.POINT_OF_NO_RETURN.name())));
 
     /** With one fork the engine is deterministic. {@link KillPoints} derives the states of concurrent hosts. */
     private static final int FORKS = 1;
@@ -117,6 +124,8 @@ final class EngineAdapter {
     enum Command {
         /** Runs the playbook, or resumes the latest run if there is one. */
         RUN,
+        /** Runs the playbook from its beginning, with what it inherits from the latest run. */
+        RUN_AGAIN,
         UNDO
     }
 
@@ -185,6 +194,9 @@ final class EngineAdapter {
                     List.copyOf(ledger.undoable().keySet()), new UndoOptions(List.of(), List.of(), List.of(), true));
         }
 
+        if (command == Command.RUN_AGAIN) {
+            ledger = Ledger.EMPTY.inheriting(lastRun(past).orElseThrow().inheritableChanges());
+        }
         Recorder recorder = new Recorder();
         SimulatedCluster cluster = new SimulatedCluster(past.state(), scenario.retainsBackups(), faults, recorder);
         var _ = run(

@@ -2,6 +2,7 @@ package dev.rappel.engine.simulation;
 
 import dev.rappel.engine.module.Act;
 import dev.rappel.engine.module.Change;
+import dev.rappel.engine.module.CommandLike;
 import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.module.ModuleCall;
 import dev.rappel.engine.module.ObservationMethod;
@@ -20,7 +21,8 @@ import java.util.Optional;
 import java.util.Set;
 
 /** Models {@code command}. Its state is whether it has run. It may {@code secretly} stop, start or restart the member. */
-final class ExecModule extends SimulatedModule<ExecModule.Arguments, Boolean> {
+final class ExecModule extends SimulatedModule<ExecModule.Arguments, Boolean>
+        implements CommandLike<ExecModule.Arguments, Boolean> {
     record Arguments(
             String task, @DefaultValue("once") String item, Optional<String> writes, Optional<String> secretly) {}
 
@@ -66,6 +68,11 @@ final class ExecModule extends SimulatedModule<ExecModule.Arguments, Boolean> {
     @Override
     public boolean mayDisruptAnything(Map<String, String> arguments) {
         return true;
+    }
+
+    @Override
+    public boolean isRepeatable(ModuleCall<Arguments> call) {
+        return false;
     }
 
     @Override

@@ -40,6 +40,10 @@ enum Invariant {
     FINISHED_COMMAND_RUNS_ONCE,
     /** A command runs again only if the plan says so. */
     REPEAT_IS_ANNOUNCED,
+    /** A command that was cut off runs again only under an accepted hazard, and no other command raises that hazard. */
+    CUT_OFF_COMMAND_NEEDS_ACCEPTANCE,
+    /** A new run after a kill executes each handler that the run without the kill does, unless the killed run has. */
+    NEW_RUN_EXECUTES_OWED_HANDLERS,
     /** No rollback or cleanup removes the last copy of a manual edit, or a backup that a rollback needs. */
     NOTHING_IS_DESTROYED,
     /** Changes behind a point of no return stay, and the failure asks for manual action. */
@@ -65,8 +69,10 @@ enum Invariant {
     /** After a stop request, a change begins only to bring a member back after a hang-up. */
     NOTHING_BEGINS_AFTER_STOP,
 
-    /** A hang-up leaves no member down that the playbook would have started. Nor does Ctrl-C, if a rollback can start it. */
+    /** A hang-up or SIGTERM leaves no member down that the playbook would have started. Nor does Ctrl-C, if a rollback can start it. */
     STOP_LEAVES_NO_MEMBER_DOWN,
+    /** A stopped run that leaves such a member down says that its host needs attention, and says so of no host that serves. */
+    MEMBER_LEFT_DOWN_NEEDS_ATTENTION,
 
     /** A stopped and resumed run succeeds with the same files if the run does so without the stop. */
     STOPPED_RUN_RESUMES,
@@ -90,7 +96,7 @@ enum Invariant {
     PAUSE_COMES_IN_TIME,
     /** At a pause, all members serve, and none has an edit that waits for its restart. */
     PAUSE_LEAVES_NOTHING_HALF_DONE,
-    /** A paused and resumed run ends as the run without a pace does. */
+    /** A paused and resumed run keeps only its soak, and ends as the run without a pace does. */
     PAUSED_RUN_RESUMES,
 
     /** An {@code undo} does not start on a host with a modified file or a missing backup. */

@@ -93,8 +93,15 @@ record PaceChecks(Scenario scenario, Pace pace, Trace trace, Invariant.Reporter 
     void checkResumed(Trace unpaced) {
         Trace run = trace.lastRun();
         if (run.events(Event.BatchConfirmed.class).findAny().isPresent()
-                || run.events(Event.PaceSet.class).findAny().isPresent()) {
-            reporter.report(Invariant.PAUSED_RUN_RESUMES, "the pace has outlasted its pause");
+                || run.events(Event.PaceSet.class).anyMatch(kept -> kept.leave().isPresent())) {
+            reporter.report(Invariant.PAUSED_RUN_RESUMES, "more than the soak has outlasted the pause");
+        }
+        if (!run.wasRefused()
+                && !run.events(Event.PaceSet.class)
+                        .findFirst()
+                        .flatMap(Event.PaceSet::soak)
+                        .equals(pace.soak())) {
+            reporter.report(Invariant.PAUSED_RUN_RESUMES, "the soak has not outlasted the pause");
         }
         if (!isUneventful(unpaced)) {
             return;

@@ -21,7 +21,7 @@ final class Simulation {
     /** One in this many resumed runs is killed again. */
     private static final int SECOND_KILL_ODDS = 5;
 
-    /** One in this many kills is also followed by a manual edit, and as many by an {@code undo}. */
+    /** One in this many kills is also followed by a manual edit, as many by an {@code undo}, and thrice as many by a new run. */
     private static final int VARIATION_ODDS = 15;
 
     /**
@@ -154,7 +154,29 @@ final class Simulation {
             case 1 -> {
                 var _ = execute(EngineAdapter.Command.UNDO, killed, trial.faults());
             }
+            case 2, 3, 4 -> runAgain(trial);
             default -> {}
+        }
+    }
+
+    /** Only a run that nothing disturbs has the same handlers when it starts over. */
+    private void runAgain(Trial trial) throws InterruptedException, IOException {
+        Trace reference = trial.reference();
+        boolean isFirstRun = reference.events(Event.RunStarted.class).count() == 1;
+        if (!isFirstRun || reference.failure().isPresent() || !trial.faults().isEmpty()) {
+            return;
+        }
+        try {
+            Trace again = engine.execute(
+                            EngineAdapter.Command.RUN_AGAIN, trial.point().trace(), List.of())
+                    .orElseThrow();
+            CutOffChecks checks = new CutOffChecks(again, reporterFor(again));
+            checks.checkCommands();
+            if (again.failure().isEmpty()) {
+                checks.checkHandlers(reference);
+            }
+        } catch (Failure e) {
+            reporterFor(trial.point().trace()).report(Invariant.NO_INTERNAL_ERROR, "a new run: " + e);
         }
     }
 
@@ -184,6 +206,7 @@ final class Simulation {
         }
         result.ifPresent(trace -> {
             new StepChecks(trace, reporterFor(trace)).check();
+            new CutOffChecks(trace, reporterFor(trace)).checkCommands();
             if (trace.isUndo()) {
                 new UndoChecks(scenario, trace, reporterFor(trace)).check();
                 return;

@@ -3,6 +3,8 @@ package dev.rappel.engine.simulation;
 import dev.rappel.engine.event.Event;
 import dev.rappel.engine.ledger.Place;
 import dev.rappel.engine.run.control.StopCause;
+import dev.rappel.engine.text.Failure;
+import java.util.Optional;
 
 /** Compares a run that was asked to stop with the same run without that request. */
 record StopChecks(Scenario scenario, Trace reference, Trace trace, StopCause cause, Invariant.Reporter reporter) {
@@ -17,6 +19,20 @@ record StopChecks(Scenario scenario, Trace reference, Trace trace, StopCause cau
             if (mustServe(host) && !trace.state().host(host).isServing()) {
                 reporter.report(Invariant.STOP_LEAVES_NO_MEMBER_DOWN, cause + ": " + host);
             }
+        }
+        if (isUneventful() && trace.failure().equals(Optional.of(Failure.Kind.INTERRUPTED))) {
+            trace.end().hosts().forEach(this::checkAttention);
+        }
+    }
+
+    private void checkAttention(Event.HostSummary summary) {
+        String host = summary.host();
+        boolean serves = trace.state().host(host).isServing();
+        boolean isLeftDown = !serves
+                && reference.state().host(host).isServing()
+                && trace.operations(host).noneMatch(Operation::isSecretControl);
+        if (summary.standing() == Event.HostStatus.STUCK ? serves : isLeftDown) {
+            reporter.report(Invariant.MEMBER_LEFT_DOWN_NEEDS_ATTENTION, cause + ": " + summary);
         }
     }
 
@@ -50,7 +66,6 @@ record StopChecks(Scenario scenario, Trace reference, Trace trace, StopCause cau
                                 && !endsPlayStopped(reference, host)
                                 && trace.operations(host).noneMatch(Operation::isSecretControl)
                                 && !trace.state().dataUpgraded();
-                    case SHUTDOWN -> false;
                 };
     }
 

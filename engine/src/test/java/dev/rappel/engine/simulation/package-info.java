@@ -10,7 +10,7 @@
  * <p>The hosts are three members of a guarded service, with a virtual clock. A scenario has up to two faults: a failing
  * task or undo step, a lost host, a manual edit, or a crash, also of a host that has finished. The playbook, its
  * {@code undo} and its {@code resume} after a failure each run once, and are then killed and resumed after every
- * journal line and step. Some are killed twice. Kill points with the same ledger and the same hosts share one resumed
+ * journal line and step. Some are killed twice, and some are followed by a new run. Kill points with the same ledger and the same hosts share one resumed
  * run. {@code RareScenariosTest} keeps scenarios that few seeds generate. From seed 1,000,001, a change of leader
  * rewrites a configuration file, as in Redis.
  *

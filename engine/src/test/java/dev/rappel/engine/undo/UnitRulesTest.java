@@ -71,6 +71,7 @@ final class UnitRulesTest {
                 List.of(),
                 List.of(line),
                 new LinkedHashMap<>(),
+                Set.of(),
                 List.of());
         assertThat(reversal.findUnapproved(List.of(planned.shown("app.service", "")))
                         .isEmpty())

@@ -174,7 +174,7 @@ final class PaceIT {
     }
 
     @Test
-    void resume_warns_of_a_canary_that_has_crashed_in_the_pause() throws Exception {
+    void a_canary_that_has_crashed_in_the_pause_stops_the_roll() throws Exception {
         Path playbook = roll.written("play.yml", WITH_HOOKS + "    - systemd: {name: etcd, state: restarted}\n");
         rappel(11, "run", playbook.toString(), "-y", "-i", roll.inventory().toString(), "--stop-after", "1");
         assertThat(new Command(roll.directory())
@@ -184,8 +184,8 @@ final class PaceIT {
 
         crash("etcd1");
 
-        LocalCommand.Result resumed = rappel(0, "resume", "-y");
-        assertThat(resumed.out() + resumed.err()).contains("on etcd1 has crashed 1 time");
+        assertThat(rappel(4, "resume", "-y").out()).contains("crashed-canary", "has crashed 1 time");
+        rappel(0, "resume", "-y", "--accept", "crashed-canary");
     }
 
     @ParameterizedTest

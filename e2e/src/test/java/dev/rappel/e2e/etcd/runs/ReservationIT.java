@@ -101,7 +101,7 @@ final class ReservationIT {
         assertThat(exec(roll, hosts.get(1), "pgrep -fc 'run/[h]olding'")).isEqualTo("1");
 
         Files.copy(roll.inventory(), directory.resolve("hosts.yml"), StandardCopyOption.REPLACE_EXISTING);
-        FaultedRun resumed = start(directory, List.of("resume", "-y"));
+        FaultedRun resumed = start(directory, List.of("resume", "-y", "--accept", "repeated-command"));
         awaitFile(roll, hosts.get(1), "/run/holding");
         assertThat(resumed.events()).noneMatch(ReservationIT::isWaiting);
         FaultedRun waiting = start(roll, RESTART, hosts.get(2));

@@ -123,7 +123,7 @@ final class ResumeIT {
     }
 
     private static void resume(TestRoll roll) throws Exception {
-        LocalCommand.Result resumed = roll.resume();
+        LocalCommand.Result resumed = roll.resume("--accept", "repeated-command");
         assertThat(resumed.status()).as(resumed.out() + resumed.err()).isZero();
     }
 

@@ -27,7 +27,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Ctrl-C and a hang-up in a real pseudo-terminal, while a member is stopped. */
+/** Ctrl-C, SIGTERM and a hang-up in a real pseudo-terminal, while a member is stopped. */
 @LabTest
 @ExtendWith(SharedLab.class)
 @Tag("maintenance")
@@ -104,6 +104,33 @@ final class StopRequestIT {
         roll.assertAllOn(TestSite.OLD.toString());
         assertThat(has("etcd1", "/run/next")).isTrue();
         assertThat(has("etcd2", "/run/working")).isFalse();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void sigterm_waits_for_the_start_of_the_member_even_in_a_later_play(boolean laterPlay) throws Exception {
+        String play = PLAY.formatted(WORK).replace("hosts: etcd", "hosts: etcd1");
+        String next = "    - command: touch /run/next\n";
+        String playbook = laterPlay ? play.replace(next, next + "- hosts: etcd1\n  become: true\n  tasks:\n") : play;
+        Person person = start(playbook + "    - file: {path: /run/next, state: absent}\n", "--yes");
+        person.awaits(() -> has("etcd1", "/run/working"));
+
+        ProcessHandle.of(latest().start().process()).orElseThrow().destroy();
+
+        assertThat(finish().reverted()).isEmpty();
+        assertThat(person.end()).isEqualTo(143);
+        roll.assertAllOn(TestSite.OLD.toString());
+        assertThat(has("etcd1", "/run/next")).isTrue();
+    }
+
+    @Test
+    void a_stop_that_leaves_a_member_down_is_no_safe_point() throws Exception {
+        Person person = start(PLAY.formatted(WORK), "--yes --no-rollback");
+        person.awaits(() -> has("etcd1", "/run/working")).types(CTRL_C);
+
+        assertThat(finish().reverted()).isEmpty();
+        assertThat(person.end()).isEqualTo(9);
+        assertThat(person.screen()).containsPattern("etcd1 +NEEDS ATTENTION .* etcd is DOWN");
     }
 
     @Test
@@ -197,7 +224,7 @@ final class StopRequestIT {
         assertThat(hasty.screen()).contains("etcd on etcd1 was interrupted");
 
         Operator.exec(roll, "etcd1", "touch /run/go");
-        assertThat(roll.resume().out()).contains("point of no return");
+        assertThat(roll.resume("--accept", "repeated-command").out()).contains("point of no return");
         assertThat(has("etcd1", "/run/next")).isTrue();
     }
 }

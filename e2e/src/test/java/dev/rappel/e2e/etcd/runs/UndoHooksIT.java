@@ -100,7 +100,7 @@ final class UndoHooksIT {
         run(0, play("app", "app"));
         onHost("systemctl stop app");
 
-        assertThat(rappel(0, "undo", "-y")).doesNotContain("between its hooks");
+        assertThat(rappel(10, "undo", "-y")).doesNotContain("between its hooks");
 
         assertThat(events()).isEmpty();
     }
@@ -112,8 +112,9 @@ final class UndoHooksIT {
         run(3, play(service, service));
         onHost("rm /run/refuse; systemctl stop " + service);
 
-        String output = rappel(0, "undo", "-y");
-        output = rappel(0, "undo", Operator.remedy(output, "rappel undo (\\S+)").group(1), "-y");
+        String output = rappel(10, "undo", "-y");
+        output =
+                rappel(10, "undo", Operator.remedy(output, "rappel undo (\\S+)").group(1), "-y");
         assertThat(output).contains("between its hooks", service + " is DOWN");
         assertThat(events()).isEmpty();
 
@@ -129,12 +130,31 @@ final class UndoHooksIT {
         onHost("touch /run/refuse");
         String failure = run(3, play("app", "app"));
         onHost("rm /run/refuse; systemctl stop app");
-        rappel(0, "undo", "-y");
+        rappel(10, "undo", "-y");
 
         rappel(0, "resume", Operator.remedy(failure, "rappel resume (\\S+)").group(1), "-y");
 
         assertThat(events()).endsWith("start app", "after app");
         assertThat(onHost("cat /etc/app.conf")).isEqualTo("app");
+    }
+
+    @Test
+    void restarting_a_service_without_its_lost_hooks_is_a_hazard() throws Exception {
+        run(0, play("app", "app"));
+        roll.written("play.yml", "broken");
+
+        assertThat(rappel(4, "undo", "-y")).contains("--accept undo-without-hooks");
+        assertThat(events()).isEmpty();
+        assertThat(rappel(10, "undo", "-y", "--accept", "undo-without-hooks")).contains("the hooks have not run");
+        assertThat(events()).containsExactly("start app");
+    }
+
+    @Test
+    void an_undo_that_restarts_nothing_needs_no_hooks() throws Exception {
+        run(0, play("app", "app"));
+        roll.written("play.yml", "broken");
+
+        rappel(0, "undo", "-y", "--skip", "app.service");
     }
 
     @Test

@@ -260,7 +260,7 @@ final class CreateIT {
 
         Map<String, String> before = roll.processes();
         LocalCommand.Result undo = new Command(roll.directory()).run(List.of("undo", "-y"));
-        assertThat(undo.status()).as(undo.out() + undo.err()).isZero();
+        assertThat(undo.status()).as(undo.out() + undo.err()).isEqualTo(10);
         assertThat(undo.out() + undo.err()).contains("Nothing to undo", "cannot be undone");
         assertThat(roll.processes()).isEqualTo(before);
         assertThat(urls.etcdctl("etcd1", "get probe --print-value-only")).isEqualTo("etcd3");

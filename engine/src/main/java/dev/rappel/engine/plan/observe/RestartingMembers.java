@@ -4,6 +4,9 @@ import dev.rappel.engine.host.Hosts;
 import dev.rappel.engine.ledger.Entry;
 import dev.rappel.engine.ledger.Interruption;
 import dev.rappel.engine.module.HostAccess;
+import dev.rappel.engine.module.Note;
+import dev.rappel.engine.module.NoteKind;
+import dev.rappel.engine.module.Notices;
 import dev.rappel.engine.module.ResumePoint;
 import dev.rappel.engine.module.StepRunner;
 import dev.rappel.engine.plan.resolve.CallHistory;
@@ -14,10 +17,8 @@ import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.value.DurationText;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -29,12 +30,14 @@ import java.util.function.Consumer;
 public final class RestartingMembers {
     private static final Duration RECONNECT_INTERVAL = Duration.ofSeconds(2);
 
+    private static final NoteKind NOT_BACK = new NoteKind("member-not-back");
+
     private RestartingMembers() {}
 
-    /** Waits for each member up to its guard's deadline. Returns a warning for each that has not come back, by play. */
-    public static Map<Integer, List<String>> await(
-            List<Play> plays, CallResolver calls, Hosts hosts, Consumer<String> progress) throws InterruptedException {
-        Map<Integer, List<String>> warnings = new HashMap<>();
+    /** Waits for each member up to its guard's deadline. Returns a note for each that has not come back. */
+    public static Notices await(List<Play> plays, CallResolver calls, Hosts hosts, Consumer<String> progress)
+            throws InterruptedException {
+        List<Note> notes = new ArrayList<>();
         Set<Interruption.Member> pending = new HashSet<>(calls.ledger().restartingMembers(_ -> true));
         for (Entry change : calls.ledger().entries().reversed()) {
             for (Interruption interruption : change.interruptions()) {
@@ -57,12 +60,11 @@ public final class RestartingMembers {
                     }
                 } catch (Failure notBack) {
                     // The resumed run may be what repairs it.
-                    warnings.computeIfAbsent(change.place().play(), _ -> new ArrayList<>())
-                            .add(notBack.getMessage());
+                    notes.add(NOT_BACK.of(notBack.getMessage()));
                 }
             }
         }
-        return warnings;
+        return Notices.of(notes);
     }
 
     /** The host may go down meanwhile, if the change was a reboot that logind has delayed. */

@@ -21,7 +21,6 @@ import dev.rappel.engine.plan.PlannedOutcome;
 import dev.rappel.engine.plan.PlayPlan;
 import dev.rappel.engine.plan.TaskPlan;
 import dev.rappel.engine.plan.disruption.ClientForecaster;
-import dev.rappel.engine.plan.disruption.CrashReview;
 import dev.rappel.engine.plan.disruption.DisruptionPlanner;
 import dev.rappel.engine.plan.disruption.FailurePaths;
 import dev.rappel.engine.plan.disruption.GuardReview;
@@ -53,6 +52,7 @@ import dev.rappel.engine.plan.resolve.TaskEvaluation;
 import dev.rappel.engine.plan.resolve.WriteScope;
 import dev.rappel.engine.plan.resume.PrecedingAct;
 import dev.rappel.engine.plan.resume.RepeatWarning;
+import dev.rappel.engine.plan.resume.RepeatedCommands;
 import dev.rappel.engine.plan.resume.ReplayedValues;
 import dev.rappel.engine.playbook.model.Hook;
 import dev.rappel.engine.playbook.model.Play;
@@ -188,7 +188,6 @@ public final class Planner {
         this.reviews = List.of(
                 new ProcessRestrictionReview(calls, hosts, parallel),
                 new GuardReview(new TurnPlanner(calls, parallel), disruptions),
-                new CrashReview(calls.ledger(), hosts, parallel),
                 new LockstepReview(calls, parallel),
                 new StartPlanner(
                         parallel, disruptions, machines::of, new SafeguardPlanner(calls.ledger(), calls::moduleName)),
@@ -368,8 +367,10 @@ public final class Planner {
                     own.stream().map(PlannedCallResult::outcome).toList()));
             recordMessages(play, task, number, executor.name(), own);
             removals.put(executor.name(), List.copyOf(hostIterations.get(i).removals));
-            List<Value.MapValue> results =
-                    own.stream().flatMap(t -> t.result().stream()).toList();
+            List<Value.MapValue> results = calls.withInheritedChanges(
+                    task,
+                    executor.name(),
+                    own.stream().flatMap(t -> t.result().stream()).toList());
             boolean kept = new TaskEvaluation(play, task, executor, values.bindings(executor.name())).keepsRegistered();
             // A rescue that does not run registers nothing, not even that it was skipped.
             boolean complete = results.size() == own.size() && !paths.isDeferred(number, executor.name());
@@ -530,9 +531,27 @@ public final class Planner {
                 own.fails |= hasFailedEarlier(resolved)
                         && start.play().rescuingBlock(task).isPresent();
             }
+            own.notices.addAll(
+                    repeatedCommands(evaluation, resolved, call.outcome()).all());
             record(step.withActs(call.outcome().changingActs()), call, own);
         }
         return own;
+    }
+
+    private Notices repeatedCommands(TaskEvaluation evaluation, CallResolution resolved, PlannedOutcome outcome) {
+        if (!outcome.mayChange() || hasRecordedFailure(resolved)) {
+            return Notices.NONE;
+        }
+        return resolved instanceof CallResolution.Ready<?, ?> ready
+                ? RepeatedCommands.of(calls, evaluation, ready)
+                : RepeatedCommands.ofUnknownCall(
+                        calls, evaluation.task(), evaluation.host().name());
+    }
+
+    /** Whether the run replays the call's failure instead of executing it. */
+    private static boolean hasRecordedFailure(CallResolution call) {
+        return call instanceof CallResolution.Ready<?, ?> ready
+                && ready.history().outcome().flatMap(TaskOutcome::failed).isPresent();
     }
 
     /** Plans a call that is known later with the {@link ProvisionalValues} that it needs, if there are such. */

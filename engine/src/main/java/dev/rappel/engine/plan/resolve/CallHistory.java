@@ -4,7 +4,9 @@ import dev.rappel.engine.ledger.Entry;
 import dev.rappel.engine.ledger.Ledger;
 import dev.rappel.engine.ledger.TaskIndex;
 import dev.rappel.engine.ledger.TaskOutcome;
+import dev.rappel.engine.module.ModuleCall;
 import dev.rappel.engine.module.ResumePoint;
+import dev.rappel.engine.value.Value;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -32,7 +34,23 @@ public record CallHistory(
     static final CallHistory NONE =
             new CallHistory(List.of(), Optional.empty(), Optional.empty(), List.of(), List.of(), List.of(), Set.of());
 
+    /** Returns the history of a call that ends with this result, unless one of the tasks that it follows changes the host. */
+    static CallHistory ofOtherRun(Entry done, Value.MapValue result, List<TaskIndex> follows) {
+        TaskOutcome outcome =
+                new TaskOutcome(done.place(), done.invocation(), result, ModuleCall.nothing(), Optional.empty());
+        return new CallHistory(
+                List.of(),
+                Optional.empty(),
+                Optional.of(outcome),
+                List.of(),
+                follows,
+                List.of(),
+                Set.of(Fact.DONE_BY_OTHER_RUN));
+    }
+
     public enum Fact {
+        /** An unfinished run that this one does not continue has done its work. */
+        DONE_BY_OTHER_RUN,
         /** The call is still due, and follows a change of a killed run. */
         FOLLOWS_KILL,
         /** Its host has finished its play. */

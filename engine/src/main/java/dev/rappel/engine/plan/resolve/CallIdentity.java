@@ -19,7 +19,7 @@ public record CallIdentity(int iteration, String item, Supplier<String> digest, 
     }
 
     /** Whether a recorded call was for the same loop item. */
-    boolean hasSameItem(Place place, Invocation recorded) {
+    public boolean hasSameItem(Place place, Invocation recorded) {
         return recorded.item().map(item::equals).orElse(place.iteration() == iteration);
     }
 

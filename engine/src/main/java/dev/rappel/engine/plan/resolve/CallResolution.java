@@ -5,6 +5,7 @@ import dev.rappel.engine.ledger.HiddenContent;
 import dev.rappel.engine.ledger.Invocation;
 import dev.rappel.engine.module.Act;
 import dev.rappel.engine.module.Change;
+import dev.rappel.engine.module.CommandLike;
 import dev.rappel.engine.module.GuardVerdict;
 import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.module.Module;
@@ -99,6 +100,12 @@ public sealed interface CallResolution {
             }
             if (mayChangeHost() && new ResultJudge(evaluation).neverReportsChange()) {
                 traits.add(Invocation.Trait.NEVER_REPORTS_CHANGE);
+            }
+            if (module instanceof CommandLike<A, S> command && command.isRepeatable(call)) {
+                traits.add(Invocation.Trait.REPEATABLE);
+            }
+            if (module instanceof CommandLike<A, S> command && command.onlyControlsServices(call)) {
+                traits.add(Invocation.Trait.ONLY_CONTROLS_SERVICES);
             }
             if (task.register().isPresent()) {
                 traits.add(Invocation.Trait.REGISTERS);

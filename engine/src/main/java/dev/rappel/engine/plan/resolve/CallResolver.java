@@ -5,9 +5,12 @@ import dev.rappel.engine.inventory.Host;
 import dev.rappel.engine.inventory.connection.ConnectionSettings;
 import dev.rappel.engine.ledger.Alignment;
 import dev.rappel.engine.ledger.Entry;
+import dev.rappel.engine.ledger.InheritedChange;
 import dev.rappel.engine.ledger.Interruption;
 import dev.rappel.engine.ledger.Ledger;
+import dev.rappel.engine.ledger.Outline;
 import dev.rappel.engine.ledger.Place;
+import dev.rappel.engine.ledger.TaskIndex;
 import dev.rappel.engine.module.LocalFileWriter;
 import dev.rappel.engine.module.Module;
 import dev.rappel.engine.module.ModuleSpec;
@@ -139,6 +142,26 @@ public final class CallResolver {
         RecordedGuards.requireEnabled(aligned, plays, this);
         return new CallResolver(
                 this, aligned.withPhases(phase -> hasModule(phase.module(), Module::choosesPhase)), Set.of());
+    }
+
+    /**
+     * Returns a resolver for a new run that takes over these changes of an unfinished one.
+     *
+     * @param recorded the playbook that their positions refer to
+     * @throws Failure of kind REFUSED if the playbooks have been edited so that their tasks cannot be identified
+     */
+    public CallResolver inheriting(List<InheritedChange> changes, Outline recorded) throws Failure {
+        Ledger ledger = ledger();
+        Set<TaskIndex> followed = FollowUps.followedIn(plays);
+        List<InheritedChange> taken = Alignment.align(changes, recorded, ledger.outline()).stream()
+                // If tags have removed its follow-ups, a trigger is left for a later run.
+                .filter(change -> change.role() != InheritedChange.Role.TRIGGER
+                        || followed.contains(change.entry().place().taskIndex()))
+                .filter(change -> change.entry().place().task() != Place.REMOVED)
+                .filter(change ->
+                        plays.get(change.entry().place().play()).hosts().contains(change.host()))
+                .toList();
+        return new CallResolver(this, ledger.inheriting(taken), Set.of());
     }
 
     /** Whether this is a rehearsal, which cannot be resumed or repeated. */
@@ -277,6 +300,24 @@ public final class CallResolver {
     /** Returns the changes that a task has made on a host in earlier runs, as far as they are in effect. */
     public List<Entry> earlierChanges(Task task, String host) {
         return resumed.entries(task, host);
+    }
+
+    /** Returns the commands of a task whose outcome is unknown. */
+    public List<InheritedChange> cutOffCommands(Task task, String host) {
+        return resumed.cutOffCommands(task, host);
+    }
+
+    /** Returns the results of a task's iterations, which report the changes whose follow-ups this run has inherited. */
+    public List<Value.MapValue> withInheritedChanges(Task task, String host, List<Value.MapValue> results) {
+        List<Value.MapValue> all = new ArrayList<>(results);
+        for (Entry trigger :
+                all.isEmpty() ? List.<Entry>of() : resumed.inherited(task, host, InheritedChange.Role.TRIGGER)) {
+            int iteration = Math.min(trigger.place().iteration(), all.size() - 1);
+            all.set(
+                    iteration,
+                    RegisteredResultBuilder.with(all.get(iteration), ResultJudge.CHANGED, new Value.Bool(true)));
+        }
+        return all;
     }
 
     /** Whether a task of a resumed run is a handler, or has a condition that tests whether another task has changed. */

@@ -58,6 +58,17 @@ public final class FollowUps {
         return follows;
     }
 
+    /** Returns the tasks that any task of these plays follows. */
+    static Set<TaskIndex> followedIn(List<Play> plays) {
+        Set<TaskIndex> followed = new HashSet<>();
+        for (int play = 0; play < plays.size(); play++) {
+            for (int task = 0; task < plays.get(play).tasks().size(); task++) {
+                followed.addAll(followedBy(plays.subList(0, play + 1), task));
+            }
+        }
+        return followed;
+    }
+
     /**
      * Resolves a task as if every task that it follows had reported a change.
      *

@@ -1,6 +1,7 @@
 package dev.rappel.engine.plan.resolve;
 
 import dev.rappel.engine.ledger.Entry;
+import dev.rappel.engine.ledger.InheritedChange;
 import dev.rappel.engine.ledger.Invocation;
 import dev.rappel.engine.ledger.Ledger;
 import dev.rappel.engine.ledger.OpenHooks;
@@ -8,6 +9,7 @@ import dev.rappel.engine.ledger.Place;
 import dev.rappel.engine.ledger.StoredValues;
 import dev.rappel.engine.ledger.TaskIndex;
 import dev.rappel.engine.ledger.TaskOutcome;
+import dev.rappel.engine.module.ModuleCall;
 import dev.rappel.engine.module.Undo;
 import dev.rappel.engine.plan.resolve.CallHistory.Fact;
 import dev.rappel.engine.playbook.model.Hook;
@@ -48,6 +50,8 @@ final class ResumedTasks {
     private final Map<TaskIndex, List<Entry>> entriesByTask;
     private final Map<HostTask, List<TaskOutcome>> outcomes;
     private final Map<String, List<Ledger.Phase>> phases;
+    private final List<InheritedChange> cutOff;
+    private final Map<String, List<InheritedChange>> inheritedByHost;
 
     /** The tasks in which a killed run has changed a host, in the order of the playbook. */
     private final List<TaskIndex> pinnedTasks;
@@ -87,7 +91,10 @@ final class ResumedTasks {
         this.outcomes =
                 ledger.outcomes().stream().collect(Collectors.groupingBy(outcome -> HostTask.of(outcome.place())));
         this.phases = ledger.phases().stream().collect(Collectors.groupingBy(Ledger.Phase::host));
-        for (int play = 0; play < plays.size() && ledger.isResumed(); play++) {
+        this.cutOff = ledger.cutOffCommands();
+        this.inheritedByHost = ledger.inherited().stream().collect(Collectors.groupingBy(InheritedChange::host));
+        boolean hasHistory = ledger.isResumed() || !ledger.inherited().isEmpty();
+        for (int play = 0; play < plays.size() && hasHistory; play++) {
             List<Task> tasks = plays.get(play).tasks();
             for (int task = 0; task < tasks.size(); task++) {
                 positions.put(tasks.get(task), new TaskIndex(play, task));
@@ -111,7 +118,48 @@ final class ResumedTasks {
 
     /** Whether a task has changed a host, so that its handlers are notified even if it is skipped now. */
     boolean hasChanged(Task task, String host) {
-        return entries(task, host).stream().anyMatch(Entry::reportsChange);
+        return entries(task, host).stream().anyMatch(Entry::reportsChange)
+                || !inherited(task, host, InheritedChange.Role.TRIGGER).isEmpty();
+    }
+
+    List<Entry> inherited(Task task, String host, InheritedChange.Role role) {
+        TaskIndex position = positions.get(task);
+        return inheritedByHost.getOrDefault(host, List.of()).stream()
+                .filter(change -> change.role() == role
+                        && change.entry().place().taskIndex().equals(position))
+                .map(InheritedChange::entry)
+                .toList();
+    }
+
+    /** A {@code run_once} task may have been cut off on another host than the one that runs it now. */
+    List<InheritedChange> cutOffCommands(Task task, String host) {
+        TaskIndex position = positions.get(task);
+        return cutOff.stream()
+                .filter(change -> change.entry().place().taskIndex().equals(position))
+                .filter(change -> change.host().equals(host) || (task.runOnce() && !isRepeatedSince(change)))
+                .toList();
+    }
+
+    private boolean isRepeatedSince(InheritedChange change) {
+        boolean isOwn = change.origin().equals(ledger.origin());
+        return entriesByTask.getOrDefault(change.entry().place().taskIndex(), List.of()).stream()
+                .anyMatch(other -> !isOwn || other.id() > change.entry().id());
+    }
+
+    /** Returns the history of a call that another run has finished, or that the operator has declared done there. */
+    private Optional<CallHistory> ofOtherRun(Task task, Place place, CallResolution.Ready<?, ?> call) {
+        for (Entry done : ofItem(
+                inherited(task, place.host(), InheritedChange.Role.CUT_OFF), call, Entry::place, Entry::invocation)) {
+            if (done.has(Entry.Mark.DECLARED_DONE)) {
+                Value.MapValue result = RegisteredResultBuilder.of(ModuleCall.nothing(), true);
+                return Optional.of(CallHistory.ofOtherRun(done, result, List.of()));
+            }
+        }
+        List<Entry> finished = inherited(task, place.host(), InheritedChange.Role.FINISHED_FOLLOW_UP);
+        return ofItem(finished, call, Entry::place, Entry::invocation).stream()
+                .findFirst()
+                .map(done -> CallHistory.ofOtherRun(
+                        done, RegisteredResultBuilder.skipped(task, "an earlier run has run it"), follows(task)));
     }
 
     List<Entry> entries(Task task, String host) {
@@ -136,6 +184,10 @@ final class ResumedTasks {
         Place place =
                 new Place(position.play(), position.task(), call.identity().iteration(), host, "");
         List<Entry> attempts = ofItem(entries(position, host), call, Entry::place, Entry::invocation);
+        Optional<CallHistory> ofOtherRun = attempts.isEmpty() ? ofOtherRun(task, place, call) : Optional.empty();
+        if (ofOtherRun.isPresent()) {
+            return ofOtherRun.get();
+        }
         Optional<Entry> finished = attempts.reversed().stream()
                 .findFirst()
                 .filter(entry -> isFinished(entry, task, call) && !call.module().repeatsOnResume());

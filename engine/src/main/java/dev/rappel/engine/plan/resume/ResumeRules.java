@@ -64,6 +64,11 @@ public final class ResumeRules {
             return history.finished().isPresent()
                     ? Optional.empty()
                     : Optional.of(withoutResult(history.declaredDone().get()));
+        } else if (history.has(Fact.DONE_BY_OTHER_RUN) && history.hasEnded()) {
+            return Optional.of(
+                    isTriggeredAgain(history, preceding)
+                            ? run(call, Reason.FOLLOWS_NEW_CHANGE)
+                            : replay(call, Reason.IN_PLACE));
         } else if (history.outcome().flatMap(TaskOutcome::failed).isPresent()) {
             return Optional.of(replay(call, Reason.FAILED));
         } else if (history.has(Fact.RESULT_LOST)) {
@@ -92,6 +97,12 @@ public final class ResumeRules {
         // their work: `state: absent` found no file, and a later task has created one. The host is observed then, to
         // find out whether those tasks explain the difference.
         return history.later().isEmpty() ? Optional.of(run(call, Reason.NOTHING_CHANGED)) : Optional.empty();
+    }
+
+    private static boolean isTriggeredAgain(CallHistory history, List<PrecedingAct> preceding) {
+        return preceding.stream()
+                .anyMatch(act -> act.act().kind().changes()
+                        && history.follows().contains(act.place().taskIndex()));
     }
 
     /**

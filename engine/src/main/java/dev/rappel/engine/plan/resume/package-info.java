@@ -1,6 +1,7 @@
 /**
  * Decides what a resumed run does with each call, from the ledger of the earlier runs. Start with {@link
- * dev.rappel.engine.plan.resume.ResumeRules}.
+ * dev.rappel.engine.plan.resume.ResumeRules}. {@link dev.rappel.engine.plan.resume.ResumeHazards} lists what earlier runs can make
+ * hazardous.
  *
  * <p>The planner and the run apply the same rules, which is why they are below {@code plan}. Must not contact hosts.
  *

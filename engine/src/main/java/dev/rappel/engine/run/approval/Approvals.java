@@ -9,6 +9,7 @@ import dev.rappel.engine.plan.allowance.Allowance;
 import dev.rappel.engine.plan.allowance.Evidence;
 import dev.rappel.engine.plan.resolve.CallResolution;
 import dev.rappel.engine.plan.resolve.WriteScope;
+import dev.rappel.engine.run.state.Attempt;
 import dev.rappel.engine.run.state.RunLog;
 import dev.rappel.engine.run.state.RunPlaybook;
 import dev.rappel.engine.text.Failure;
@@ -57,9 +58,9 @@ public final class Approvals {
         }
     }
 
-    /** @throws Failure if a hazard among the notices stops the run */
-    public void requireAccepted(Place place, Notices notices) throws Failure {
-        log.notices().admit(place, notices);
+    /** @throws Failure if a hazard stops the attempt: one among its module's notices, or the repetition of a command */
+    public void requireAccepted(Attempt<?, ?> attempt, Notices notices) throws Failure {
+        log.notices().admit(attempt.place(), notices.and(playbook.repeatedCommands(attempt)));
     }
 
     private List<Act> unapproved(Allowance allowance, Place place, CallResolution.Ready<?, ?> call, List<Act> needed) {

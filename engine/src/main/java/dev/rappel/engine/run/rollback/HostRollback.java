@@ -28,6 +28,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedMap;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -421,7 +422,25 @@ public final class HostRollback {
                         Subjects.of(change).stream().map(Subject::text).noneMatch(reversal.kept()::containsKey))
                 .map(Entry::id)
                 .toList();
+        if (log.ledger().isUndo() && result.failure().isEmpty()) {
+            recordKept(host, kept.keySet(), reversal.excluded());
+        }
         return new Outcome(result, List.copyOf(kept.keySet()), revertedAboveKept);
+    }
+
+    /** The changes to these subjects leave the ledger, but a resumed {@code undo} must still know that it is incomplete. */
+    private void recordKept(String host, Set<String> kept, Set<String> excluded) {
+        UndoOptions options = log.ledger().undoOptions();
+        List<HostRecord.State> subjects = kept.stream()
+                .filter(subject -> !excluded.contains(subject) && !options.skips(Subject.parse(subject)))
+                // A new directory stays if a skipped file is in it.
+                .filter(subject -> options.skip().stream().noneMatch(skipped -> skipped.startsWith(subject + "/")))
+                .map(subject -> new HostRecord.State(subject, Map.of()))
+                .toList();
+        if (!subjects.isEmpty()) {
+            log.tryEmitDurably(
+                    new Event.StatesRecorded(log.now(), new HostRecord(host, host, HostRecord.Moment.KEPT, subjects)));
+        }
     }
 
     /**

@@ -10,6 +10,7 @@ import dev.rappel.engine.ledger.Subject;
 import dev.rappel.engine.ledger.Subjects;
 import dev.rappel.engine.module.GuardVerdict;
 import dev.rappel.engine.module.HostAccess;
+import dev.rappel.engine.module.Notice;
 import dev.rappel.engine.module.StartReview;
 import dev.rappel.engine.module.Step;
 import dev.rappel.engine.module.Undo;
@@ -350,10 +351,12 @@ final class Rollback {
     private List<Failure> restart() throws Failure, InterruptedException {
         List<Failure> failures = new ArrayList<>();
         for (Entry change : pending.reversed()) {
-            List<String> warnings = List.of();
+            List<String> findings = List.of();
             try {
                 if (!change.restartSteps().isEmpty()) {
-                    warnings = requireStartable(change).warnings();
+                    findings = requireStartable(change).notices().all().stream()
+                            .map(Notice::line)
+                            .toList();
                     if (unrecorded.contains(change)) { // The result lists only the acts of tasks.
                         change.acts().forEach(act -> log.progress(change.place(), act.line()));
                     }
@@ -365,7 +368,7 @@ final class Rollback {
                     throw failure;
                 }
                 Failure described = failure.is(Request.Reason.NOT_ALLOWED) ? failure : withUnitState(failure, change);
-                failures.add(described.help((String.join("\n", warnings) + "\n" + described.help()).strip()));
+                failures.add(described.help((String.join("\n", findings) + "\n" + described.help()).strip()));
             }
         }
         return failures;

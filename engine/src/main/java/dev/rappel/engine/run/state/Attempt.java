@@ -51,6 +51,10 @@ public final class Attempt<A extends Record, S> {
         return plan;
     }
 
+    TaskEvaluation evaluation() {
+        return evaluation;
+    }
+
     public Task task() {
         return evaluation.task();
     }

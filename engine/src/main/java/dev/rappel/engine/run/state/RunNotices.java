@@ -8,6 +8,7 @@ import dev.rappel.engine.module.Notices;
 import dev.rappel.engine.plan.Acceptances;
 import dev.rappel.engine.plan.Plan;
 import dev.rappel.engine.plan.resolve.WriteScope;
+import dev.rappel.engine.plan.resume.ResumeHazards;
 import dev.rappel.engine.text.Failure;
 import java.util.ArrayList;
 import java.util.List;
@@ -91,7 +92,8 @@ public final class RunNotices {
         boolean rollsBack =
                 log.ledger().isHandlingFailure(place.host()) && !log.ledger().isUndo();
         if (rollsBack) {
-            return false;
+            // A command of an `always` or a hook follows the rollback, which has restored the host by then.
+            return hazard.name().equals(ResumeHazards.REPEATED_COMMAND.name());
         }
         return log.scope() == WriteScope.HOSTS || hazard.stopsReading();
     }

@@ -8,6 +8,7 @@ import dev.rappel.engine.ledger.Ledger;
 import dev.rappel.engine.ledger.Place;
 import dev.rappel.engine.ledger.TaskIndex;
 import dev.rappel.engine.module.Module;
+import dev.rappel.engine.module.Notices;
 import dev.rappel.engine.module.RollbackRecipe;
 import dev.rappel.engine.module.ServiceGuard;
 import dev.rappel.engine.plan.Plan;
@@ -21,6 +22,7 @@ import dev.rappel.engine.plan.resolve.CallResolver;
 import dev.rappel.engine.plan.resolve.LearnedValues;
 import dev.rappel.engine.plan.resolve.SelectedHosts;
 import dev.rappel.engine.plan.resolve.TaskEvaluation;
+import dev.rappel.engine.plan.resume.RepeatedCommands;
 import dev.rappel.engine.plan.resume.ReplayedValues;
 import dev.rappel.engine.plan.resume.ResumeDecision;
 import dev.rappel.engine.plan.resume.ResumeRules;
@@ -218,6 +220,18 @@ public final class RunPlaybook {
     /** See {@link CallResolver#isChangedEarlier}. */
     public boolean hasChangedEarlier(Task task, String host) {
         return calls.isChangedEarlier(task, host);
+    }
+
+    /** See {@link CallResolver#withInheritedChanges}. */
+    public List<Value.MapValue> withInheritedChanges(Task task, String host, List<Value.MapValue> results) {
+        return calls.withInheritedChanges(task, host, results);
+    }
+
+    /** See {@link RepeatedCommands#of}. */
+    public Notices repeatedCommands(Attempt<?, ?> attempt) {
+        boolean startsOver = closedHooks.contains(
+                new HookTask(attempt.task(), attempt.place().host()));
+        return startsOver ? Notices.NONE : RepeatedCommands.of(calls, attempt.evaluation(), attempt.ready());
     }
 
     /** See {@link ResumeRules#beforeEvaluation}. */

@@ -89,7 +89,7 @@ public final class ChangePipeline {
             return apply(attempt, queue, locks);
         }
         approvals.require(attempt.place(), attempt.ready(), needed.acts());
-        approvals.requireAccepted(attempt.place(), attempt.notices(before));
+        approvals.requireAccepted(attempt, attempt.notices(before));
         if (queue.needsHook(attempt, needed.acts())) {
             return new TaskResult.Deferred(new Wait.ForBeforeHook());
         }

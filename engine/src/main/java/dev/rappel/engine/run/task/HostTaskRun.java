@@ -412,7 +412,8 @@ public final class HostTaskRun {
         SequencedMap<String, Value> all = new LinkedHashMap<>(facts);
         task.register()
                 .filter(_ -> !evaluation(seen()).keepsRegistered())
-                .ifPresent(name -> started.registered(results).ifPresent(v -> all.put(name, v)));
+                .ifPresent(name -> started.registered(playbook.withInheritedChanges(task, place.host(), results))
+                        .ifPresent(v -> all.put(name, v)));
         return all;
     }
 

@@ -3,6 +3,7 @@ package dev.rappel.engine.run.turn;
 import dev.rappel.engine.journal.LedgerFold;
 import dev.rappel.engine.ledger.Entry;
 import dev.rappel.engine.ledger.Ledger;
+import dev.rappel.engine.ledger.ServiceWatch;
 import dev.rappel.engine.plan.Plan;
 import dev.rappel.engine.playbook.model.Strategy;
 import dev.rappel.engine.run.control.Pace;
@@ -119,7 +120,15 @@ public record TurnRules(Plan plan, Pace pace, LedgerFold ledger) {
         return interruptions(hosts).stream()
                 .filter(entry -> pace.inherited() && !ledger.isSincePlan(entry))
                 .max(Comparator.comparingLong(Entry::id))
-                .filter(last -> killed().isPinned(last) || last.has(Entry.Mark.UNSOAKED));
+                .filter(last -> (killed().isPinned(last) && !precedesPause(last)) || last.has(Entry.Mark.UNSOAKED));
+    }
+
+    /** A run pauses only after the soak, and stops watching the service then. */
+    private boolean precedesPause(Entry interruption) {
+        return killed().entries().stream()
+                .filter(entry -> entry.id() == interruption.id())
+                .flatMap(entry -> entry.lastSeen().stream())
+                .anyMatch(ServiceWatch::expired);
     }
 
     /**

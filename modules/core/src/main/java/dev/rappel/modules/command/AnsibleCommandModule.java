@@ -1,9 +1,11 @@
 package dev.rappel.modules.command;
 
 import dev.rappel.engine.command.DisruptingCommand;
+import dev.rappel.engine.command.ServiceControl;
 import dev.rappel.engine.command.UserCommand;
 import dev.rappel.engine.module.Act;
 import dev.rappel.engine.module.Change;
+import dev.rappel.engine.module.CommandLike;
 import dev.rappel.engine.module.Detachable;
 import dev.rappel.engine.module.Disruption;
 import dev.rappel.engine.module.Effect;
@@ -35,7 +37,10 @@ import java.util.stream.Stream;
  * the task's conditions may accept. What the command line stops or restarts is guarded without being declared.
  */
 public final class AnsibleCommandModule<A extends Record & AnsibleCommand>
-        implements Detachable, Remover<A, AnsibleCommandState>, UserCommand.Source<A, AnsibleCommandState> {
+        implements CommandLike<A, AnsibleCommandState>,
+                Detachable,
+                Remover<A, AnsibleCommandState>,
+                UserCommand.Source<A, AnsibleCommandState> {
     public static final ModuleSpec<AnsibleCommandArguments> COMMAND = ModuleSpec.of(
             "ansible.builtin.command", AnsibleCommandArguments.class, "Runs a command without a shell.", """
             - command: appctl init
@@ -322,6 +327,21 @@ public final class AnsibleCommandModule<A extends Record & AnsibleCommand>
     @Override
     public boolean mayDisruptAnything(Map<String, String> arguments) {
         return CommandDisruptions.declaresNothing(arguments);
+    }
+
+    @Override
+    public boolean isRepeatable(ModuleCall<A> call) {
+        return call.args().context().isConditional() || call.args().safety().readOnly();
+    }
+
+    @Override
+    public boolean onlyControlsServices(ModuleCall<A> call) {
+        A args = call.args();
+        return switch (args.style()) {
+            case COMMAND -> ServiceControl.isAllThatRuns(args.commandLine());
+            case SHELL, RAW -> ServiceControl.isAllThatRuns(List.of("sh", "-c", args.text()));
+            case SCRIPT -> false;
+        };
     }
 
     @Override

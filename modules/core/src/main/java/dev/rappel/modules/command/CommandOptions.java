@@ -59,7 +59,11 @@ public record CommandOptions(
                 + " If a command with `host` reboots the host, the task waits up to `deadline` for the reboot to complete."
                 + " With `none`, it does not take turns on the members of a cluster.")
         @ExampleValue("etcd")
-        Optional<String> disrupts) {
+        Optional<String> disrupts,
+
+        @Doc("Whether running the command twice does no harm. If a kill cuts it off, it then runs again unasked.")
+        @DefaultValue("false")
+        boolean repeatable) {
     private static final Pattern EXPANSION = Pattern.compile("^~(?!/)|\\$\\{?[A-Za-z_]");
     private static final Duration MAX_DEADLINE = Duration.ofHours(24);
 

@@ -1,7 +1,9 @@
 package dev.rappel.modules.command;
 
+import dev.rappel.engine.command.ServiceControl;
 import dev.rappel.engine.module.Act;
 import dev.rappel.engine.module.Change;
+import dev.rappel.engine.module.CommandLike;
 import dev.rappel.engine.module.Disruption;
 import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.module.ModuleCall;
@@ -26,7 +28,7 @@ import java.util.Set;
 
 /** The common base of {@code command} and {@code shell}. */
 public final class CommandOrShellModule<A extends Record & CommandOrShellArguments>
-        implements Remover<A, CommandState>, UnitController<A, CommandState> {
+        implements CommandLike<A, CommandState>, Remover<A, CommandState>, UnitController<A, CommandState> {
     private static final Set<String> RESULT =
             Set.of("rc", "stdout", "stderr", "stdout_lines", "stderr_lines", "start", "seconds");
     private static final int MAX_OUTPUT_LINES = 20;
@@ -280,6 +282,16 @@ public final class CommandOrShellModule<A extends Record & CommandOrShellArgumen
     @Override
     public boolean mayDisruptAnything(Map<String, String> arguments) {
         return CommandDisruptions.declaresNothing(arguments);
+    }
+
+    @Override
+    public boolean isRepeatable(ModuleCall<A> call) {
+        return call.args().options().conditional() || call.args().options().repeatable();
+    }
+
+    @Override
+    public boolean onlyControlsServices(ModuleCall<A> call) {
+        return ServiceControl.isAllThatRuns(call.args().commandLine());
     }
 
     @Override

@@ -3,8 +3,8 @@ package dev.rappel.modules.probe;
 import dev.rappel.engine.download.UrlParts;
 import dev.rappel.engine.module.Act;
 import dev.rappel.engine.module.Change;
+import dev.rappel.engine.module.CommandLike;
 import dev.rappel.engine.module.HostAccess;
-import dev.rappel.engine.module.Module;
 import dev.rappel.engine.module.ModuleCall;
 import dev.rappel.engine.module.ModuleSpec;
 import dev.rappel.engine.module.ObservationMethod;
@@ -32,7 +32,7 @@ import java.util.stream.Collectors;
  * Sends an HTTP request as Ansible does. Even a GET is sent only in the run, and exactly once, because roles use it to
  * trigger actions and to read responses that change. A wrong status is a result with {@code failed}.
  */
-public final class AnsibleUriModule implements Module<AnsibleUriArguments, AnsibleUriModule.State> {
+public final class AnsibleUriModule implements CommandLike<AnsibleUriArguments, AnsibleUriModule.State> {
     public static final ModuleSpec<AnsibleUriArguments> SPEC =
             ModuleSpec.of("ansible.builtin.uri", AnsibleUriArguments.class, """
                 Sends an HTTP request from the task's host and checks the response status.\
@@ -225,6 +225,11 @@ public final class AnsibleUriModule implements Module<AnsibleUriArguments, Ansib
         } catch (IllegalArgumentException _) {
             return location;
         }
+    }
+
+    @Override
+    public boolean isRepeatable(ModuleCall<AnsibleUriArguments> call) {
+        return call.args().creates().isPresent() || call.args().removes().isPresent();
     }
 
     @Override

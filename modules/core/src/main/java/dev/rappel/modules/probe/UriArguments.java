@@ -60,7 +60,11 @@ public record UriArguments(
         @InterpretedAs(ArgumentTextKind.FILE)
         @Doc("A local file with the client's private key. Default: `client_cert`.")
         @ExampleValue("certs/client.key")
-        Optional<String> clientKey)
+        Optional<String> clientKey,
+
+        @Doc("Whether sending the request twice does no harm. If a kill cuts it off, it is then sent again unasked.")
+        @DefaultValue("false")
+        boolean repeatable)
         implements Probe {
 
     private static final String TOKEN = "[A-Za-z0-9!#$%&'*+.^_`|~-]+";

@@ -2,8 +2,8 @@ package dev.rappel.modules.probe;
 
 import dev.rappel.engine.module.Act;
 import dev.rappel.engine.module.Change;
+import dev.rappel.engine.module.CommandLike;
 import dev.rappel.engine.module.HostAccess;
-import dev.rappel.engine.module.Module;
 import dev.rappel.engine.module.ModuleCall;
 import dev.rappel.engine.module.ModuleSpec;
 import dev.rappel.engine.module.ObservationMethod;
@@ -27,7 +27,7 @@ import java.util.stream.Collectors;
  * Sends an HTTP request from the task's host. Read-only requests are sent during observation, so a
  * plan sees the response too; other requests are sent exactly once.
  */
-public final class UriModule implements Module<UriArguments, UriResult> {
+public final class UriModule implements CommandLike<UriArguments, UriResult> {
     @Override
     public ModuleSpec<UriArguments> spec() {
         return ProbeSpecs.URI;
@@ -142,6 +142,11 @@ public final class UriModule implements Module<UriArguments, UriResult> {
 
     private static String wanted(UriArguments args) {
         return args.statusCode().stream().map(String::valueOf).collect(Collectors.joining(" or "));
+    }
+
+    @Override
+    public boolean isRepeatable(ModuleCall<UriArguments> call) {
+        return call.args().repeatable();
     }
 
     @Override

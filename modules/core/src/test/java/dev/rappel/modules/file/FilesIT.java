@@ -405,7 +405,8 @@ class FilesIT {
                         List.of(0),
                         Duration.ofMinutes(1),
                         false,
-                        Optional.empty())));
+                        Optional.empty(),
+                        false)));
         var round = Rounds.run(root, command, call);
         assertThat(round.result().fields())
                 .containsEntry("stdout", new Value.Text("root\nin\nit's\nme"))

@@ -125,7 +125,8 @@ class ProbesIT {
                 true,
                 Optional.empty(),
                 Optional.of("client.pem").filter(f -> contents.containsKey("client_cert")),
-                Optional.empty());
+                Optional.empty(),
+                false);
         return new ModuleCall<>(args, Map.of(), Map.of(), contents, Set.of(), Optional.empty());
     }
 

@@ -117,7 +117,8 @@ class UriHereTest {
                 true,
                 Optional.empty(),
                 Optional.empty(),
-                Optional.empty()));
+                Optional.empty(),
+                false));
     }
 
     private ModuleCall<UriArguments> get(String path) {
@@ -288,7 +289,8 @@ class UriHereTest {
                         true,
                         Optional.empty(),
                         Optional.empty(),
-                        Optional.empty()))
+                        Optional.empty(),
+                        false))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageContaining("X-A");
     }
