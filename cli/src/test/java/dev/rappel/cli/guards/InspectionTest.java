@@ -171,7 +171,7 @@ final class InspectionTest {
     @Test
     void hosts_that_claim_the_same_member_are_pointed_out() {
         assertThat(text(inspection(view("h1", "a", A, B), view("h2", "a", A, B)), false))
-                .contains("warning: h1, h2 each claim to be a");
+                .contains("note: h1, h2 each claim to be a");
     }
 
     @Test

@@ -128,12 +128,12 @@ final class HooksTest {
 
     @Test
     void a_hook_that_stays_due_stops_the_next_host_and_leaves_the_run_incomplete() throws Exception {
-        trial.listener = event -> {
-            if (event instanceof Event.HostDone done && done.host().equals("h1")) {
+        trial.hosts.onPut = (host, key) -> {
+            if (host.equals("h1") && key.equals("conf")) {
                 trial.hosts.of("h1").remove("member");
             }
         };
-        String playbook = hooked(DRAIN, ENABLE, RESTART).replace("hosts: all", "hosts: h1:h2");
+        String playbook = hooked(DRAIN, ENABLE, RESTART, EDIT).replace("hosts: all", "hosts: h1:h2");
 
         assertThat(trial.run(playbook).failure().orElseThrow().getMessage()).contains("drained-host");
         assertThat(putOn("h2")).isEmpty();

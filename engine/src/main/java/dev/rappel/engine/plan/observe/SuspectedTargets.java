@@ -40,7 +40,7 @@ public record SuspectedTargets(MemberFinder finder, HostAccess host, RunAs privi
             return supervisor.equals("pod") ? Optional.of(new Disruption.Container(name)) : Optional.empty();
         }
 
-        /** Whether it has the name of a server, perhaps with a version: {@code etcd-v3.6}, but not {@code etcdctl}. */
+        /** Whether it has the name of a server, perhaps with a version: {@code consul-v1.20}, but not {@code consulctl}. */
         boolean isNamed(String word) {
             return name.toLowerCase(Locale.ROOT).matches(Pattern.quote(word) + "([-_.]?v?\\d.*)?");
         }
