@@ -4,7 +4,7 @@
 #   rappel run plan-….json
 #
 # Disable authentication, or keep it on with -e etcd_keep_authentication=true. Nobody may set a password meanwhile.
-# There is no safe rollback to a version older than 3.4.32; the plan warns about that.
+# There is no safe rollback to a version older than 3.4.32; that is the hazard etcd-old-patch.
 #
 # To change one member first, add --stop-after 1 to `run`. After that pause or an interruption, use `rappel resume`.
 # To roll back, during or after the change, run etcd-downgrade-3.5-to-3.4.yml.

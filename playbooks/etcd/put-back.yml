@@ -108,7 +108,7 @@
           etcd.snapshot: {folder: "{{etcd_backups}}", keep: 5, compare: false}
       rescue: # a rollback must work on a degraded cluster
         - name: Go on without a snapshot
-          debug: {msg: "warning: no snapshot was taken before the rollback"}
+          debug: {msg: "note: no snapshot was taken before the rollback"}
 
     - name: Cancel the downgrade
       etcd.downgrade:

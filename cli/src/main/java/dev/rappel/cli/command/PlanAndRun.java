@@ -27,7 +27,6 @@ import dev.rappel.engine.journal.EventJson;
 import dev.rappel.engine.journal.NextCommands;
 import dev.rappel.engine.ledger.Ledger;
 import dev.rappel.engine.ledger.Place;
-import dev.rappel.engine.module.Note;
 import dev.rappel.engine.module.NoteKind;
 import dev.rappel.engine.module.Notices;
 import dev.rappel.engine.plan.Plan;
@@ -310,10 +309,9 @@ final class PlanAndRun {
                         .forEach(line -> output.err()
                                 .println(OutputCapabilities.err(secrets()).line(line)));
             }
-            output.warnings(Stream.concat(
-                            plan.plays().stream().flatMap(play -> play.warnings().stream()),
-                            plan.clientImpact().forecasts().stream()
-                                    .flatMap(forecast -> forecast.note().map(Note::line).stream()))
+            output.notes(Stream.concat(
+                            plan.plays().stream().flatMap(play -> play.notices().notes().stream()),
+                            plan.clientImpact().forecasts().stream().flatMap(forecast -> forecast.note().stream()))
                     .toList());
         }
         if (plan.blocked()) {

@@ -431,7 +431,7 @@ public final class PlanCreation implements AutoCloseable {
                 found = new VariableInference(opened.inventory(), opened.calls(), opened.connections())
                         .of(opened.plays());
             }
-            output.warnings(found.notices().noteLines());
+            output.notes(found.notices().notes());
             inferred = found.byHost();
             opened = inferred.isEmpty() ? opened : withVariables(opened, inferred, request);
         }

@@ -9,7 +9,7 @@ import dev.rappel.engine.journal.EventJson;
 import dev.rappel.engine.module.Note;
 import dev.rappel.engine.report.FailureText;
 import dev.rappel.engine.report.NextCommandText;
-import dev.rappel.engine.report.WarningText;
+import dev.rappel.engine.report.NoteText;
 import dev.rappel.engine.secret.KnownSecrets;
 import dev.rappel.engine.text.Diagnostic;
 import dev.rappel.engine.text.DiagnosticCollector;
@@ -80,11 +80,8 @@ public record CommandOutput(PrintWriter out, PrintWriter err, boolean json, Know
     }
 
     public void notes(List<Note> notes) {
-        warnings(notes.stream().map(Note::line).toList());
-    }
-
-    public void warnings(List<String> warnings) {
-        WarningText.lines(OutputCapabilities.err(secrets), "", warnings).forEach(err::println);
+        List<String> lines = notes.stream().map(Note::line).toList();
+        NoteText.lines(OutputCapabilities.err(secrets), "", lines).forEach(err::println);
         err.flush();
     }
 

@@ -9,10 +9,13 @@ import com.tngtech.archunit.core.domain.JavaField;
 import com.tngtech.archunit.core.domain.JavaModifier;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
+import dev.rappel.engine.module.GuardVerdict;
 import dev.rappel.engine.module.Hazard;
 import dev.rappel.engine.module.HazardKind;
 import dev.rappel.engine.module.Note;
 import dev.rappel.engine.module.NoteKind;
+import dev.rappel.engine.module.Notices;
+import dev.rappel.engine.module.StartReview;
 import dev.rappel.engine.registry.Modules;
 import dev.rappel.engine.text.Diagnostic;
 import java.io.IOException;
@@ -80,6 +83,15 @@ final class NoticeKindsTest {
     void only_kinds_create_notices() {
         assertThat(callsOf(Note.class, Hazard.class))
                 .allMatch(call -> call.getOriginOwner().getPackageName().equals(Note.class.getPackageName()));
+    }
+
+    @Test
+    void only_plug_ins_pass_notes_as_plain_text() {
+
+        assertThat(callsOf(GuardVerdict.Allowed.class, StartReview.class))
+                .filteredOn(call -> call.getTarget().getRawParameterTypes().size() > 1)
+                .allMatch(call -> call.getTarget().getRawParameterTypes().stream()
+                        .anyMatch(type -> type.isEquivalentTo(Notices.class)));
     }
 
     /** Returns the calls of these types' constructors from other classes. */

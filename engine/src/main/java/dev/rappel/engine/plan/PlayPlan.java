@@ -3,7 +3,6 @@ package dev.rappel.engine.plan;
 import dev.rappel.engine.ledger.Interruption;
 import dev.rappel.engine.ledger.Place;
 import dev.rappel.engine.module.Act;
-import dev.rappel.engine.module.NoteKind;
 import dev.rappel.engine.module.Notices;
 import java.util.HashMap;
 import java.util.List;
@@ -47,7 +46,6 @@ public record PlayPlan(
         Notices notices,
         Set<Place> needed,
         List<GuardedCluster> ordered) {
-    private static final NoteKind UNCLASSIFIED = new NoteKind("unclassified");
 
     /** The default parts of a policy. */
     public static final String ALL_AT_ONCE = "all hosts at once, task by task";
@@ -172,11 +170,6 @@ public record PlayPlan(
                 notices,
                 needed,
                 ordered);
-    }
-
-    // TRANSITIONAL: to be deleted once every caller declares its NoteKind.
-    public PlayPlan withAddedWarnings(List<String> additional) {
-        return withAdded(Notices.of(additional.stream().map(UNCLASSIFIED::of).toList()));
     }
 
     public PlayPlan withAdded(Notices additional) {

@@ -380,7 +380,7 @@ public final class PlanText {
     }
 
     private List<String> warnings(List<String> warnings) {
-        return WarningText.lines(style, "  ", warnings);
+        return NoteText.lines(style, "  ", warnings);
     }
 
     /** Groups the output by host, for rolling plays. */

@@ -21,6 +21,6 @@ public final class UnknownHostsText {
                                 : "; " + problem.helps().getFirst()))
                 .distinct()
                 .toList();
-        return WarningText.lines(style, "", warnings);
+        return NoteText.lines(style, "", warnings);
     }
 }
