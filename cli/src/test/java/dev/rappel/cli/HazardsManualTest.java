@@ -8,6 +8,9 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Locale;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
 /** Generates the table of hazards from their declarations, and compares it with the end of its page. */
@@ -40,5 +43,15 @@ final class HazardsManualTest {
         assertThat(Files.readString(file))
                 .as("docs/reference/hazards.md is out of date; -Dgolden.update=true regenerates it")
                 .isEqualTo(page.toString());
+    }
+
+    @Test
+    void every_hazard_that_a_page_accepts_exists() throws IOException {
+        Pattern accept = Pattern.compile("--accept ([a-z][a-z0-9]*(?:-[a-z0-9]+)+)");
+        Set<String> named = new TreeSet<>();
+        for (Path page : ManualTest.pages().toList()) {
+            accept.matcher(Files.readString(page)).results().forEach(match -> named.add(match.group(1)));
+        }
+        assertThat(named).isNotEmpty().isSubsetOf(Modules.installed().hazards().keySet());
     }
 }

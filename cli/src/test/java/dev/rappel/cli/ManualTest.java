@@ -43,7 +43,8 @@ final class ManualTest {
     private static final Set<String> GENERATED_PAGES = Set.of("modules.md", "ansible-modules.md");
 
     static Stream<Path> pages() throws IOException {
-        return Stream.concat(Stream.of(TOP.resolve("README.md"), TOP.resolve("CONTRIBUTING.md")), files("docs", ".md"));
+        return Stream.concat(
+                Stream.of("README.md", "CHANGELOG.md", "CONTRIBUTING.md").map(TOP::resolve), files("docs", ".md"));
     }
 
     static Stream<Path> writtenPages() throws IOException {

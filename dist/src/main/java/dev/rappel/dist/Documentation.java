@@ -16,6 +16,7 @@ final class Documentation {
     static void write(Path project, Path share) throws IOException {
         Path manual = share.resolve("doc/rappel");
         FileTree.copy(project.resolve("README.md"), manual.resolve("README.md"));
+        FileTree.copy(project.resolve("CHANGELOG.md"), manual.resolve("CHANGELOG.md"));
         FileTree.copy(project.resolve("CONTRIBUTING.md"), manual.resolve("CONTRIBUTING.md"));
         FileTree.copy(project.resolve("docs"), manual.resolve("docs"));
         ManPages.write(share.resolve("man/man1"));
