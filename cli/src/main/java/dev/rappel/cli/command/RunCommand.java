@@ -7,6 +7,7 @@ import dev.rappel.cli.fleet.RolloutOptions;
 import dev.rappel.cli.help.Examples;
 import dev.rappel.cli.help.OptionGroup;
 import dev.rappel.cli.help.OptionGroup.Heading;
+import dev.rappel.cli.session.AppliedPlanMarker;
 import dev.rappel.cli.session.ConnectingCommandOptions;
 import dev.rappel.cli.session.PaceOptions;
 import dev.rappel.cli.session.PlaybookOptions;
@@ -135,6 +136,7 @@ public final class RunCommand implements Callable<Integer> {
         if (savedFleet.isPresent()) {
             try (ClusterPlans _ = savedFleet.get().plans()) {
                 SavedPlan.warnOfUncompared(savedFleet.get().uncomparable(), run.output());
+                run.output().notes(AppliedPlanMarker.notes(savedFleet.get(), Optional.ofNullable(name)));
 
                 return runFleet(
                         run,

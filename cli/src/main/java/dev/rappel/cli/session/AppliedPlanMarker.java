@@ -5,13 +5,17 @@ import dev.rappel.engine.fleet.ClusterRecord;
 import dev.rappel.engine.fleet.FleetLog;
 import dev.rappel.engine.fleet.RecordedFleet;
 import dev.rappel.engine.journal.RecordedRun;
+import dev.rappel.engine.module.Note;
+import dev.rappel.engine.module.NoteKind;
 import dev.rappel.engine.module.Notices;
 import dev.rappel.engine.plan.Plan;
 import dev.rappel.engine.plan.resume.ResumeHazards;
+import dev.rappel.engine.report.HostNameRanges;
 import dev.rappel.engine.text.Failure;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -22,6 +26,8 @@ import java.util.TreeMap;
  * cannot tell: it holds the plan that was created to check the saved one, which has another ID.
  */
 public final class AppliedPlanMarker {
+    private static final NoteKind APPLIED = new NoteKind("fleet-plan-applied");
+
     private AppliedPlanMarker() {}
 
     public static void write(Path run, Plan saved) {
@@ -51,6 +57,24 @@ public final class AppliedPlanMarker {
         return Notices.of(ResumeHazards.APPLIED_PLAN
                 .of("run " + run + " has applied this plan, and its work would be done again")
                 .about(run));
+    }
+
+    /**
+     * Names the fleet runs that have applied a saved plan.
+     *
+     * @param continued the run that goes on now, so that what it has applied is no surprise
+     */
+    public static List<Note> notes(ClusterPlans.Saved saved, Optional<String> continued) {
+        Map<String, List<String>> clustersByRun = new TreeMap<>();
+        runsByCluster(saved)
+                .forEach((cluster, run) -> clustersByRun
+                        .computeIfAbsent(run, _ -> new ArrayList<>())
+                        .add(cluster));
+        continued.ifPresent(clustersByRun::remove);
+        return clustersByRun.entrySet().stream()
+                .map(run -> APPLIED.of("%s was already applied to %s by run %s"
+                        .formatted(saved.file(), HostNameRanges.brief(run.getValue()), run.getKey())))
+                .toList();
     }
 
     /** Returns the fleet run that has finished applying a saved plan, for each cluster where that was not undone. */

@@ -59,7 +59,7 @@ final class CommonMistakesTest {
 
     @Test
     void a_misspelled_exclusion_is_repeated_beside_the_summary() throws Exception {
-        String warning = "warning: unknown host or group `wbe2`, so it excludes nothing; did you mean `web2`?\n";
+        String warning = "note: unknown host or group `wbe2`, so it excludes nothing; did you mean `web2`?\n";
         writePlaybook("web");
         for (String command : List.of(
                 "plan --no-save %/site.yml", "run %/site.yml", "run --ansible %/site.yml", "exec web -a true")) {

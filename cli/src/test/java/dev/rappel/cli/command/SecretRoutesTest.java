@@ -9,6 +9,7 @@ import dev.rappel.cli.ansible.LocalRuns;
 import dev.rappel.cli.ansible.LocalRuns.Outcome;
 import dev.rappel.cli.session.RunHistory;
 import dev.rappel.cli.session.StateDirectory;
+import dev.rappel.cli.terminal.ExitCode;
 import dev.rappel.engine.module.Act;
 import dev.rappel.engine.secret.KnownSecrets;
 import dev.rappel.engine.secret.SecretsFile;
@@ -243,7 +244,7 @@ final class SecretRoutesTest {
         assertDelivered("one");
         rappel("report", "--out", home + "/done.html").expect(0);
 
-        rappel("undo", "-y", "-v").expect(0);
+        rappel("undo", "-y", "-v").expect(ExitCode.INCOMPLETE.number()); // the commands stay
         assertThat(read("one/app.yml")).isEqualTo(APP_CONFIG);
         assertThat(read("one/hidden")).isEqualTo("planted-no-diff-old\n");
         rappel("inventory", "-i", site + "/hosts.ini", "--list").expect(0);
@@ -302,7 +303,7 @@ final class SecretRoutesTest {
         write("ready", "");
 
         follow(stopped, "resume").expect(0);
-        follow(stopped, "undo").expect(0);
+        follow(stopped, "undo").expect(ExitCode.INCOMPLETE.number());
 
         assertThat(read("postgres/runs") + read("postgres/conf")).isEqualTo("ran\nold\n");
     }

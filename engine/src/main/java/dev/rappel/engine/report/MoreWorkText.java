@@ -13,7 +13,6 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
@@ -24,20 +23,20 @@ import java.util.stream.Collectors;
  */
 record MoreWorkText(OutputSanitizer style, boolean runs) {
 
-    /** Says why these plays may do more than the plan shows; empty if there is nothing to name. */
-    private Optional<String> reason(List<PlayPlan> plays) {
-        List<String> causes = new ArrayList<>();
+    /** Names the commands and the hosts because of which these plays may do more than the plan shows. */
+    List<String> note(List<PlayPlan> plays) {
+        List<String> lines = new ArrayList<>();
         List<String> commands = commands(plays);
-        if (!commands.isEmpty() && growsAfter(Cause.SIDE_EFFECT, plays)) {
+        if (!commands.isEmpty() && !hostsThatGrowAfter(Cause.SIDE_EFFECT, plays).isEmpty()) {
             String others = commands.size() == 1 ? "" : " and " + QuantityText.count(commands.size() - 1, "other task");
-            causes.add("\"" + commands.getFirst() + "\"" + others);
+            lines.addAll(line("\"" + commands.getFirst() + "\"" + others + " may cause more work than shown"));
         }
-        if (growsAfter(Cause.ALIAS_CHANGE, plays)) {
-            causes.add("another name of the same machine");
+        List<String> aliases = hostsThatGrowAfter(Cause.ALIAS_CHANGE, plays);
+        if (!aliases.isEmpty()) {
+            lines.addAll(line("a change to the same machine under another name may add work on "
+                    + HostNameRanges.brief(aliases)));
         }
-        return causes.isEmpty()
-                ? Optional.empty()
-                : Optional.of(String.join(", or ", causes) + " may cause more work than shown");
+        return lines;
     }
 
     /** Returns the titles of the commands that may run and change a host. */
@@ -58,16 +57,17 @@ record MoreWorkText(OutputSanitizer style, boolean runs) {
                 && acts.cannotUndo().isPresent();
     }
 
-    private boolean growsAfter(Cause cause, List<PlayPlan> plays) {
-        return runs
-                && plays.stream()
-                        .flatMap(play -> play.tasks().stream())
-                        .flatMap(task -> task.hostPlans().stream())
-                        .anyMatch(host -> host.allowance().growsAfter(cause));
-    }
-
-    List<String> note(List<PlayPlan> plays) {
-        return reason(plays).map(this::line).orElse(List.of());
+    private List<String> hostsThatGrowAfter(Cause cause, List<PlayPlan> plays) {
+        if (!runs) {
+            return List.of();
+        }
+        return plays.stream()
+                .flatMap(play -> play.tasks().stream())
+                .flatMap(task -> task.hostPlans().stream())
+                .filter(host -> host.allowance().growsAfter(cause))
+                .map(TaskPlan.HostPlan::host)
+                .distinct()
+                .toList();
     }
 
     /** Returns one line for each removal that the play approves but does not show as an act. */

@@ -48,7 +48,7 @@ public record SnapshotSummary(
     /** @param end that of the member's log */
     public record Salvage(String host, LogPosition end) {}
 
-    /** Describes a snapshot that has yet to be made. Its content has only a size. */
+    /** Describes a snapshot that has yet to be made. Its content has a size, but is no file yet. */
     public static SnapshotSummary beforeSalvage(
             Salvage salvage,
             long size,
@@ -56,7 +56,7 @@ public record SnapshotSummary(
             Optional<String> cluster,
             BackendSummary backend) {
         return new SnapshotSummary(
-                new FileContent.Local(Path.of(""), "", size),
+                new FileContent.Local(Path.of(salvage.host() + ".db"), "", size),
                 true,
                 "",
                 backend.revision(),
