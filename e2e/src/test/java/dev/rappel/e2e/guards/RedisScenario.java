@@ -439,7 +439,7 @@ abstract class RedisScenario extends GuardScenario {
             rappel(0, "plan", play, "-l", replica);
 
             lab.exec(master, configure, "2", "-config|get");
-            assertThat(rappel(0, "plan", play, "-l", replica)).contains("warning: cannot read min-replicas-to-write");
+            assertThat(rappel(0, "plan", play, "-l", replica)).contains("note: cannot read min-replicas-to-write");
         } finally {
             lab.exec(master, configure, "0", "+config|get");
         }

@@ -1,5 +1,6 @@
 package dev.rappel.engine.journal;
 
+import java.time.Duration;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rappel.engine.event.Event.HostStatus;
@@ -53,6 +54,23 @@ final class ReleasedJournalTest {
                 .filteredOn(entry -> entry.isInEffect() && entry.place().title().equals("Configure"))
                 .extracting(entry -> entry.place().host())
                 .containsExactly("one", "two");
+    }
+
+    /** Written by 5d1ebc8c, which was killed during a command, before the handler of the task before it. */
+    @Test
+    void a_run_killed_during_a_command_owes_its_handler_and_must_not_repeat_the_command() throws Exception {
+        assertThat(run("format4-cut-off").inheritableChanges())
+                .extracting(change -> change.role() + " " + change.entry().place().title())
+                .containsExactlyInAnyOrder("TRIGGER Configure", "CUT_OFF Migrate");
+    }
+
+    /** Written by 5d1ebc8c, with {@code --stop-after 1 --soak 2s}. */
+    @Test
+    void a_paused_roll_has_its_soak_and_has_accepted_nothing() throws Exception {
+        RecordedRun run = run("format4-paused");
+        assertThat(run.isPaused()).isTrue();
+        assertThat(run.unfinishedPace().orElseThrow().soak()).contains(Duration.ofSeconds(2));
+        assertThat(run.acceptedHazards()).isEmpty();
     }
 
     @Test

@@ -245,10 +245,11 @@ final class MemberReturnIT {
             Path parallel = roll.written(
                     "parallel.yml",
                     "[{hosts: etcd, become: true, tasks: [systemd: {name: " + unit + ", state: restarted}]}]");
-            assertThat(run(roll, REFUSED, parallel)).contains("cannot protect the quorum");
+            assertThat(run(roll, REFUSED, parallel)).contains("--accept guard-cannot-answer");
         }
         Path serial = play(roll, "systemd: {name: docker, state: restarted}");
-        run(roll, 0, serial);
+        run(roll, REFUSED, serial);
+        run(roll, 0, serial, "--accept", "guard-cannot-answer");
         assertThat(run(roll, REFUSED, serial, "-l", "etcd1")).contains("cannot identify the other members");
         roll.host("etcd2").exec("systemctl stop etcd-member");
         roll.host("etcd3").exec("systemctl stop etcd-member");

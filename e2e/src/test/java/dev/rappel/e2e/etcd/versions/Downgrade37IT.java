@@ -117,7 +117,7 @@ final class Downgrade37IT {
                     .contains("rejects /etc/etcd/pki/peer.pem (unknown authority)")
                     .contains("peer-key.pem does not match the certificate /etc/etcd/pki/peer.pem");
         }
-        assertThat(restart.out()).contains("Plan: 3 blocked");
+        assertThat(restart.out()).contains("3 blocked", "--accept etcd-start-options");
     }
 
     /** Asserts that one member was down at a time, and the old leader last. */

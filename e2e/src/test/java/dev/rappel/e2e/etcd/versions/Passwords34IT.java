@@ -1,5 +1,6 @@
 package dev.rappel.e2e.etcd.versions;
 
+import java.util.stream.Stream;
 import static dev.rappel.testkit.ExitCodes.FAILED;
 import static dev.rappel.testkit.ExitCodes.REFUSED;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -62,8 +63,9 @@ final class Passwords34IT {
                 "down.yml",
                 StandalonePlaybook.replaced(
                         StandalonePlaybook.of(Playbook34.SHIPPED), task, task + "      when: " + protect + "\n"));
-        String output = Operator.run(roll, 0, playbook, Playbook34.to(last));
-        assertThat(output.contains("a member that joins later would give them empty passwords"))
+        String[] waived = Playbook34.to(last, "--accept", "etcd-start-access-control");
+        String output = Operator.run(roll, 0, playbook, protect ? Playbook34.to(last) : waived);
+        assertThat(output.contains("a member that joins later would replay the log of 3.5"))
                 .as(output)
                 .isEqualTo(!protect);
         roll.lead("etcd1");
