@@ -49,6 +49,13 @@ public record AnsibleTaskScope(VariableStack stack, List<Evaluable> parts, Sourc
     }
 
     @Override
+    public List<String> templatesOf(String variable) {
+        return stack.layers().stream()
+                .flatMap(layer -> layer.templatesOf(variable))
+                .toList();
+    }
+
+    @Override
     public void findNamedFiles(NameBindings bindings, LocalFileSink sink) {
         search(
                 parts.stream().filter(NamedFiles.class::isInstance).toList(),

@@ -25,6 +25,11 @@ public interface Layer {
         return true;
     }
 
+    /** Returns the templates with which this layer defines a variable on all hosts. */
+    default Stream<String> templatesOf(String name) {
+        return Stream.empty();
+    }
+
     /** Returns this layer as the tasks so far have left it on a host, which tells more exactly what it may define. */
     default Layer current(HostScope scope) {
         return this;
@@ -69,6 +74,11 @@ public interface Layer {
             @Override
             public boolean mayDefineAny(Set<String> names) {
                 return overlap(byName.keySet(), names);
+            }
+
+            @Override
+            public Stream<String> templatesOf(String name) {
+                return Stream.ofNullable(byName.get(name)).flatMap(variable -> variable.templates().stream());
             }
         };
     }
@@ -122,6 +132,11 @@ public interface Layer {
             public boolean mayDefineAny(Set<String> names) {
                 return stronger.mayDefineAny(names) || weaker.mayDefineAny(names);
             }
+
+            @Override
+            public Stream<String> templatesOf(String name) {
+                return Stream.concat(stronger.templatesOf(name), weaker.templatesOf(name));
+            }
         };
     }
 
@@ -148,6 +163,11 @@ public interface Layer {
             @Override
             public boolean mayDefineAny(Set<String> names) {
                 return layer.mayDefineAny(names);
+            }
+
+            @Override
+            public Stream<String> templatesOf(String name) {
+                return layer.templatesOf(name);
             }
         };
     }

@@ -80,6 +80,11 @@ public final class LayerGroup implements Layer {
     }
 
     @Override
+    public Stream<String> templatesOf(String name) {
+        return dependsOnTasks ? Stream.empty() : defining(name).stream().flatMap(layer -> layer.templatesOf(name));
+    }
+
+    @Override
     public Collection<String> names(HostScope scope) {
         return members.stream()
                 .flatMap(layer -> layer.names(scope).stream())

@@ -125,6 +125,40 @@ final class OwedWorkTest {
         assertThat(site.read("one")).isEqualTo("E");
     }
 
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "when: item.changed, loop: '{{conf.results}}'",
+                "when: entry is changed, with_items: '{{conf.results}}', loop_control: {loop_var: entry}",
+                "loop: '{{conf.results | selectattr(\"changed\")}}'",
+                "when: by_variable",
+                "when: by_fact",
+                "when: by_condition is defined",
+                "when: alias.changed"
+            })
+    void a_change_may_reach_its_follow_up_indirectly(String keywords) throws Exception {
+        site.write("site.yml", """
+            - hosts: one
+              vars: {by_variable: '{{conf is changed}}'}
+              tasks:
+                - {copy: {dest: '@/{{item}}.conf', content: new}, loop: [a], register: conf}
+                - set_fact: {by_fact: '{{conf.changed}}', alias: '{{conf}}'}
+                - {set_fact: {by_condition: true}, when: conf.changed}
+                - {name: Early, shell: 'printf E >> @/one', KEYWORDS}
+                - {name: Gate, shell: {cmd: 'test ! -e @/closed', removes: '@/hosts.ini'}}
+                - {name: Late, shell: 'printf L >> @/one', KEYWORDS}
+            """.replace("KEYWORDS", keywords));
+        site.write("closed", "");
+        site.run("--ansible --no-rollback").expect(NEEDS_ATTENTION);
+        site.killDuring("Gate");
+        site.delete("closed");
+
+        site.run("--ansible").expect(0);
+        site.run("--ansible").expect(0);
+
+        assertThat(site.read("one")).isEqualTo("EL");
+    }
+
     @Test
     void tasks_that_cannot_be_matched_are_a_hazard() throws Exception {
         killBeforeFollowUps("");

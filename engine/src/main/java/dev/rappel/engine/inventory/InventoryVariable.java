@@ -4,6 +4,7 @@ import dev.rappel.engine.text.SourceSpan;
 import dev.rappel.engine.value.Value;
 import dev.rappel.engine.value.YamlNode;
 import dev.rappel.engine.value.YamlNodes;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -22,6 +23,14 @@ public record InventoryVariable(String name, Value value, SourceSpan span, Optio
 
     public InventoryVariable(String name, Value value, SourceSpan span) {
         this(name, value, span, Optional.empty());
+    }
+
+    /** Returns the strings of a value that may contain templates. */
+    public List<String> templates() {
+        return node.stream()
+                .flatMap(YamlNodes::scalars)
+                .map(scalar -> scalar.text())
+                .toList();
     }
 
     /** Whether the value, or a part of it, is encrypted with ansible-vault and cannot be used. */

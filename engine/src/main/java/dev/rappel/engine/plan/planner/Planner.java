@@ -43,6 +43,7 @@ import dev.rappel.engine.plan.order.StrategyHostSorter;
 import dev.rappel.engine.plan.resolve.CallHistory;
 import dev.rappel.engine.plan.resolve.CallResolution;
 import dev.rappel.engine.plan.resolve.CallResolver;
+import dev.rappel.engine.plan.resolve.ChangeFlow;
 import dev.rappel.engine.plan.resolve.FollowUps;
 import dev.rappel.engine.plan.resolve.LearnedValues;
 import dev.rappel.engine.plan.resolve.ResultJudge;
@@ -139,6 +140,9 @@ public final class Planner {
     private final List<ObservedResult> observedResults = new ArrayList<>();
     private final Queue<SkippedCall> skipped = new ConcurrentLinkedQueue<>();
 
+    private final ChangeFlow changeFlow = new ChangeFlow();
+    private List<List<TaskIndex>> followedInPlay = List.of();
+
     /** The tasks whose changes trigger the current one. */
     private volatile List<TaskIndex> follows = List.of();
 
@@ -233,6 +237,7 @@ public final class Planner {
 
     private PlayPlan plan(Play play, int number, Consumer<String> progress) throws Failure, InterruptedException {
         plays.add(play);
+        followedInPlay = changeFlow.add(play);
         steps.clear();
         failing.clear();
         notices.clear();
@@ -332,7 +337,7 @@ public final class Planner {
 
         predicted.add(play, task, hosts(executors));
         undecrypted.add(play, task, hosts(executors));
-        follows = FollowUps.followedBy(plays, number);
+        follows = followedInPlay.get(number);
         repeats = repeated.contains(task, hosts);
         List<TaskEvaluation> started = hosts(executors).stream()
                 .map(host -> new TaskEvaluation(play, task, host, values.bindings(host.name())).withFixedItems())

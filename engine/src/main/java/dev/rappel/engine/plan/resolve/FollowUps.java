@@ -4,26 +4,22 @@ import dev.rappel.engine.expr.Expression;
 import dev.rappel.engine.ledger.TaskIndex;
 import dev.rappel.engine.playbook.model.Notification;
 import dev.rappel.engine.playbook.model.Play;
-import dev.rappel.engine.playbook.model.Task;
 import dev.rappel.engine.playbook.model.TemplatedValue;
 import dev.rappel.engine.playbook.model.TemplatedValueEvaluator;
 import dev.rappel.engine.text.Diagnostic;
 import dev.rappel.engine.value.EvaluationResult;
 import dev.rappel.engine.value.NameBindings;
 import dev.rappel.engine.value.Value;
-import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
- * Tracks the tasks that run because an earlier task reported a change: handlers, and tasks whose condition tests
- * {@code changed}.
+ * Tracks the tasks that run because an earlier task reported a change: handlers, and tasks whose condition depends on
+ * {@code changed}. {@link ChangeFlow} finds them.
  *
  * <p>The plan lists the tasks that each of them follows, and the journal records a change before it starts. A resumed
  * run can thus tell which follow-ups are still due, and treats the tasks that they follow as changed.
@@ -32,40 +28,11 @@ public final class FollowUps {
 
     private FollowUps() {}
 
-    /**
-     * Returns the earlier tasks that a task follows. If several register the same name, the latest counts.
-     *
-     * @param plays the plays up to and including that of the task
-     */
-    public static List<TaskIndex> followedBy(List<Play> plays, int number) {
-        Task task = plays.getLast().tasks().get(number);
-        List<TaskIndex> follows = new ArrayList<>();
-        task.includes().stream()
-                .flatMap(include -> include.notification().stream())
-                .flatMap(notification -> notification.notifiers().stream())
-                .forEach(notifier -> follows.add(new TaskIndex(plays.size() - 1, notifier)));
-        Set<String> sought = task.conditions().stream()
-                .flatMap(FollowUps::testedForChange)
-                .collect(Collectors.toCollection(HashSet::new));
-        for (int play = plays.size() - 1; play >= 0 && !sought.isEmpty(); play--) {
-            List<Task> tasks = plays.get(play).tasks();
-            for (int i = (play == plays.size() - 1 ? number : tasks.size()) - 1; i >= 0; i--) {
-                if (tasks.get(i).register().filter(sought::remove).isPresent()) {
-                    follows.add(new TaskIndex(play, i));
-                }
-            }
-        }
-        return follows;
-    }
-
     /** Returns the tasks that any task of these plays follows. */
     static Set<TaskIndex> followedIn(List<Play> plays) {
+        ChangeFlow flow = new ChangeFlow();
         Set<TaskIndex> followed = new HashSet<>();
-        for (int play = 0; play < plays.size(); play++) {
-            for (int task = 0; task < plays.get(play).tasks().size(); task++) {
-                followed.addAll(followedBy(plays.subList(0, play + 1), task));
-            }
-        }
+        plays.forEach(play -> flow.add(play).forEach(followed::addAll));
         return followed;
     }
 
@@ -83,7 +50,7 @@ public final class FollowUps {
         List<Expression> others = evaluation.task().conditions().stream()
                 .filter(condition -> !(condition instanceof Notification notification
                         && !notification.notifiers().isEmpty()))
-                .filter(condition -> testedForChange(condition).noneMatch(isRegistered))
+                .filter(condition -> ChangeFlow.testedForChange(condition).noneMatch(isRegistered))
                 .toList();
         return evaluation
                 .iterations()
@@ -91,13 +58,6 @@ public final class FollowUps {
                         ConditionEvaluator.firstUnmet(others, iteration.names()).isEmpty())
                 .map(calls::ignoringConditions)
                 .toList();
-    }
-
-    /** Returns the variables whose {@code changed} a condition tests, also within a loop's {@code results}. */
-    private static Stream<String> testedForChange(Expression condition) {
-        return condition.selectable().stream()
-                .filter(name ->
-                        condition.selects(name, "changed") || condition.selects(name, "results", "*", "changed"));
     }
 
     /**

@@ -17,6 +17,7 @@ import dev.rappel.engine.playbook.model.Play;
 import dev.rappel.engine.playbook.model.Task;
 import dev.rappel.engine.value.NameBindings;
 import dev.rappel.engine.value.Value;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.EnumSet;
 import java.util.IdentityHashMap;
@@ -24,7 +25,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -38,7 +38,7 @@ final class ResumedTasks {
     }
 
     private final IdentityHashMap<Task, TaskIndex> positions = new IdentityHashMap<>();
-    private final Map<TaskIndex, List<TaskIndex>> followed = new ConcurrentHashMap<>();
+    private final List<List<List<TaskIndex>>> followed = new ArrayList<>();
     private final Set<Place> needed;
     private final List<Play> plays;
     private final Ledger ledger;
@@ -94,7 +94,9 @@ final class ResumedTasks {
         this.cutOff = ledger.cutOffCommands();
         this.inheritedByHost = ledger.inherited().stream().collect(Collectors.groupingBy(InheritedChange::host));
         boolean hasHistory = ledger.isResumed() || !ledger.inherited().isEmpty();
+        ChangeFlow flow = new ChangeFlow();
         for (int play = 0; play < plays.size() && hasHistory; play++) {
+            followed.add(flow.add(plays.get(play)));
             List<Task> tasks = plays.get(play).tasks();
             for (int task = 0; task < tasks.size(); task++) {
                 positions.put(tasks.get(task), new TaskIndex(play, task));
@@ -170,10 +172,7 @@ final class ResumedTasks {
     /** Returns the tasks whose changes make a task run. */
     List<TaskIndex> follows(Task task) {
         TaskIndex position = positions.get(task);
-        return position == null
-                ? List.of()
-                : followed.computeIfAbsent(
-                        position, _ -> FollowUps.followedBy(plays.subList(0, position.play() + 1), position.task()));
+        return position == null ? List.of() : followed.get(position.play()).get(position.task());
     }
 
     CallHistory of(Task task, String host, CallResolution.Ready<?, ?> call) {

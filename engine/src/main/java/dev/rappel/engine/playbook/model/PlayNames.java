@@ -21,6 +21,7 @@ import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
 
 /**
  * The variables available to a play's templates and expressions.
@@ -189,6 +190,15 @@ public final class PlayNames {
             @Override
             public List<String> undecryptedFilesAbove(Host host, NameBindings learned, String variable) {
                 return vars(host, task).with(extra).undecryptedFilesAbove(variable);
+            }
+
+            @Override
+            public List<String> templatesOf(String variable) {
+                return Stream.of(List.of(defaults), play, task)
+                        .flatMap(List::stream)
+                        .flatMap(layer -> Stream.ofNullable(layer.variables().get(variable)))
+                        .flatMap(definition -> definition.templates().stream())
+                        .toList();
             }
 
             @Override

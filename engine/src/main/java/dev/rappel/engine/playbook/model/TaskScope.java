@@ -41,6 +41,11 @@ public interface TaskScope {
         return List.of();
     }
 
+    /** Returns the templates in the playbook's definitions of a variable, whichever of them takes effect. */
+    default List<String> templatesOf(String variable) {
+        return List.of();
+    }
+
     /** Reports the local files that the task's arguments name, if its language finds them by rules of its own. */
     default void findNamedFiles(NameBindings bindings, LocalFileSink sink) {}
 
