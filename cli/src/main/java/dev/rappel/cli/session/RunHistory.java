@@ -412,14 +412,8 @@ public record RunHistory(Path directory, Optional<Path> former) {
         return path.substring(path.lastIndexOf('/') + 1).replaceFirst("\\.ya?ml$", "");
     }
 
-    /** One of them may have further inventories, which add the variables of the hooks, for example. */
-    static boolean overlap(List<String> inventories, List<String> others) {
-        return inventories.containsAll(others) || others.containsAll(inventories);
-    }
-
     static boolean shareInventory(Plan one, Plan other) {
-        return one.request().cluster().equals(other.request().cluster())
-                && overlap(PlanDirectory.inventories(one), PlanDirectory.inventories(other));
+        return RunInputs.of(one).sharesInventoryWith(RunInputs.of(other));
     }
 
     /** Whether a later run has finished its own hooks on the host of a due hook, or has dismissed that hook. */

@@ -14,7 +14,6 @@ import dev.rappel.engine.module.Notice;
 import dev.rappel.engine.module.Notices;
 import dev.rappel.engine.plan.Acceptances;
 import dev.rappel.engine.plan.Plan;
-import dev.rappel.engine.plan.PlanDirectory;
 import dev.rappel.engine.plan.PlanRequest;
 import dev.rappel.engine.plan.PlayPlan;
 import dev.rappel.engine.plan.resolve.CallResolver;
@@ -24,7 +23,6 @@ import dev.rappel.engine.report.NextCommandText;
 import dev.rappel.engine.text.BundledPlaybooks;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.text.LocalPaths;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
@@ -54,8 +52,10 @@ public final class UnfinishedWork {
         CallResolver calls = session.calls();
         List<Notice> notices = new ArrayList<>();
         Set<String> hosts = Set.copyOf(session.loaded().hosts());
+        RunInputs inputs = new RunInputs(
+                request, LocalPaths.directory(), () -> PlanInputHashes.offline(session.loaded(), session.inventory()));
         for (RecordedRun run : earlier.unfinished(request.cluster())) {
-            if (!hasSameInputs(run, request)) {
+            if (!RunInputs.of(run.plan()).isSameJobAs(inputs)) {
                 continue;
             }
             List<InheritedChange> untaken = untaken(run);
@@ -185,7 +185,7 @@ public final class UnfinishedWork {
 
     private DrainedHosts.Due due(OpenHooks open, RecordedRun run, Plan plan) {
         boolean isOwed = !plan.resumed().isResumed()
-                && hasSameInputs(run, plan.request())
+                && RunInputs.of(run.plan()).isSameJobAs(RunInputs.of(plan))
                 && hostsOf(plan).contains(open.host());
         return new DrainedHosts.Due(open, run.origin(), playOf(open, run.plan()), isOwed, remedy(run, plan));
     }
@@ -237,16 +237,5 @@ public final class UnfinishedWork {
 
     private static Set<String> hostsOf(Plan plan) {
         return plan.plays().stream().flatMap(play -> play.hosts().stream()).collect(Collectors.toSet());
-    }
-
-    /** Whether a request has the playbooks of a run, and its inventory. An {@code exec} has no playbook. */
-    private static boolean hasSameInputs(RecordedRun run, PlanRequest request) {
-        Path before = PlanDirectory.existing(run.plan()).orElseGet(LocalPaths::directory);
-        return PlanDirectory.playbooks(run.plan().request(), before)
-                        .equals(PlanDirectory.playbooks(request, LocalPaths.directory()))
-                && request.task().isEmpty()
-                && RunHistory.overlap(
-                        PlanDirectory.inventories(run.plan()),
-                        PlanDirectory.inventories(request, LocalPaths.directory()));
     }
 }
