@@ -27,6 +27,7 @@ import dev.rappel.engine.journal.EventJson;
 import dev.rappel.engine.journal.NextCommands;
 import dev.rappel.engine.ledger.Ledger;
 import dev.rappel.engine.ledger.Place;
+import dev.rappel.engine.module.Hazard;
 import dev.rappel.engine.module.NoteKind;
 import dev.rappel.engine.module.Notices;
 import dev.rappel.engine.plan.Plan;
@@ -75,6 +76,8 @@ final class PlanAndRun {
     /** The commands to suggest if the command fails before the run starts. */
     private List<NextCommand> next = List.of();
 
+    private List<Hazard> openHazards = List.of();
+
     /** Gives the commands to suggest instead if these hosts are unreachable. */
     private Function<List<String>, List<NextCommand>> ifUnreachable = _ -> List.of();
 
@@ -121,7 +124,7 @@ final class PlanAndRun {
 
     /** Runs the command, and also reports a failure as JSON if {@code --json} is set. */
     int reportingFailures(Work work) throws Failure, InterruptedException {
-        return output.reportingFailures(() -> work.run(this).number(), () -> next);
+        return output.reportingFailures(() -> work.run(this).number(), () -> next, () -> openHazards);
     }
 
     /** Sets the commands to suggest if the plan turns out to be blocked or stale. */
@@ -277,7 +280,8 @@ final class PlanAndRun {
                 Failure.of(Failure.Kind.UNREACHABLE, "cannot reach " + String.join(", ", hosts))
                         .why("nothing was checked or changed"),
                 Stream.concat(next.stream().filter(command -> command.without().isEmpty()), without.stream())
-                        .toList());
+                        .toList(),
+                List.of());
         if (!output.json()) {
             OutputSanitizer style = OutputCapabilities.err(secrets());
             NextCommandText.lines(without).forEach(line -> output.err().println("  " + style.text(line)));
@@ -315,6 +319,7 @@ final class PlanAndRun {
                     .toList());
         }
         if (plan.blocked()) {
+            openHazards = plan.openHazards();
             Failure refusal = made.classify(refusal(made, resultsOnly, style));
             throw RepairAdvice.of(made, refusal.reason(), output).addTo(refusal);
         }

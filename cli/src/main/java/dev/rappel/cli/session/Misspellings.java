@@ -5,10 +5,13 @@ import dev.rappel.engine.inventory.Host;
 import dev.rappel.engine.inventory.Inventory;
 import dev.rappel.engine.inventory.InventoryErrorCode;
 import dev.rappel.engine.inventory.pattern.HostLimit;
+import dev.rappel.engine.inventory.pattern.HostPattern;
 import dev.rappel.engine.module.Hazard;
 import dev.rappel.engine.module.Notices;
 import dev.rappel.engine.plan.InputHazards;
 import dev.rappel.engine.plan.Plan;
+import dev.rappel.engine.plan.PlayPlan;
+import dev.rappel.engine.playbook.model.Play;
 import dev.rappel.engine.text.Diagnostic;
 import dev.rappel.engine.text.DiagnosticCollector;
 import dev.rappel.engine.text.SourceSpan;
@@ -22,7 +25,7 @@ import java.util.stream.Collectors;
 final class Misspellings {
     private Misspellings() {}
 
-    static Notices in(Plan plan, Inventory inventory, List<Diagnostic> problems) {
+    static Notices in(Plan plan, List<Play> plays, Inventory inventory, List<Diagnostic> problems) {
         if (!plan.hasPendingWork()) {
             return Notices.NONE;
         }
@@ -35,7 +38,15 @@ final class Misspellings {
         plan.request()
                 .limit()
                 .flatMap(limit -> HostLimit.parse(limit, new DiagnosticCollector()))
-                .ifPresent(limit -> hazards.addAll(ofExclusions(limit, plan, inventory)));
+                .ifPresent(limit -> hazards.addAll(ofExclusions(limit.pattern(), plan.plays(), inventory)));
+        for (PlayPlan planned : plan.plays()) {
+            Play play = plays.get(planned.number());
+            // The group that a play excludes may be one that an earlier task creates.
+            if (play.selection().isEmpty() && play.pattern().contains("!")) {
+                HostPattern.parse(play.pattern(), new DiagnosticCollector())
+                        .ifPresent(pattern -> hazards.addAll(ofExclusions(pattern, List.of(planned), inventory)));
+            }
+        }
         return Notices.of(hazards);
     }
 
@@ -49,12 +60,11 @@ final class Misspellings {
                         .about(name));
     }
 
-    private static List<Hazard> ofExclusions(HostLimit limit, Plan plan, Inventory inventory) {
-        Set<String> changing = plan.plays().stream()
-                .flatMap(play -> play.changingHosts().stream())
-                .collect(Collectors.toSet());
+    private static List<Hazard> ofExclusions(HostPattern pattern, List<PlayPlan> plays, Inventory inventory) {
+        Set<String> changing =
+                plays.stream().flatMap(play -> play.changingHosts().stream()).collect(Collectors.toSet());
         List<Hazard> hazards = new ArrayList<>();
-        for (HostLimit.Misspelling exclusion : limit.misspelledExclusions(inventory)) {
+        for (HostPattern.Misspelling exclusion : pattern.misspelledExclusions(inventory)) {
             List<String> exposed = exclusion.hosts().stream()
                     .map(Host::name)
                     .filter(changing::contains)
@@ -63,7 +73,7 @@ final class Misspellings {
                 hazards.add(InputHazards.MISSPELLED_EXCLUSION
                         .of("`!%s` excludes nothing, so the run would change `%s`"
                                 .formatted(exclusion.written(), exclusion.meant()))
-                        .withRemedy("write `!" + exclusion.meant() + "` in -l, or leave the name out")
+                        .withRemedy("write `!" + exclusion.meant() + "`, or leave the name out")
                         .about(exclusion.written())
                         .on(exposed));
             }

@@ -67,7 +67,10 @@ record SessionPlanner(PlaybookSession session, RunMachines ofEarlierRuns, Map<St
                                 .toList()),
                 new ClientImpact(true, planned.forecasts()));
         plan = plan.withAdded(Misspellings.in(
-                plan, session.inventory(), session.loaded().problems().sorted()));
+                plan,
+                session.plays(),
+                session.inventory(),
+                session.loaded().problems().sorted()));
         boolean changesHosts =
                 WriteScope.of(plan, session.plays(), session.calls().modules()) == WriteScope.HOSTS;
         return new Planned(

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.rappel.engine.event.Event;
 import dev.rappel.engine.event.NextCommand;
 import dev.rappel.engine.journal.EventJson;
+import dev.rappel.engine.module.Hazard;
 import dev.rappel.engine.module.Note;
 import dev.rappel.engine.report.FailureText;
 import dev.rappel.engine.report.NextCommandText;
@@ -95,30 +96,35 @@ public record CommandOutput(PrintWriter out, PrintWriter err, boolean json, Know
      * event.
      */
     public int reportingFailures(Work work) throws Failure, InterruptedException {
-        return reportingFailures(work, List::of);
+        return reportingFailures(work, List::of, List::of);
     }
 
     /**
      * Runs the command and reports any failure.
      *
      * @param next the commands to suggest if the command fails
+     * @param hazards those that have blocked it
      */
-    public int reportingFailures(Work work, Supplier<List<NextCommand>> next) throws Failure, InterruptedException {
+    public int reportingFailures(Work work, Supplier<List<NextCommand>> next, Supplier<List<Hazard>> hazards)
+            throws Failure, InterruptedException {
         try {
             return work.run();
         } catch (Failure failure) {
-            failedEvent(failure, next.get());
+            failedEvent(failure, next.get(), hazards.get());
             throw secrets.mask(NextCommandText.appendTo(failure, next.get()));
         }
     }
 
     /** With {@code --json}, prints why the command has ended without a run. */
-    public void failedEvent(Failure failure, List<NextCommand> next) {
+    public void failedEvent(Failure failure, List<NextCommand> next, List<Hazard> hazards) {
         if (json) {
             ObjectNode line = JsonNodeFactory.instance.objectNode().put("event", "failed");
             EventJson events = new EventJson(secrets);
             line.set("failure", events.failure(failure));
             line.set("next", events.commands(next));
+            if (!hazards.isEmpty()) {
+                line.set("hazards", events.hazards(hazards));
+            }
             line(line);
         }
     }

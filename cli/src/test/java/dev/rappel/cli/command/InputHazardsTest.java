@@ -200,11 +200,17 @@ final class InputHazardsTest {
         write("site.yml", "- {hosts: all, tasks: [copy: {dest: 'DIR/{{inventory_hostname}}', content: x}]}\n");
         assertThat(site("run", "--yes", "-l", "!wbe1").expect(REFUSED).text())
                 .contains("misspelled-exclusion  on web1", "write `!web1`");
+        assertThat(site("run", "--yes", "--json", "-l", "!wbe1").expect(REFUSED).out())
+                .contains("\"hazards\":[{\"name\":\"misspelled-exclusion\"");
         site("plan", "--no-save", "-l", "!web01").expect(REFUSED);
         site("plan", "--no-save", "-l", "!wbe1", "--accept", "misspelled-exclusion")
                 .expect(0);
         site("plan", "--no-save", "-l", "db,!wbe1").expect(0);
         // It may be a lost host that was deleted from the inventory.
         site("plan", "--no-save", "-l", "!web2").expect(0);
+
+        write("site.yml", "- {hosts: 'all:!wbe1', tasks: [copy: {dest: 'DIR/{{inventory_hostname}}', content: x}]}\n");
+        assertThat(site("run", "--yes").expect(REFUSED).text()).contains("misspelled-exclusion  on web1");
+        site("plan", "--no-save", "-l", "db").expect(0);
     }
 }

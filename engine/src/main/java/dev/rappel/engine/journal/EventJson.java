@@ -17,6 +17,7 @@ import dev.rappel.engine.json.Encoding;
 import dev.rappel.engine.json.Schema;
 import dev.rappel.engine.json.StoredField;
 import dev.rappel.engine.module.GuardVerdict;
+import dev.rappel.engine.module.Hazard;
 import dev.rappel.engine.module.Notices;
 import dev.rappel.engine.module.SummaryTable;
 import dev.rappel.engine.plan.saved.ActJson;
@@ -223,6 +224,11 @@ public final class EventJson {
     /** Serializes the value of the {@code next} field alone. */
     public JsonNode commands(List<NextCommand> commands) {
         return SCHEMA.codec(NextCommand.class).list().write(commands, encoding);
+    }
+
+    /** Serializes the value of a {@code hazards} field alone. */
+    public JsonNode hazards(List<Hazard> hazards) {
+        return SCHEMA.codec(Hazard.class).list().write(hazards, encoding);
     }
 
     /** Serializes a failure outside of an event. */

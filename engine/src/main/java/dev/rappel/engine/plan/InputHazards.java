@@ -22,8 +22,8 @@ public final class InputHazards implements HazardSource {
     public static final HazardKind MISSPELLED_EXCLUSION = new HazardKind(
             "misspelled-exclusion",
             Harm.WRONG_RESULT,
-            "`-l` excludes an unknown name, and the run would change a host or group with a similar one",
-            "correct the name in `-l`");
+            "`-l` or a host pattern excludes an unknown name, and the run would change a host or group with a similar one",
+            "correct the name");
 
     @Override
     public List<HazardKind> hazards() {

@@ -1,6 +1,5 @@
 package dev.rappel.engine.journal;
 
-import java.time.Duration;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rappel.engine.event.Event.HostStatus;
@@ -12,6 +11,7 @@ import dev.rappel.engine.text.Failure;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.zip.GZIPInputStream;
@@ -60,7 +60,8 @@ final class ReleasedJournalTest {
     @Test
     void a_run_killed_during_a_command_owes_its_handler_and_must_not_repeat_the_command() throws Exception {
         assertThat(run("format4-cut-off").inheritableChanges())
-                .extracting(change -> change.role() + " " + change.entry().place().title())
+                .extracting(
+                        change -> change.role() + " " + change.entry().place().title())
                 .containsExactlyInAnyOrder("TRIGGER Configure", "CUT_OFF Migrate");
     }
 

@@ -1,6 +1,5 @@
 package dev.rappel.e2e.etcd.versions;
 
-import java.util.stream.Stream;
 import static dev.rappel.testkit.ExitCodes.FAILED;
 import static dev.rappel.testkit.ExitCodes.REFUSED;
 import static org.assertj.core.api.Assertions.assertThat;

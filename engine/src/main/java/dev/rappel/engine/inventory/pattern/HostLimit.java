@@ -1,7 +1,5 @@
 package dev.rappel.engine.inventory.pattern;
 
-import dev.rappel.engine.inventory.Host;
-import dev.rappel.engine.inventory.Inventory;
 import dev.rappel.engine.inventory.InventoryErrorCode;
 import dev.rappel.engine.inventory.InventoryYamlParser;
 import dev.rappel.engine.inventory.TextPositions;
@@ -22,13 +20,6 @@ import java.util.stream.Stream;
  * {@code @file} reads one pattern part per line from a file, in which lines starting with {@code #} are comments.
  */
 public record HostLimit(HostPattern pattern) {
-
-    /** An exclusion that matches nothing, with the host or group that it resembles. */
-    public record Misspelling(String written, String meant, List<Host> hosts) {}
-
-    public List<Misspelling> misspelledExclusions(Inventory inventory) {
-        return new HostSelector(inventory, new DiagnosticCollector(), false).misspelledExclusions(pattern);
-    }
 
     /** Parses a limit and reports errors in it or in its files. */
     public static Optional<HostLimit> parse(String text, DiagnosticCollector problems) {

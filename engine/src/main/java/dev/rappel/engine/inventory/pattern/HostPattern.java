@@ -108,6 +108,13 @@ public record HostPattern(String text, List<Part> parts) {
                 .matching(this, limit.map(HostLimit::pattern));
     }
 
+    /** An exclusion that matches nothing, with the host or group that it resembles. */
+    public record Misspelling(String written, String meant, List<Host> hosts) {}
+
+    public List<Misspelling> misspelledExclusions(Inventory inventory) {
+        return new HostSelector(inventory, new DiagnosticCollector(), false).misspelledExclusions(this);
+    }
+
     @Override
     public String toString() {
         return text;

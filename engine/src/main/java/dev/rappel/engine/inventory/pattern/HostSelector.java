@@ -222,9 +222,9 @@ final class HostSelector {
         return isExact && questions.isEmpty() ? withGroups(diagnostic, part.text()) : diagnostic;
     }
 
-    List<HostLimit.Misspelling> misspelledExclusions(HostPattern pattern) {
+    List<HostPattern.Misspelling> misspelledExclusions(HostPattern pattern) {
         Set<Host> _ = hosts(pattern);
-        List<HostLimit.Misspelling> found = new ArrayList<>();
+        List<HostPattern.Misspelling> found = new ArrayList<>();
         for (Part part : unknown) {
             if (part.sign() != Sign.NOT_IN || !(part.names() instanceof Names.Exactly(String written))) {
                 continue;
@@ -235,7 +235,7 @@ final class HostSelector {
             DidYouMean.within(1, written, candidates).ifPresent(meant -> {
                 Set<Host> hosts = new LinkedHashSet<>();
                 boolean _ = matchName(meant, hosts);
-                found.add(new HostLimit.Misspelling(written, meant, List.copyOf(hosts)));
+                found.add(new HostPattern.Misspelling(written, meant, List.copyOf(hosts)));
             });
         }
         return found;

@@ -69,8 +69,7 @@ public final class RepeatedCommands {
                 ? "do the remaining tasks by hand"
                 : "skip it:\nrappel resume " + run + " --done " + ShellWords.quote(title);
         return ResumeHazards.REPEATED_COMMAND
-                .of("\"%s\" was cut off in run %s, so it may have taken effect, and it would run again"
-                        .formatted(title, change.origin()))
+                .of("\"%s\" was cut off, so it may have taken effect, and it would run again".formatted(title))
                 .withRemedy("check on the host whether it has. If so, " + skip)
                 // Each attempt has an entry of its own, so a further kill is another occurrence.
                 .about(change.origin() + "#" + change.entry().id())
