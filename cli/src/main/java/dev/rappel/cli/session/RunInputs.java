@@ -5,6 +5,7 @@ import dev.rappel.engine.plan.PlanDirectory;
 import dev.rappel.engine.plan.PlanRequest;
 import dev.rappel.engine.text.LocalPaths;
 import java.nio.file.Path;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -45,16 +46,16 @@ record RunInputs(PlanRequest request, Path directory, Supplier<List<Plan.FileHas
         return own.containsAll(others) || others.containsAll(own) || hasCopyOfInventory(other);
     }
 
-    /** An {@code exec} has no playbook. */
+    /** Whether both run one playbook on one inventory, perhaps among others. An {@code exec} has no playbook. */
     boolean isSameJobAs(RunInputs other) {
         if (request.task().isPresent() || other.request.task().isPresent()) {
             return false;
         }
-        if (PlanDirectory.playbooks(request, directory)
-                .equals(PlanDirectory.playbooks(other.request, other.directory))) {
+        if (!Collections.disjoint(
+                PlanDirectory.playbooks(request, directory), PlanDirectory.playbooks(other.request, other.directory))) {
             return sharesInventoryWith(other);
         }
-        return request.playbooks().equals(other.request.playbooks())
+        return !Collections.disjoint(request.playbooks(), other.request.playbooks())
                 && request.cluster().equals(other.request.cluster())
                 && hasCopyOfInventory(other);
     }

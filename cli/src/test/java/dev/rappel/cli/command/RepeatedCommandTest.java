@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rappel.cli.ansible.LocalRuns.Outcome;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -53,6 +55,18 @@ final class RepeatedCommandTest {
     }
 
     @Test
+    void a_run_with_a_further_playbook_repeats_nothing_either() throws Exception {
+        killDuring(MIGRATE, "");
+        site.write("first.yml", "- {hosts: all, tasks: [{debug: {msg: hello}}]}");
+
+        assertThat(site.rappel("run @/first.yml @/site.yml -i @/hosts.ini -y")
+                        .expect(REFUSED)
+                        .text())
+                .contains("repeated-command");
+        site.rappel("run @/first.yml -i @/hosts.ini -y").expect(0);
+    }
+
+    @Test
     void each_kill_needs_an_acceptance_of_its_own() throws Exception {
         killDuring(MIGRATE, "");
 
@@ -92,6 +106,38 @@ final class RepeatedCommandTest {
         killDuring(MIGRATE + ", changed_when: false", "--ansible");
 
         site.rappel("resume -y").expect(0);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
+        shell: {cmd: 'printf x >> @/count; sleep 30', deadline: 1s} | ""
+        shell: 'printf x >> @/count; kill -9 $$'                    | ""
+        shell: 'printf x >> @/count; sleep 30', timeout: 1          | --ansible
+        shell: 'printf x >> @/count; kill -9 $$'                    | --ansible
+        """)
+    void a_command_that_was_killed_on_its_host_is_not_repeated(String task, String options) throws Exception {
+        site.write("site.yml", "- {hosts: one, tasks: [{name: Migrate, " + task + "}]}");
+        site.run(options).expect(FAILED);
+
+        Outcome blocked = site.rappel("resume -y").expect(REFUSED);
+        site.follow(blocked, "rappel resume ").expect(0);
+
+        assertThat(site.read("count")).isEqualTo("x");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", "--ansible"})
+    void a_request_that_has_timed_out_is_not_repeated_but_a_refused_one_is(String options) throws Exception {
+        try (ServerSocket silent = new ServerSocket(0, 5, InetAddress.getLoopbackAddress())) {
+            String task =
+                    "uri: {url: 'http://127.0.0.1:%d/', method: POST, timeout: 1}".formatted(silent.getLocalPort());
+            site.write("site.yml", "- {hosts: one, tasks: [{name: Charge, " + task + "}]}");
+            site.run(options).expect(FAILED);
+
+            assertThat(site.rappel("resume -y").expect(REFUSED).text()).contains("repeated-command");
+        }
+        site.rappel("resume -y --accept repeated-command").expect(FAILED);
+        site.rappel("resume -y").expect(FAILED);
     }
 
     @Test

@@ -249,6 +249,9 @@ public sealed interface Event {
      */
     record ChangeFailed(Instant at, long entry, boolean lost) implements Bookkeeping {}
 
+    /** A command was killed, or a request has timed out, so it may have taken effect although it fails. */
+    record CommandCutOff(Instant at, long entry) implements Bookkeeping {}
+
     /**
      * A service has or may have overwritten a change before loading it, so a resumed run repeats it.
      *

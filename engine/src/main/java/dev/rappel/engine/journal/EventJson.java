@@ -142,6 +142,7 @@ public final class EventJson {
                         .orElse(event -> event.path("undo").has("impossible")),
                 field("checkpoint").journalOnly());
         event("change_failed", Event.ChangeFailed.class, "entry", omitEmpty("lost"));
+        event("command_cut_off", Event.CommandCutOff.class, "entry");
         event("change_overwritten", Event.ChangeOverwritten.class, "entry", omitEmpty("suspected"));
         event("services_seen", Event.ServicesSeen.class, "entry", "services", omitEmpty("restored"));
 

@@ -151,6 +151,7 @@ public final class LedgerFold {
                         entry -> failed.lost()
                                 ? entry.with(Mark.LOST)
                                 : entry.isReverting() ? entry : entry.with(State.FAILED));
+            case Event.CommandCutOff cutOff -> entries.update(cutOff.entry(), entry -> entry.with(Mark.CUT_OFF));
             case Event.ChangeOverwritten lost -> {
                 overwritten.add(lost.entry());
                 entries.update(lost.entry(), entry -> entry.with(lost.suspected() ? Mark.SUSPECT : Mark.OUTDATED));

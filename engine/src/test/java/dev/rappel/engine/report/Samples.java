@@ -217,6 +217,7 @@ public final class Samples {
                 new Event.TaskFailed(AT, start3, failure),
                 new Event.TaskEnded(AT, start3, TaskEnd.FAILED, "", Duration.ofMillis(90)),
                 new Event.ChangeFailed(AT, 1, false),
+                new Event.CommandCutOff(AT, 1),
                 new Event.ChangeOverwritten(AT, 1),
                 new Event.LookupRan(AT, start, "opaque"),
                 new Event.MemberReturned(

@@ -16,7 +16,7 @@ public final class ResumeHazards implements HazardSource {
     public static final HazardKind REPEATED_COMMAND = new HazardKind(
             "repeated-command",
             Harm.REPEATED_SIDE_EFFECT,
-            "A command was cut off by a kill or a lost connection, so it may have taken effect, and it would run again",
+            "A command was cut off by a kill, a timeout or a lost connection, so it may have taken effect, and it would run again",
             "check on the host whether it has. If so, skip it with `rappel resume --done TASK`");
 
     public static final HazardKind DRAINED_HOST = new HazardKind(

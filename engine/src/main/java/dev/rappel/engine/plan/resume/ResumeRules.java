@@ -61,7 +61,8 @@ public final class ResumeRules {
             CallResolution.Ready<?, S> call, List<PrecedingAct> preceding) {
         CallHistory history = call.history();
         if (history.declaredDone().isPresent()) {
-            return history.finished().isPresent()
+            // The result of a command that has failed would fail its task again.
+            return history.finished().filter(Entry::hasSucceeded).isPresent()
                     ? Optional.empty()
                     : Optional.of(withoutResult(history.declaredDone().get()));
         } else if (history.has(Fact.DONE_BY_OTHER_RUN) && history.hasEnded()) {

@@ -5,6 +5,7 @@ import dev.rappel.engine.ledger.Entry;
 import dev.rappel.engine.ledger.Place;
 import dev.rappel.engine.module.Act;
 import dev.rappel.engine.module.Change;
+import dev.rappel.engine.module.CommandLike;
 import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.module.Script;
 import dev.rappel.engine.module.Step;
@@ -24,6 +25,7 @@ import dev.rappel.engine.run.state.RunLog;
 import dev.rappel.engine.run.task.TaskResult.Recourse;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.value.DurationText;
+import dev.rappel.engine.value.Value;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -92,12 +94,23 @@ public record ActRunner(RunLog log, RunControl control, RunHosts hosts, Guards g
     /** An act that changes nothing, or a precaution, can be interrupted and repeated. */
     private <A extends Record> void perform(Attempt<A, ?> attempt, Act act, HostAccess host)
             throws Failure, InterruptedException {
-        attempt.addResult(control.act(
+        Value.MapValue done = control.act(
                 attempt.on(),
                 () -> (act.kind().changes() && !act.isPrecaution()) || act.disrupts()
                         ? attempt.module().act(host, attempt.call(), act)
                         : RunHosts.retryOnce(() -> control.interruptibly(
-                                () -> attempt.module().act(hosts.open(attempt), attempt.call(), act)))));
+                                () -> attempt.module().act(hosts.open(attempt), attempt.call(), act))));
+        attempt.addResult(done);
+        if (attempt.module() instanceof CommandLike<A, ?> command && command.wasCutOff(attempt.call(), done)) {
+            markCutOff(attempt.place());
+        }
+    }
+
+    private void markCutOff(Place place) {
+        log.ledger()
+                .current(place)
+                .filter(Entry::isCommand)
+                .ifPresent(change -> log.emit(new Event.CommandCutOff(log.now(), change.id())));
     }
 
     /** Waits until the disruptions that follow an act with a delay have begun. */
@@ -115,6 +128,9 @@ public record ActRunner(RunLog log, RunControl control, RunHosts hosts, Guards g
     void recover(Request.ForAct request, List<AffectedMember> inTurn, Failure failure)
             throws Failure, AttemptFailure, InterruptedException {
         Optional<Entry> change = log.ledger().current(request.place());
+        if (failure.is(CommandLike.Reason.CUT_OFF)) {
+            markCutOff(request.place());
+        }
         if (failure.kind() == Failure.Kind.FAILED) {
             change.ifPresent(log::markFailed);
             if (request.members().isEmpty() && !request.attempt().hasInterruptedMember(log.ledger())) {

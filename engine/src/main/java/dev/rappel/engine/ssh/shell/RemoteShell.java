@@ -3,6 +3,7 @@ package dev.rappel.engine.ssh.shell;
 import dev.rappel.engine.host.FileStatusBatch;
 import dev.rappel.engine.host.ProcessRestriction;
 import dev.rappel.engine.host.RunAs;
+import dev.rappel.engine.module.CommandLike;
 import dev.rappel.engine.module.OutputListener;
 import dev.rappel.engine.module.Script;
 import dev.rappel.engine.module.ShellResource;
@@ -364,6 +365,7 @@ public final class RemoteShell {
                         Failure.Kind.FAILED,
                         "a script on %s did not finish within %s s"
                                 .formatted(connection.target().name(), seconds(limitOf(script))))
+                .reason(CommandLike.Reason.CUT_OFF)
                 .why((gone
                                 ? "the script was killed, along with its child processes"
                                 : "the script could not be killed and may still be running")

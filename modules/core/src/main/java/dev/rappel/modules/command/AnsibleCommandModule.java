@@ -335,6 +335,11 @@ public final class AnsibleCommandModule<A extends Record & AnsibleCommand>
     }
 
     @Override
+    public boolean wasCutOff(ModuleCall<A> call, Value.MapValue done) {
+        return CommandResultFormat.wasKilled(CommandResultFormat.read(done).status());
+    }
+
+    @Override
     public boolean onlyControlsServices(ModuleCall<A> call) {
         A args = call.args();
         return switch (args.style()) {

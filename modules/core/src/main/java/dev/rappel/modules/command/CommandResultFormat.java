@@ -1,5 +1,6 @@
 package dev.rappel.modules.command;
 
+import dev.rappel.engine.module.CommandLike;
 import dev.rappel.engine.module.FailedResult;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.value.Value;
@@ -70,6 +71,11 @@ final class CommandResultFormat {
         return command + " " + describeStatus(ran.status());
     }
 
+    /** Whether the status is that of SIGKILL or SIGTERM. These come from outside, unlike a crash or a broken pipe. */
+    static boolean wasKilled(int status) {
+        return status == SIGNAL + 9 || status == SIGNAL + 15;
+    }
+
     private static String describeStatus(int status) {
         return status > SIGNAL && status < SIGNAL + 65
                 ? "was killed by signal " + (status - SIGNAL)
@@ -83,7 +89,8 @@ final class CommandResultFormat {
         Failure failure = Failure.of(Failure.Kind.FAILED, ended(command, ran))
                 .why(errors.isEmpty() ? "" : errors.getLast())
                 .evidence(evidence)
-                .cause(new FailedResult(full(ran)));
+                .cause(new FailedResult(full(ran)))
+                .reason(wasKilled(ran.status()) ? CommandLike.Reason.CUT_OFF : Failure.Reason.UNKNOWN);
         return failure.help(
                 switch (ran.status()) {
                     case NOT_FOUND -> "the command was probably not found on the host; use its absolute path";

@@ -228,6 +228,14 @@ public final class AnsibleUriModule implements CommandLike<AnsibleUriArguments, 
     }
 
     @Override
+    public boolean wasCutOff(ModuleCall<AnsibleUriArguments> call, Value.MapValue done) {
+        return done.fields().get("status") instanceof Value.Int status
+                && status.number() == NO_RESPONSE
+                && done.fields().get("elapsed") instanceof Value.Int seconds
+                && seconds.number() >= call.args().timeout();
+    }
+
+    @Override
     public boolean isRepeatable(ModuleCall<AnsibleUriArguments> call) {
         return call.args().creates().isPresent() || call.args().removes().isPresent();
     }

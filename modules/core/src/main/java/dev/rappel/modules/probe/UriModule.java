@@ -81,16 +81,20 @@ public final class UriModule implements CommandLike<UriArguments, UriResult> {
     @Override
     public Value.MapValue act(HostAccess host, ModuleCall<UriArguments> call, Act act)
             throws Failure, InterruptedException {
+        Countdown time = Countdown.stopwatch(host);
         UriResult response = send(host, call);
         if (call.args().statusCode().contains(response.status())) {
             return response.result();
         }
+        boolean timedOut = response.status() < 0
+                && time.elapsed().toSeconds() >= call.args().timeout();
         Failure failure = Failure.of(
                 Failure.Kind.FAILED,
                 response.status() < 0
                         ? subject(call) + " did not respond"
                         : subject(call) + " returned " + response.status());
-        throw failure.why(response.error().orElse("expected " + wanted(call.args())))
+        throw failure.reason(timedOut ? CommandLike.Reason.CUT_OFF : Failure.Reason.UNKNOWN)
+                .why(response.error().orElse("expected " + wanted(call.args())))
                 .help(
                         response.status() < 0
                                 ? "check that the service is running; use `until`, `retries` and `delay` to wait for it"
