@@ -44,6 +44,14 @@ public record AnsibleTaskScope(VariableStack stack, List<Evaluable> parts, Sourc
     }
 
     @Override
+    public List<String> undecryptedFilesAfterJoins(Host host) {
+        return stack.play()
+                .joined(host)
+                .map(joined -> joined.widest().undecryptedFiles())
+                .orElse(List.of());
+    }
+
+    @Override
     public List<String> undecryptedFilesAbove(Host host, NameBindings learned, String variable) {
         return stack.on(Optional.of(host), learned, SecretSink.NONE).undecryptedFilesAbove(variable);
     }

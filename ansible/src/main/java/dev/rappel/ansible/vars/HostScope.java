@@ -211,7 +211,13 @@ public final class HostScope implements NameBindings {
     List<String> undecryptedFilesAbove(String name) {
         boolean isSetAboveInventory = layers.subList(layers.indexOf(HostLayers.INVENTORY) + 1, layers.size()).stream()
                 .anyMatch(layer -> layer.find(name, this).isPresent());
-        return isSetAboveInventory ? List.of() : inventoryVariables().undecryptedFilesAbove(name);
+        if (isSetAboveInventory) {
+            return List.of();
+        }
+        return host.flatMap(play()::joined)
+                .map(joined -> joined.current(learnedValues()).orElseGet(joined::widest))
+                .orElseGet(this::inventoryVariables)
+                .undecryptedFilesAbove(name);
     }
 
     public Binding lookup(String name) {

@@ -287,7 +287,8 @@ public final class Inventory {
     /** Whether a group has variables. For one that the inventory lacks, whether it has an entry in {@code group_vars}. */
     public boolean hasGroupVariables(String name) {
         return group(name)
-                .map(group -> !vars(group).all().isEmpty())
+                .map(this::vars)
+                .map(vars -> !vars.all().isEmpty() || !vars.undecryptedFiles().isEmpty())
                 .orElseGet(() -> Stream.concat(inventoryVars.stream(), playbookVars.stream())
                         .anyMatch(files -> files.hasGroupEntry(name)));
     }

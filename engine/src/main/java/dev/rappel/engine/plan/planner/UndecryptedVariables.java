@@ -20,6 +20,7 @@ import java.util.Map;
 import java.util.SequencedSet;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Finds the variables that a plan's tasks use, and that a file which was not decrypted may set. Nothing shows which names
@@ -46,7 +47,11 @@ final class UndecryptedVariables {
 
     /** Records what a task is about to use on these hosts. */
     void add(Play play, Task task, List<Host> hosts) {
-        if (!play.names().inventory().orElse(inventory).hasUndecryptedFiles()) {
+        boolean hasFiles = play.names().inventory().orElse(inventory).hasUndecryptedFiles()
+                || hosts.stream()
+                        .anyMatch(host ->
+                                !task.scope().undecryptedFilesAfterJoins(host).isEmpty());
+        if (!hasFiles) {
             return;
         }
         boolean onlyReports = calls.isReadOnly(task)
@@ -90,9 +95,8 @@ final class UndecryptedVariables {
         // An evaluation ends at its first unknown value, so the variables behind that were not seen.
         if (resolved.stream().anyMatch(CallResolution.Later.class::isInstance)) {
             String title = CallResolver.title(task, _ -> new NameBindings.Unknown());
-            play.names()
-                    .vars(host)
-                    .undecryptedFiles()
+            Stream.of(play.names().vars(host).undecryptedFiles(), task.scope().undecryptedFilesAfterJoins(host))
+                    .flatMap(List::stream)
                     .forEach(file -> record(file, host, "those of \"" + title + "\""));
         }
     }

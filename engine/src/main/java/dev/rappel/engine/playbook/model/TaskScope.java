@@ -36,6 +36,11 @@ public interface TaskScope {
         return List.of();
     }
 
+    /** Returns the variable files that were not decrypted, if tasks may add the host to groups that have variables. */
+    default List<String> undecryptedFilesAfterJoins(Host host) {
+        return List.of();
+    }
+
     /** Returns the variable files that were not decrypted, and that would decide this variable if they defined it. */
     default List<String> undecryptedFilesAbove(Host host, NameBindings learned, String variable) {
         return List.of();
