@@ -10,12 +10,16 @@ import dev.rappel.engine.module.Hazard;
 import dev.rappel.engine.module.Notices;
 import dev.rappel.engine.plan.InputHazards;
 import dev.rappel.engine.plan.Plan;
+import dev.rappel.engine.plan.PlannedOutcome;
 import dev.rappel.engine.plan.PlayPlan;
+import dev.rappel.engine.plan.TaskPlan;
 import dev.rappel.engine.playbook.model.Play;
 import dev.rappel.engine.text.Diagnostic;
 import dev.rappel.engine.text.DiagnosticCollector;
+import dev.rappel.engine.text.DidYouMean;
 import dev.rappel.engine.text.SourceSpan;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -25,12 +29,14 @@ import java.util.stream.Collectors;
 final class Misspellings {
     private Misspellings() {}
 
-    static Notices in(Plan plan, List<Play> plays, Inventory inventory, List<Diagnostic> problems) {
+    static Notices in(Plan plan, PlaybookSession session) {
         if (!plan.hasPendingWork()) {
             return Notices.NONE;
         }
-        List<Hazard> hazards = new ArrayList<>();
-        for (Diagnostic problem : problems) {
+        Inventory inventory = session.inventory();
+        List<Play> plays = session.plays();
+        List<Hazard> hazards = new ArrayList<>(ofSkippedTags(plan, session));
+        for (Diagnostic problem : session.loaded().problems().sorted()) {
             if (problem.code() == InventoryErrorCode.MISSPELLED_SETTING) {
                 problem.span().flatMap(Misspellings::ofSetting).ifPresent(hazards::add);
             }
@@ -58,6 +64,35 @@ final class Misspellings {
                         .of("`%s` (%s) has no effect".formatted(name, place.at()))
                         .withRemedy("rename it to `" + meant + "`, or delete it")
                         .about(name));
+    }
+
+    private static List<Hazard> ofSkippedTags(Plan plan, PlaybookSession session) {
+        List<Hazard> hazards = new ArrayList<>();
+        for (String written : session.loaded().request().tags().skip()) {
+            if (!session.loaded().playbooks().stream()
+                    .allMatch(each -> each.unknownTags().contains(written))) {
+                continue;
+            }
+            DidYouMean.within(1, written, tagsOfChanges(plan, session.plays()))
+                    .ifPresent(meant -> hazards.add(InputHazards.MISSPELLED_TAG
+                            .of("no task has the tag `%s`, so those with `%s` would run".formatted(written, meant))
+                            .withRemedy("write `" + meant + "`, or leave the tag out")
+                            .about(written)));
+        }
+        return hazards;
+    }
+
+    private static Set<String> tagsOfChanges(Plan plan, List<Play> plays) {
+        Set<String> tags = new HashSet<>();
+        for (PlayPlan play : plan.plays()) {
+            for (TaskPlan task : play.tasks()) {
+                if (!task.readOnly() && task.outcomes().anyMatch(PlannedOutcome::mayChange)) {
+                    tags.addAll(
+                            plays.get(play.number()).tasks().get(task.number()).tags());
+                }
+            }
+        }
+        return tags;
     }
 
     private static List<Hazard> ofExclusions(HostPattern pattern, List<PlayPlan> plays, Inventory inventory) {

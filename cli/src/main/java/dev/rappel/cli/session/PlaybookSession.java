@@ -40,7 +40,8 @@ public record PlaybookSession(
         List<Playbook> remaining = loaded.playbooks().stream()
                 .map(b -> new Playbook(
                         b.name(),
-                        b.plays().stream().map(p -> p.without(excluded)).toList()))
+                        b.plays().stream().map(p -> p.without(excluded)).toList(),
+                        b.unknownTags()))
                 .toList();
         return new PlaybookSession(
                 new LoadedPlaybooks(

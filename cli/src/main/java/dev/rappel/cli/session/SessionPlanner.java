@@ -66,11 +66,7 @@ record SessionPlanner(PlaybookSession session, RunMachines ofEarlierRuns, Map<St
                                 .distinct()
                                 .toList()),
                 new ClientImpact(true, planned.forecasts()));
-        plan = plan.withAdded(Misspellings.in(
-                plan,
-                session.plays(),
-                session.inventory(),
-                session.loaded().problems().sorted()));
+        plan = plan.withAdded(Misspellings.in(plan, session));
         boolean changesHosts =
                 WriteScope.of(plan, session.plays(), session.calls().modules()) == WriteScope.HOSTS;
         return new Planned(

@@ -85,6 +85,17 @@ final class InputHazardsTest {
         assertThat(directory.resolve("app.conf")).doesNotExist();
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"debian", "db", "'{{ ansible_connection | replace(\"local\", \"debian\") }}'"})
+    void so_is_one_from_a_group_that_a_task_adds_the_host_to(String key) throws Exception {
+        encrypt("group_vars/" + (key.equals("db") ? "db" : "debian") + "/vault.yml");
+        role("- group_by: {key: " + key + "}\n- " + WRITE);
+        assertThat(site("run", "--ansible", "--yes").expect(REFUSED).text()).contains("--accept " + VAULT);
+
+        role("- group_by: {key: other}\n- " + WRITE);
+        site("run", "--ansible", "--yes").expect(0);
+    }
+
     @Test
     void so_is_one_from_the_file_of_another_host() throws Exception {
         encrypt("host_vars/db1.yml");
@@ -193,6 +204,23 @@ final class InputHazardsTest {
         site("run", "--ansible", "--yes", "--accept", "misspelled-setting").expect(0);
         // Nothing is left to change.
         site("run", "--ansible", "--yes").expect(0);
+    }
+
+    @Test
+    void a_misspelled_tag_stops_the_task_that_it_should_skip() throws Exception {
+        write("site.yml", """
+            - hosts: all
+              tasks:
+                - {copy: {dest: DIR/schema, content: x}, tags: [migrate, step1]}
+                - {copy: {dest: DIR/other, content: x}, tags: [step2]}
+            """);
+        assertThat(site("run", "--yes", "--skip-tags", "migrte").expect(REFUSED).text())
+                .contains("misspelled-tag", "write `migrate`");
+        site("plan", "--no-save", "--ansible", "--skip-tags", "migrte").expect(REFUSED);
+        site("plan", "--no-save", "--skip-tags", "migrte", "--accept", "misspelled-tag")
+                .expect(0);
+        site("plan", "--no-save", "--skip-tags", "step2").expect(0);
+        site("plan", "--no-save", "--skip-tags", "slow").expect(0);
     }
 
     @Test

@@ -25,8 +25,14 @@ public final class InputHazards implements HazardSource {
             "`-l` or a host pattern excludes an unknown name, and the run would change a host or group with a similar one",
             "correct the name");
 
+    public static final HazardKind MISSPELLED_TAG = new HazardKind(
+            "misspelled-tag",
+            Harm.WRONG_RESULT,
+            "`--skip-tags` has an unknown tag, and a task with a similar one would change a host",
+            "correct the tag");
+
     @Override
     public List<HazardKind> hazards() {
-        return List.of(UNDECRYPTED_VARIABLES, MISSPELLED_SETTING, MISSPELLED_EXCLUSION);
+        return List.of(UNDECRYPTED_VARIABLES, MISSPELLED_SETTING, MISSPELLED_EXCLUSION, MISSPELLED_TAG);
     }
 }

@@ -1,16 +1,23 @@
 package dev.rappel.engine.playbook.model;
 
 import java.util.List;
+import java.util.Set;
 
 /**
  * A playbook that has passed through all static checks.
  *
  * @param name the file name as given by the user
  * @param plays in execution order, with imports expanded
+ * @param unknownTags the requested tags that none of its tasks has
  */
-public record Playbook(String name, List<Play> plays) {
+public record Playbook(String name, List<Play> plays, Set<String> unknownTags) {
     public Playbook {
         plays = List.copyOf(plays);
+        unknownTags = Set.copyOf(unknownTags);
+    }
+
+    public Playbook(String name, List<Play> plays) {
+        this(name, plays, Set.of());
     }
 
     /** The total number of tasks in all plays. */
