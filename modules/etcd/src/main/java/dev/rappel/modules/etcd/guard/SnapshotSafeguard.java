@@ -36,7 +36,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -58,7 +57,6 @@ record SnapshotSafeguard(
         implements Safeguard {
     private static final NoteKind PLANNED = new NoteKind("etcd-snapshot-first");
     private static final NoteKind SKIPPED = new NoteKind("etcd-rollback-without-snapshot");
-    private static final Pattern SAVE_COMMAND = Pattern.compile("snapshot['\"]?\\s+['\"]?save\\b");
 
     /**
      * @param members those of the member's cluster that answer
@@ -193,7 +191,7 @@ record SnapshotSafeguard(
                         .map(parameter -> parameter instanceof Value.Text(String text) ? text : "")
                         .collect(Collectors.joining(" ")));
         return Stream.concat(act.effects(CommandOutline.class).map(CommandOutline::text), scripts)
-                .anyMatch(text -> SAVE_COMMAND.matcher(text).find());
+                .anyMatch(SaveCommand::succeedsOnlyWithSnapshot);
     }
 
     private boolean isStopped() {

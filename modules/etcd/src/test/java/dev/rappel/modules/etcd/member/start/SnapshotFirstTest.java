@@ -34,6 +34,8 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Which work gets a snapshot first, and what a plan says about it. */
 final class SnapshotFirstTest {
@@ -148,6 +150,20 @@ final class SnapshotFirstTest {
         assertThat(upgrade(work(TestChanges.of("etcd.snapshot"), "cluster_id", new Value.Text("other")))
                         .notes())
                 .hasSize(1);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiterString = " -> ", textBlock = """
+        etcdctl snapshot save a.db || true -> 1
+        etcdctl snapshot save a.db; echo done -> 1
+        etcdctl snapshot save a.db | tee log -> 1
+        etcdctl snapshot save a.db & -> 1
+        echo TODO etcdctl snapshot save >>todo -> 1
+        mkdir -p b; etcdctl snapshot save b/a.db 2>&1 && gzip b/a.db -> 0
+        set -eu; etcdctl snapshot save a.db; echo done -> 0
+        """)
+    void a_command_counts_only_if_it_would_fail_without_a_snapshot(String script, int announced) throws Exception {
+        assertThat(upgrade(work(shell(script), "rc", new Value.Int(0))).notes()).hasSize(announced);
     }
 
     @Test
