@@ -167,6 +167,15 @@ final class ServiceGuardIT {
 
     @Test
     @Tag("slow")
+    void a_background_job_that_stops_a_member_is_awaited_until_it_starts_it() throws Exception {
+        TestRoll roll = cluster();
+        String job = "command: systemd-run --no-block sh -c 'systemctl stop etcd; sleep 4; systemctl start etcd'";
+
+        rolls(roll, play(roll, "name: Job", job), "etcd2", "etcd3", "etcd1");
+    }
+
+    @Test
+    @Tag("slow")
     void a_kill_is_guarded_if_it_hits_a_member() throws Exception {
         TestRoll roll = cluster();
         String kill = "shell: kill $(pidof etcd)";

@@ -281,6 +281,14 @@ record CommandDisruptions(UserCommand command, String text, List<DisruptingComma
                 .toList();
     }
 
+    /** Whether the background job that stops a unit also starts it again. */
+    boolean startsInBackground(DisruptingCommand stop) {
+        return found.subList(found.indexOf(stop) + 1, found.size()).stream()
+                .anyMatch(each -> each.action() == Action.START
+                        && each.detached()
+                        && each.unit().equals(stop.unit()));
+    }
+
     /** Returns when the programs run that may cause the declared interruption; none if the text shows its cause. */
     private List<Timing> timingsOfDeclared() {
         boolean showsCause = found.stream().anyMatch(this::mayCauseDeclared);

@@ -45,6 +45,10 @@ final class InterruptionWatch {
             return Set.of("active", "reloading", "refreshing").contains(active);
         }
 
+        boolean isDown() {
+            return !hasJob && Set.of("inactive", "failed").contains(active);
+        }
+
         /** A start is left to the guard, since a member without a quorum never finishes it. */
         boolean isStopping() {
             return active.equals("deactivating") || (hasJob && !active.equals("activating"));
@@ -81,7 +85,11 @@ final class InterruptionWatch {
             if (found.kill().isPresent()) {
                 watch.addKill(found.kill().get(), found.timing(), command.text());
             } else {
-                watch.addUnit(watch.query(UnitName.withType(found.unit().orElseThrow())), found.timing());
+                UnitState unit = watch.query(UnitName.withType(found.unit().orElseThrow()));
+                watch.addUnit(unit, found.timing());
+                if (command.startsInBackground(found)) {
+                    watch.waits.add(() -> watch.awaitStart(unit.name()));
+                }
             }
         }
         Optional<String> declared = command.declaredInBackground();
@@ -155,6 +163,15 @@ final class InterruptionWatch {
                 throw notInterrupted(before.name(), time.isOver() ? deadline : BACKGROUND_TIMEOUT);
             }
             report(time, before.name() + " to stop");
+            host.pause(POLL_INTERVAL);
+        }
+    }
+
+    /** If the start does not come, the guard reports the member that stays down. */
+    private void awaitStart(String unit) throws Failure, InterruptedException {
+        Countdown time = new Countdown(host, deadline);
+        while (query(unit).isDown() && !time.isOver()) {
+            report(time, unit + " to start");
             host.pause(POLL_INTERVAL);
         }
     }
