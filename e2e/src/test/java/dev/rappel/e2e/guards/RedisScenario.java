@@ -496,6 +496,47 @@ abstract class RedisScenario extends GuardScenario {
         assertThat(rappel(REFUSED, "plan", restart, "-l", replica.name())).contains("Redis Cluster is not supported");
     }
 
+    @Test
+    @Tag("slow")
+    void a_master_is_queried_with_the_password_of_its_acl() throws Exception {
+        variables.clear();
+        lab.execEverywhere("echo 'user default on >sesame ~* &* +@all' >/run/other.conf");
+        lab.execEverywhere(forProduct(START_OTHER.replace("--port", "/run/other.conf --port")));
+        List<String> restart = playbook(RESTART_OTHER);
+        rappel(0, "plan", restart, "-l", "host1");
+
+        LabHost replica = lab.hosts().getLast();
+        String cli = "REDISCLI_AUTH=sesame redis-cli -e -p 7400 ";
+        lab.exec(replica, forProduct(cli + "config set masterauth sesame; " + cli + "replicaof $HOST1 7400"));
+        ServiceLab.await(
+                "the replica", () -> lab.exec(replica, forProduct(cli + "role")).contains("connected"));
+
+        assertThat(rappel(REFUSED, "plan", restart, "-l", "host1")).contains("replication without Sentinel");
+    }
+
+    @Test
+    @Tag("slow")
+    void a_shutdown_through_the_client_is_guarded() throws Exception {
+        List<String> shutdown = playbook("""
+            - hosts: all
+              become: true
+              gather_facts: false
+              tasks:
+                - shell: >-
+                    REDISCLI_AUTH=admin redis-cli --tls --cacert /etc/redis/tls/ca.pem --cert /etc/redis/tls/cert.pem
+                    --key /etc/redis/tls/key.pem -p 7379 shutdown nosave
+                - service: {name: redis-server, state: started}
+            """);
+
+        try (CountingClient client = startClient();
+                OutageWatch watch = watch()) {
+            rappel(0, "run", shutdown, "--yes");
+
+            assertThat(watch.sawOverlap()).as("two servers down").isFalse();
+            client.assertNothingLost();
+        }
+    }
+
     /** Runs the play on the master alone, asserts that it recovers from a fault in the handover, and returns its output. */
     private String restartMasterWithFault(String kind, String step) throws Exception {
         LabHost master = leader().orElseThrow();

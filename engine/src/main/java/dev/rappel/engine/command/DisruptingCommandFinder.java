@@ -240,7 +240,10 @@ final class DisruptingCommandFinder {
             case "ctr" -> stopping(arguments, ProcessSelector.Kind.CONTAINERS, ProcessSelector.Kind.PODS);
             case "k3s-killall.sh", "rke2-killall.sh" -> anything();
             case "supervisorctl" -> stopping(arguments, ProcessSelector.Kind.SUPERVISED);
-            default -> otherProgram(program, rest);
+            default ->
+                ShutdownCommands.find(program, rest)
+                        .map(DisruptingCommandFinder::killing)
+                        .orElseGet(() -> otherProgram(program, rest));
         };
     }
 

@@ -49,6 +49,9 @@ final class KillCommandsTest {
         ctr -n k8s.io task kill $id -> CONTAINERS, PODS
         /usr/local/bin/k3s-killall.sh -> ANY
         supervisorctl restart all -> SUPERVISED
+        redis-cli -p 6380 SHUTDOWN nosave -> PGREP -f ^([^ ]*/)?(redis|valkey)-(server|sentinel)
+        mysqladmin -uroot shutdown -> PGREP -f ^([^ ]*/)?(mysqld|mariadbd)( |$)
+        /opt/zookeeper/bin/zkServer.sh restart -> PGREP -f QuorumPeerMain
         kill $pid -> ANY
         pgrep nginx && kill $(find-member) -> ANY
         kill $(pidof nginx; find-member) -> PIDOF nginx, ANY

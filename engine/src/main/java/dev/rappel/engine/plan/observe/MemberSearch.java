@@ -50,7 +50,7 @@ record MemberSearch(
                 found.add(guard);
             }
         }
-        return found;
+        return List.copyOf(found);
     }
 
     private ObservationBatch detect(HostAccess host) throws Failure, InterruptedException {

@@ -75,15 +75,19 @@ functions: |
   resolve() { getent ahosts "$1" | awk 'NR == 1 { print $1 }' || echo "$1"; }
   same_host() { [[ $1 == "$2" || $(resolve "$1") == "$(resolve "$2")" ]]; }
 
-  # Prints the requirepass of the file that the server's unit names, or of one that this includes.
-  configured_password() {
+  # Prints what may be the default user's password, from the file that the server's unit names and those that this includes.
+  configured_passwords() {
     local files
     [[ $UNIT ]] || return 0
     mapfile -t files < <(systemctl show -p ExecStart -- "$UNIT" | grep -oE '/[^ ;"]+\.conf' | sed -n 1p)
     ((${#files[@]})) || return 0
-    mapfile -t -O 1 files < <(sed -nE 's/^\s*include\s+"?([^" ]+).*/\1/p' "${files[0]}" |
+    mapfile -t -O 1 files < <(sed -nE 's/^\s*(include|aclfile)\s+"?([^" ]+).*/\2/p' "${files[0]}" |
       while read -r pattern; do compgen -G "$pattern"; done)
-    sed -nE "s/^\s*requirepass\s+([\"']?)(.*[^\"'[:space:]])\1\s*\$/\2/p" "${files[@]}" | tail -n 1 || true
+    setting() { sed -nE "s/^\s*$1\s+([\"']?)(.*[^\"'[:space:]])\1\s*\$/\2/p" "${files[@]}" | tail -n 1; }
+    setting requirepass
+    sed -nE 's/^\s*user\s+default\s(.*\s)?>(\S+).*/\2/p' "${files[@]}" | tail -n 1
+    # The servers of a set share it, and Redis replaces a password in an ACL with its hash when it rewrites the file.
+    setting masterauth
   } 2>/dev/null
 
   # Sets $here to an address of this server, and $info to its INFO.
@@ -100,7 +104,9 @@ functions: |
     fi
     here=${redis_address:-$host}:${redis_port:-$port}
     if [[ -z $redis_username$redis_password ]] && ! server "$here" PING &>/dev/null; then
-      redis_password=$(configured_password)
+      while read -r redis_password; do
+        if server "$here" PING &>/dev/null </dev/null; then break; fi
+      done < <(configured_passwords)
     fi
     info=$(server "$here" INFO) ||
       fail "INFO failed at $here; check redis_username, redis_password, redis_tls and redis_port"
