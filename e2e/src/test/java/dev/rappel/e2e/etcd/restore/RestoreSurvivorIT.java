@@ -1,5 +1,6 @@
 package dev.rappel.e2e.etcd.restore;
 
+import java.util.Base64;
 import static dev.rappel.e2e.etcd.Operator.exec;
 import static dev.rappel.e2e.etcd.Operator.remedy;
 import static dev.rappel.e2e.etcd.Operator.run;
@@ -110,6 +111,24 @@ final class RestoreSurvivorIT {
         exec(roll, "etcd1", KILL);
         run(roll, 0, RESTORE, "-e", survivor);
         assertThat(exec(roll, "etcd2", "etcdctl get after --print-value-only")).isEqualTo("restore");
+    }
+
+    @Test
+    @Tag("slow")
+    void a_user_that_was_added_after_the_snapshot_is_newer_data() throws Exception {
+        TestRoll roll = site.cluster(ClusterSpec.of(3, TestSite.NEW));
+        Path snapshot = roll.directory().resolve("before.db");
+        String saved = exec(roll, "etcd1", "etcdctl put a b >&2; etcdctl snapshot save /root/a.db >&2; base64 /root/a.db");
+        Files.write(snapshot, Base64.getMimeDecoder().decode(saved));
+        exec(roll, "etcd1", "etcdctl user add app:secret; systemctl stop etcd");
+        exec(roll, "etcd2", RecoveryIT.DESTROY);
+        exec(roll, "etcd3", RecoveryIT.DESTROY);
+
+        assertThat(run(roll, REFUSED, RESTORE, "-e", "etcd_snapshot=" + snapshot))
+                .contains(NEWER_DATA, "changes of users or roles");
+        run(roll, 0, RESTORE, "-e", "etcd_snapshot_from=etcd1");
+
+        assertThat(exec(roll, "etcd2", "etcdctl user list")).isEqualTo("app");
     }
 
     @Test

@@ -22,6 +22,7 @@ import java.util.Optional;
  *     newest key once a compaction has removed the latest deletions
  * @param storage the storage version; empty before 3.6
  * @param auth whether authentication is enabled
+ * @param authRevision rises with each change of a user or a role, which the other revisions do not
  * @param downgrade the target version of an enabled downgrade
  */
 public record BackendSummary(
@@ -31,7 +32,8 @@ public record BackendSummary(
         List<ListedMember> members,
         List<MemberAlarm> alarms,
         boolean auth,
-        Optional<String> downgrade) {
+ long authRevision,
+ Optional<String> downgrade) {
     /** Random access to a database file. */
     @FunctionalInterface
     public interface Source {
@@ -64,7 +66,8 @@ public record BackendSummary(
                     members,
                     alarms,
                     isAuthEnabled(tree),
-                    downgrade(tree));
+ revision(tree.value("auth", "authRevision")),
+ downgrade(tree));
         } catch (IndexOutOfBoundsException | BufferUnderflowException e) {
             throw new IOException("a page is corrupt", e);
         }

@@ -22,8 +22,10 @@ record NewerData(RestoreSource source, ClusterLineage lineage) {
             return Optional.empty();
         }
         String host = newest.get().host();
-        String evidence = "the data of %s ends at %s, but %s at %s: the restore would lose the later writes"
-                .formatted(host, newest.get().describeEnd(), source.snapshot().describe(), source.describeEnd());
+        String evidence = newest.get().maxRevision() > source.snapshot().revision()
+? "the data of %s ends at %s, but %s at %s: the restore would lose the later writes"
+                .formatted(host, newest.get().describeEnd(), source.snapshot().describe(), source.describeEnd())
+: "the data of %s has changes of users or roles that %s lacks".formatted(host, source.snapshot().describe());
         String remedy = "to restore the data of %1$s instead, add -e etcd_snapshot_from=%1$s".formatted(host);
         long voters = newest.get().backend().members().stream()
                 .filter(member -> !member.learner())

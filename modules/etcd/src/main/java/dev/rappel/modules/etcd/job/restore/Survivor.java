@@ -50,7 +50,8 @@ record Survivor(MemberToRestore member, BackendSummary backend, long size, WalTa
             log = new WalTail(new LogPosition(0, applied), Optional.empty(), List.of());
         }
         Survivor survivor = new Survivor(member, backend.get(), stored.get().size, log);
-        return survivor.maxRevision() > 1 ? Optional.of(survivor) : Optional.empty();
+        boolean wasWritten = survivor.maxRevision() > 1 || backend.get().authRevision() > 1;
+return wasWritten ? Optional.of(survivor) : Optional.empty();
     }
 
     /** Returns the one that an election would choose. Logs are comparable only within one history, so revisions come first. */
@@ -105,13 +106,14 @@ record Survivor(MemberToRestore member, BackendSummary backend, long size, WalTa
                         backend.members(),
                         backend.alarms(),
                         backend.auth(),
+ backend.authRevision(),
                         backend.downgrade()));
     }
 
     /** Whether it has writes that a snapshot of its cluster, or of one that it was restored from, lacks. */
     boolean isNewerThan(SnapshotSummary snapshot) {
         if (maxRevision() <= snapshot.revision()) {
-            return false;
+            return hasNewerUsersThan(snapshot);
         }
         if (!sharesLogWith(snapshot)) {
             return !hasOnlyBumped(snapshot);
@@ -126,6 +128,12 @@ record Survivor(MemberToRestore member, BackendSummary backend, long size, WalTa
         return lastWrite.isPresent()
                 ? lastWrite.get().isAfter(snapshot.position())
                 : hasHigherRevision && log.end().isAfter(snapshot.position());
+    }
+
+    private boolean hasNewerUsersThan(SnapshotSummary snapshot) {
+        // Another survivor may have the same changes pending in its WAL.
+        boolean isCovered = snapshot.salvage().isPresent() && !log.end().isAfter(snapshot.position());
+        return backend.authRevision() > snapshot.backend().authRevision() && sharesLogWith(snapshot) && !isCovered;
     }
 
     private boolean sharesLogWith(SnapshotSummary snapshot) {

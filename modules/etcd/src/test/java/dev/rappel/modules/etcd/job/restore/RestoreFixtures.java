@@ -25,7 +25,7 @@ final class RestoreFixtures {
     static SnapshotSummary snapshot(
             Optional<MinorVersion> minor, Optional<MinorVersion> storage, Optional<String> cluster) {
         return snapshot(
-                minor, cluster, new BackendSummary(7, 7, storage, List.of(), List.of(), false, Optional.empty()));
+                minor, cluster, new BackendSummary(7, 7, storage, List.of(), List.of(), false, 1, Optional.empty()));
     }
 
     static SnapshotSummary snapshotWith(Optional<String> cluster, BackendSummary backend) {
@@ -70,9 +70,7 @@ final class RestoreFixtures {
                         revision,
                         Optional.empty(),
                         Stream.of(members).map(RestoreFixtures::listed).toList(),
-                        List.of(),
-                        false,
-                        Optional.empty())));
+                        List.of(), false, 1, Optional.empty())));
     }
 
     static MemberToRestore host(String name, StoredData data) {

@@ -174,7 +174,7 @@ final class RestoreNoticesTest {
 
     private static BackendSummary backend(List<MemberAlarm> alarms, boolean auth) {
         return new BackendSummary(
-                7, 7, Optional.empty(), List.of(RestoreFixtures.listed("a")), alarms, auth, Optional.empty());
+                7, 7, Optional.empty(), List.of(RestoreFixtures.listed("a")), alarms, auth, 1, Optional.empty());
     }
 
     private RestorePreflightArguments args() {
