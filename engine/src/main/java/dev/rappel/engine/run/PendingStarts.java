@@ -89,7 +89,7 @@ record PendingStarts(LedgerFold ledger, Plan plan) {
                 .or(() -> tasksAfter(stop, PlannedOutcome::isUnpredictable).max(Place.PLAYBOOK_ORDER));
     }
 
-    /** Without a guard, nothing but a planned start shows that a unit is meant to run again. */
+    /** Without a guard, only a planned start shows that a unit is meant to run again. A task that is known later may be one. */
     private Optional<Place> nextStartOfUnit(Entry stop) {
         Set<Disruption.Target> stopped = stop.acts().stream()
                 .flatMap(act -> act.effects(Disruption.class))
@@ -99,7 +99,10 @@ record PendingStarts(LedgerFold ledger, Plan plan) {
                         stop.place(),
                         outcome -> UpcomingStart.startsOf(outcome.changingActs()).stream()
                                 .anyMatch(start -> stopped.contains(start.target())))
-                .findFirst();
+                .findFirst()
+.or(() -> tasksAfter(stop.place(), PlannedOutcome.Later.class::isInstance)
+.filter(task -> task.play() == stop.place().play())
+.max(Place.PLAYBOOK_ORDER));
     }
 
     private Stream<Place> tasksAfter(Place stop, Predicate<PlannedOutcome> wanted) {

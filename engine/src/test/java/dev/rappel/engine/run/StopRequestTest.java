@@ -1,5 +1,6 @@
 package dev.rappel.engine.run;
 
+import dev.rappel.engine.plan.PlannedOutcome;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rappel.engine.text.Failure;
@@ -45,6 +46,17 @@ final class StopRequestTest {
         run((PlayYaml.roll(STOP) + PlayYaml.roll(START, WORK)).replace("hosts: all", "hosts: h1"));
 
         assertThat(trial.hosts.done()).containsExactly("h1 put stopped=x", "h1 put started=x");
+    }
+
+    @Test
+    void a_start_that_is_known_later_is_awaited_too() throws Exception {
+        trial.modules = ActionModule.WITH_KEEP;
+String work = "action: {key: ran}, register: work";
+        run(PlayYaml.roll(STOP, work, START + ", when: \"work.output != 'no'\""));
+
+        assertThat(trial.plans.getFirst().plays().getFirst().tasks().getLast().iterations("h1"))
+                .allMatch(PlannedOutcome.Later.class::isInstance);
+        assertThat(trial.hosts.done()).endsWith("h1 put started=x");
     }
 
     @Test
