@@ -107,7 +107,7 @@ public final class UnfinishedWork {
                 changes.removeIf(change -> hasDealtWith(next, run, change));
             }
         }
-        return changes;
+        return List.copyOf(changes);
     }
 
     private static boolean hasDealtWith(RecordedRun later, RecordedRun run, InheritedChange change) {

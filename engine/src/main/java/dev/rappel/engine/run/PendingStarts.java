@@ -100,9 +100,9 @@ record PendingStarts(LedgerFold ledger, Plan plan) {
                         outcome -> UpcomingStart.startsOf(outcome.changingActs()).stream()
                                 .anyMatch(start -> stopped.contains(start.target())))
                 .findFirst()
-.or(() -> tasksAfter(stop.place(), PlannedOutcome.Later.class::isInstance)
-.filter(task -> task.play() == stop.place().play())
-.max(Place.PLAYBOOK_ORDER));
+                .or(() -> tasksAfter(stop.place(), PlannedOutcome.Later.class::isInstance)
+                        .filter(task -> task.play() == stop.place().play())
+                        .max(Place.PLAYBOOK_ORDER));
     }
 
     private Stream<Place> tasksAfter(Place stop, Predicate<PlannedOutcome> wanted) {

@@ -1,8 +1,8 @@
 package dev.rappel.engine.run;
 
-import dev.rappel.engine.plan.PlannedOutcome;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.rappel.engine.plan.PlannedOutcome;
 import dev.rappel.engine.text.Failure;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
@@ -51,7 +51,7 @@ final class StopRequestTest {
     @Test
     void a_start_that_is_known_later_is_awaited_too() throws Exception {
         trial.modules = ActionModule.WITH_KEEP;
-String work = "action: {key: ran}, register: work";
+        String work = "action: {key: ran}, register: work";
         run(PlayYaml.roll(STOP, work, START + ", when: \"work.output != 'no'\""));
 
         assertThat(trial.plans.getFirst().plays().getFirst().tasks().getLast().iterations("h1"))

@@ -1,6 +1,5 @@
 package dev.rappel.e2e.etcd.restore;
 
-import java.util.Base64;
 import static dev.rappel.e2e.etcd.Operator.exec;
 import static dev.rappel.e2e.etcd.Operator.remedy;
 import static dev.rappel.e2e.etcd.Operator.run;
@@ -27,6 +26,7 @@ import dev.rappel.testkit.LabTest;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.Base64;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
@@ -118,7 +118,8 @@ final class RestoreSurvivorIT {
     void a_user_that_was_added_after_the_snapshot_is_newer_data() throws Exception {
         TestRoll roll = site.cluster(ClusterSpec.of(3, TestSite.NEW));
         Path snapshot = roll.directory().resolve("before.db");
-        String saved = exec(roll, "etcd1", "etcdctl put a b >&2; etcdctl snapshot save /root/a.db >&2; base64 /root/a.db");
+        String saved =
+                exec(roll, "etcd1", "etcdctl put a b >&2; etcdctl snapshot save /root/a.db >&2; base64 /root/a.db");
         Files.write(snapshot, Base64.getMimeDecoder().decode(saved));
         exec(roll, "etcd1", "etcdctl user add app:secret; systemctl stop etcd");
         exec(roll, "etcd2", RecoveryIT.DESTROY);

@@ -32,8 +32,8 @@ public record BackendSummary(
         List<ListedMember> members,
         List<MemberAlarm> alarms,
         boolean auth,
- long authRevision,
- Optional<String> downgrade) {
+        long authRevision,
+        Optional<String> downgrade) {
     /** Random access to a database file. */
     @FunctionalInterface
     public interface Source {
@@ -66,8 +66,8 @@ public record BackendSummary(
                     members,
                     alarms,
                     isAuthEnabled(tree),
- revision(tree.value("auth", "authRevision")),
- downgrade(tree));
+                    revision(tree.value("auth", "authRevision")),
+                    downgrade(tree));
         } catch (IndexOutOfBoundsException | BufferUnderflowException e) {
             throw new IOException("a page is corrupt", e);
         }

@@ -85,7 +85,7 @@ record PreflightNotices(PreflightContext context, PreflightArguments args) {
             }
         }
         if (member.get().installedMinor().equals(Optional.of(step.to()))) {
-            return hazards;
+            return List.copyOf(hazards);
         }
         for (String other : member.get()
                 .hostInstallation()
@@ -102,7 +102,7 @@ record PreflightNotices(PreflightContext context, PreflightArguments args) {
                                         "install a separate binary for that service, or accept this and change its version right afterwards"));
             }
         }
-        return hazards;
+        return List.copyOf(hazards);
     }
 
     /** Whether a unit on a member's machine is the member of another host of this run. */

@@ -23,14 +23,19 @@ record NewerData(RestoreSource source, ClusterLineage lineage) {
         }
         String host = newest.get().host();
         String evidence = newest.get().maxRevision() > source.snapshot().revision()
-? "the data of %s ends at %s, but %s at %s: the restore would lose the later writes"
-                .formatted(host, newest.get().describeEnd(), source.snapshot().describe(), source.describeEnd())
-: "the data of %s has changes of users or roles that %s lacks".formatted(host, source.snapshot().describe());
+                ? "the data of %s ends at %s, but %s at %s: the restore would lose the later writes"
+                        .formatted(
+                                host,
+                                newest.get().describeEnd(),
+                                source.snapshot().describe(),
+                                source.describeEnd())
+                : "the data of %s has changes of users or roles that %s lacks"
+                        .formatted(host, source.snapshot().describe());
         String remedy = "to restore the data of %1$s instead, add -e etcd_snapshot_from=%1$s".formatted(host);
         long voters = newest.get().backend().members().stream()
                 .filter(member -> !member.learner())
                 .count();
-        if (Majority.isReached(newer.size(), (int) voters)) {
+        if (Majority.isReached(newer.size(), voters)) {
             remedy +=
                     "\na majority has its data, so the cluster may need no restore: etcd-health.yml says how to start it";
         }

@@ -51,7 +51,7 @@ record Survivor(MemberToRestore member, BackendSummary backend, long size, WalTa
         }
         Survivor survivor = new Survivor(member, backend.get(), stored.get().size, log);
         boolean wasWritten = survivor.maxRevision() > 1 || backend.get().authRevision() > 1;
-return wasWritten ? Optional.of(survivor) : Optional.empty();
+        return wasWritten ? Optional.of(survivor) : Optional.empty();
     }
 
     /** Returns the one that an election would choose. Logs are comparable only within one history, so revisions come first. */
@@ -106,7 +106,7 @@ return wasWritten ? Optional.of(survivor) : Optional.empty();
                         backend.members(),
                         backend.alarms(),
                         backend.auth(),
- backend.authRevision(),
+                        backend.authRevision(),
                         backend.downgrade()));
     }
 

@@ -69,7 +69,7 @@ public record ChangeSnapshot(
                 return members;
             }
 
-            /** The snapshot is not the outcome of the task that needs it. */
+            // The snapshot is not the outcome of the task that needs it.
             @Override
             public void reportOutcome(String what) {}
         };

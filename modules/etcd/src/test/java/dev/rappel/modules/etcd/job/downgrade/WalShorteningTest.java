@@ -15,11 +15,11 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 final class WalShorteningTest {
-    private static final Failure TOO_FAR = Failure.of(Failure.Kind.FAILED, "the next raft snapshot is too far away");
+    private final Failure tooFar = Failure.of(Failure.Kind.FAILED, "the next raft snapshot is too far away");
 
-    private static void goOn(HostAccess host, Optional<Duration> maxStall, long stallSeconds) throws Failure {
+    private void goOn(HostAccess host, Optional<Duration> maxStall, long stallSeconds) throws Failure {
         new WalShortening(host, MemberAccess.DEFAULTS, new ImpactSettings(maxStall, true, false))
-                .goOnDespite(TOO_FAR, Duration.ofSeconds(stallSeconds));
+                .goOnDespite(tooFar, Duration.ofSeconds(stallSeconds));
     }
 
     @Test

@@ -70,7 +70,10 @@ final class RestoreFixtures {
                         revision,
                         Optional.empty(),
                         Stream.of(members).map(RestoreFixtures::listed).toList(),
-                        List.of(), false, 1, Optional.empty())));
+                        List.of(),
+                        false,
+                        1,
+                        Optional.empty())));
     }
 
     static MemberToRestore host(String name, StoredData data) {
