@@ -11,15 +11,14 @@ final class ShutdownCommands {
 
     /** The server is taken to be this host's, because an address in the arguments may well be its own. */
     static Optional<Kill> find(String program, List<String> arguments) {
-        return switch (program) {
+        return switch (program.replaceFirst("[.]sh$", "")) {
             case "redis-cli", "valkey-cli" ->
                 killIf(hasVerb(arguments, "shutdown"), Manner.AWAITED, "^([^ ]*/)?(redis|valkey)-(server|sentinel)");
             case "mysqladmin", "mariadb-admin" ->
                 killIf(hasVerb(arguments, "shutdown"), Manner.TERMINATE, "^([^ ]*/)?(mysqld|mariadbd)( |$)");
-            case "zkServer.sh" -> killIf(hasVerb(arguments, "stop|restart"), Manner.TERMINATE, "QuorumPeerMain");
-            case "zookeeper-server-stop.sh", "zookeeper-server-stop" ->
-                killIf(true, Manner.TERMINATE, "QuorumPeerMain");
-            case "kafka-server-stop.sh", "kafka-server-stop" -> killIf(true, Manner.TERMINATE, " kafka[.]Kafka ");
+            case "zkServer" -> killIf(hasVerb(arguments, "stop|restart"), Manner.TERMINATE, "QuorumPeerMain");
+            case "zookeeper-server-stop" -> killIf(true, Manner.TERMINATE, "QuorumPeerMain");
+            case "kafka-server-stop" -> killIf(true, Manner.TERMINATE, " kafka[.]Kafka ");
             default -> Optional.empty();
         };
     }

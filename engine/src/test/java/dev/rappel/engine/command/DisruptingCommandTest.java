@@ -102,7 +102,7 @@ final class DisruptingCommandTest {
                 "shutdown -c",
                 "shutdown -k now",
                 "kill -0 `cat /run/app.pid`",
-                "redis-cli shutdown",
+                "redis-cli info",
                 "docker exec app appctl restart",
                 "true # later; reboot",
                 "grep -E 'reboot|shutdown' /var/log/syslog",

@@ -177,7 +177,7 @@ final class PlannerTest {
         assertThat(plan.plays().getLast().tasks())
                 .extracting(TaskPlan::follows)
                 .containsExactly(
-                        List.of(), List.of(new TaskIndex(1, 0), new TaskIndex(0, 1)), List.of(new TaskIndex(1, 0)));
+                        List.of(), List.of(new TaskIndex(0, 1), new TaskIndex(1, 0)), List.of(new TaskIndex(1, 0)));
     }
 
     @Test
