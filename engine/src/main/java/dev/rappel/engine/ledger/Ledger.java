@@ -337,7 +337,9 @@ public record Ledger(
                 List.of(),
                 hosts,
                 lookups,
-                records,
+                records.stream()
+                        .map(taken -> hosts.contains(taken.host()) ? withoutKeptUnits(taken) : taken)
+                        .toList(),
                 due,
                 options,
                 leftOut,
@@ -345,6 +347,17 @@ public record Ledger(
                 openHooks,
                 totals,
                 inherited);
+    }
+
+    /** A unit that an earlier {@code undo} has left stopped loads the restored files whenever it starts. */
+    private static HostRecord withoutKeptUnits(HostRecord taken) {
+        if (taken.moment() != HostRecord.Moment.KEPT) {
+            return taken;
+        }
+        List<HostRecord.State> others = taken.states().stream()
+                .filter(state -> !(Subject.parse(state.subject()) instanceof Subject.Unit))
+                .toList();
+        return new HostRecord(taken.host(), taken.on(), taken.moment(), others);
     }
 
     /**

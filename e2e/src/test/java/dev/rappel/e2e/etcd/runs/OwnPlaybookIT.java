@@ -65,8 +65,8 @@ final class OwnPlaybookIT {
 
     @Test
     void each_edit_of_the_options_starts_from_the_earlier_ones() throws Exception {
+        Operator.exec(roll, "etcd1", "mkdir -p /etc/systemd/system/etcd.service.d");
         Operator.run(roll, 0, roll.written("edits.yml", ROLL + """
-      - file: {path: /etc/systemd/system/etcd.service.d, state: directory}
       - copy: {dest: /etc/systemd/system/etcd.service.d/own.conf, content: "[Service]\\nEnvironment=ETCD_MAX_WALS=6\\n"}
       - etcd.options: {options: {max-wals: 7, compaction-batch-limit: 900}}
       - etcd.config: {from: 3.6, to: 3.5.33}
@@ -75,8 +75,8 @@ final class OwnPlaybookIT {
 
         assertThat(Operator.exec(roll, "etcd1", "systemctl cat etcd"))
                 .contains("ETCD_MAX_WALS=8", "EXPERIMENTAL_COMPACTION_BATCH_LIMIT=900");
-        assertThat(new Command(roll.directory()).run(List.of("undo", "--yes")).status())
-                .isZero();
+        LocalCommand.Result undo = new Command(roll.directory()).run(List.of("undo", "--yes"));
+        assertThat(undo.status()).as(undo.out() + undo.err()).isZero();
     }
 
     @Test

@@ -198,7 +198,9 @@ final class PaceIT {
         crash("etcd1");
         assertThat(person.end()).isEqualTo(NEEDS_ATTENTION);
 
-        String resumed = rappel(0, "resume", "-y", "--soak", "1s").out();
+        rappel(4, "resume", "-y", "--soak", "1s");
+        String resumed = rappel(0, "resume", "-y", "--soak", "1s", "--accept", "crashed-canary")
+                .out();
 
         assertThat(resumed.lines().filter(line -> line.contains("watching for 1s")))
                 .as(resumed)
@@ -223,7 +225,8 @@ final class PaceIT {
         rappel(11, "run", playbook.toString(), "-y", "-i", roll.inventory().toString(), "--stop-after", "1");
         Files.delete(playbook);
 
-        LocalCommand.Result undo = rappel(0, "undo", "-y");
-        assertThat(undo.out() + undo.err()).contains("the run had hooks");
+        assertThat(rappel(4, "undo", "-y").out()).contains("the run had hooks");
+        assertThat(rappel(10, "undo", "-y", "--accept", "undo-without-hooks").out())
+                .contains("the hooks have not run");
     }
 }
