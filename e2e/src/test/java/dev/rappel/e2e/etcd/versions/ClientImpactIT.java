@@ -187,7 +187,7 @@ final class ClientImpactIT {
         TestRoll roll = site.cluster(ClusterSpec.of(3, TestSite.NEW).flag("quota-backend-bytes", "60000000"));
         write(roll, 20);
         Path restart = task(roll, "etcd", "systemd: {name: etcd, state: restarted}");
-        assertThat(plan(roll, restart)).contains("down for at most").doesNotContain("reaches its quota");
+        assertThat(plan(roll, restart)).contains("down for about").doesNotContain("reaches its quota");
 
         // The compactions keep the quota from really filling while the plan is made.
         exec(roll, "etcd1", """

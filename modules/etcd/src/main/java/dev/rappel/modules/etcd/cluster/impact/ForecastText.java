@@ -112,7 +112,7 @@ public record ForecastText(ClusterFacts facts, PlannedWork work, ImpactSettings 
                 .filter(Absence::needsDatabase)
                 .map(Absence::host)
                 .toList();
-        String line = (absences.size() == 1 ? absences.getFirst().host() : "each member") + " is down for at most "
+        String line = (absences.size() == 1 ? absences.getFirst().host() : "each member") + " is down for about "
                 + (long) Math.ceil(longest.toMillis() / 1e3) + "s"
                 + switch (work.interruption()) {
                     case RESTART -> "";

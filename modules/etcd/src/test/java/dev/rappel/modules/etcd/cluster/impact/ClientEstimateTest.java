@@ -228,6 +228,6 @@ final class ClientEstimateTest {
         assertThat(new ForecastText(facts, stop, ImpactSettings.DEFAULTS)
                         .forecast("etcd")
                         .lines())
-                .contains("pod is down for at most 29s plus the time that the playbook leaves it stopped");
+                .contains("pod is down for about 29s plus the time that the playbook leaves it stopped");
     }
 }
