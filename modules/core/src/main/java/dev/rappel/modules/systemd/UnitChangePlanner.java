@@ -229,7 +229,8 @@ final class UnitChangePlanner {
         PlannedUnitState after = new PlannedUnitState(state.id(), verb != UnitAction.STOP);
         if (verb == UnitAction.START) {
             return Act.quiet(Act.Kind.CHANGE, state.unit(), verb.word(), step)
-                    .withEffects(List.of(verb, new ServiceStart(unit), after));
+                    .withEffects(List.of(verb, new ServiceStart(unit), after))
+                    .withAddedEffects(UnitCommands.effects(state));
         }
         Disruption.Extent extent = after.running() ? Disruption.Extent.TEMPORARY : Disruption.Extent.LASTING;
         return Act.quiet(
@@ -237,7 +238,8 @@ final class UnitChangePlanner {
                         state.unit(),
                         verb.word() + DependentUnits.describe(state.dependents()),
                         step)
-                .withAddedEffects(List.of(verb, new Disruption(unit, extent), after));
+                .withAddedEffects(List.of(verb, new Disruption(unit, extent), after))
+                .withAddedEffects(after.running() ? UnitCommands.effects(state) : List.of());
     }
 
     static Step run(String script, Value... parameters) {

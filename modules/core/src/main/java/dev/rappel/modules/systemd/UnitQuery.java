@@ -45,7 +45,7 @@ final class UnitQuery {
             -p ExecMainCode,ExecMainStatus \\
             -p TimeoutStopUSec,TimeoutStartUSec,TimeoutUSec \\
             -p WantedBy,RequiredBy,RequisiteOf,BoundBy,ConsistsOf,PropagatesStopTo \\
-            -p DropInPaths,EnvironmentFiles,ExecStart -- "$u") || return
+            -p DropInPaths,EnvironmentFiles,ExecStartPre,ExecStart,ExecStartPost -- "$u") || return
           say= bad= state= sub= reload= pid= main= restarts=0 needed= entered= inactive_until= invocation= known= files= folders= program= real=
           names=$u fragment= triggers= triggered= enabled= made= own=${READS:-}
           IFS=$nl; set -f
@@ -54,7 +54,10 @@ final class UnitQuery {
             case $l in
             DropInPaths=*) known=$v; continue ;;
             EnvironmentFiles=*) own=$own$nl${v%%" (ignore_errors="*}; continue ;;
-            ExecStart=*) [ -n "$program" ] || { v=${v#"{ path="}; program=${v%%" ;"*}; }; continue ;;
+            ExecStart*)
+              case $l in ExecStart=*) [ -n "$program" ] || { v=${v#"{ path="}; program=${v%%" ;"*}; } ;; esac
+              # A command line may hold a password, so only those that may control a unit are printed.
+              case $l in *systemctl* | *"service "*) ;; *) continue ;; esac ;;
             Names=?*) names=$v ;;
             # It failed and its file went: whatever lies there now, only a reload makes systemd look at it.
             LoadState=error) reload=yes ;;

@@ -65,7 +65,9 @@ final class UnitStateReader {
                 : exe || newer || "yes".equals(output.get("NeedDaemonReload"));
         boolean restarted =
                 call.done().map(d -> d.fields().containsKey("restarted")).orElse(false);
-        return new UnitState(unit, properties, differs, "hidden".equals(output.get("exe")), files, dropIns, restarted);
+        boolean hidden = "hidden".equals(output.get("exe"));
+        return UnitCommands.withShown(
+                new UnitState(unit, properties, differs, hidden, files, dropIns, restarted), reply.out());
     }
 
     /**
