@@ -176,6 +176,35 @@ final class ServiceGuardIT {
 
     @Test
     @Tag("slow")
+    void a_unit_that_restarts_a_member_is_awaited_or_refused() throws Exception {
+        TestRoll roll = cluster();
+        String install = """
+            copy: {dest: /etc/systemd/system/bounce.service, mode: '0644', content: "[Service]\\nType=%s\\n\
+            ExecStart=/bin/sh -c 'systemctl stop etcd; sleep 4; systemctl start etcd'\\n"}""";
+        String start = "systemd: {name: bounce, state: started, daemon_reload: true}";
+
+        run(roll, REFUSED, play(roll, "name: Job", install.formatted("simple"), start));
+        rolls(roll, play(roll, "name: Job", install.formatted("oneshot"), start), "etcd2", "etcd3", "etcd1");
+
+        roll.host("etcd3").exec("systemctl stop etcd");
+        assertThat(run(roll, REFUSED, play(roll, "name: Job", start), "-l", "etcd1"))
+                .contains("lose its quorum");
+        assertThat(run(roll, REFUSED, play(roll, "gather_facts: false", start), "-l", "etcd1", "--ansible"))
+                .contains("lose its quorum");
+    }
+
+    @Test
+    @Tag("slow")
+    void a_reboot_must_not_follow_the_task_that_disables_the_member() throws Exception {
+        TestRoll roll = cluster();
+        Path playbook = play(roll, "name: Reboot", "systemd: {name: etcd, enabled: false}", "reboot:");
+
+        assertThat(run(roll, REFUSED, playbook)).contains("--accept etcd-disabled-unit");
+        assertThat(roll.host("etcd2").exec("systemctl is-enabled etcd").ok()).isTrue();
+    }
+
+    @Test
+    @Tag("slow")
     void a_kill_is_guarded_if_it_hits_a_member() throws Exception {
         TestRoll roll = cluster();
         String kill = "shell: kill $(pidof etcd)";

@@ -13,10 +13,12 @@ import dev.rappel.modules.etcd.access.probe.Deployment;
 import dev.rappel.modules.etcd.member.discovery.Member;
 import dev.rappel.modules.etcd.member.start.ChangeHazards;
 import dev.rappel.modules.etcd.member.start.MemberStart;
+import dev.rappel.modules.systemd.PlannedUnitState;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** Finds work after which a member's host no longer starts it as before. */
@@ -33,14 +35,19 @@ record LostStart(HostAccess host, UpcomingStart upcoming, GuardSettings settings
 
     /** Returns the hazard of a reboot that leaves a serving member down. {@code etcd.reboot} refuses that by itself. */
     Notices atReboot(Member member) {
-        if (!upcoming.reboots()
-                || upcoming.change().module().startsWith("etcd.")
-                || !member.isRunning()
-                || !isDisabled(member)) {
+        if (!upcoming.reboots() || upcoming.change().module().startsWith("etcd.") || !member.isRunning()) {
+            return Notices.NONE;
+        }
+        List<PendingChange> before = upcoming.before();
+        int disabling = IntStream.range(0, before.size())
+                .filter(index -> PlannedUnitState.isDisabledBy(before.get(index).acts(), member.unit()))
+                .max()
+                .orElse(-1);
+        if (disabling < 0 && !isDisabled(member)) {
             return Notices.NONE;
         }
         Pattern names = Pattern.compile("etcd|kubelet|" + Pattern.quote(HostMembers.withoutSuffix(member.unit())));
-        if (upcoming.before().stream().anyMatch(change -> mayEnable(change, names))
+        if (before.stream().skip(disabling + 1L).anyMatch(change -> mayEnable(change, names))
                 || settings.laterTasks().stream().anyMatch(task -> mayStart(task, names))) {
             return Notices.NONE;
         }
