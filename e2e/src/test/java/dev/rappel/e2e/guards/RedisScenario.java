@@ -512,6 +512,9 @@ abstract class RedisScenario extends GuardScenario {
                 "the replica", () -> lab.exec(replica, forProduct(cli + "role")).contains("connected"));
 
         assertThat(rappel(REFUSED, "plan", restart, "-l", "host1")).contains("replication without Sentinel");
+
+        lab.exec(lab.hosts().getFirst(), ": >/run/other.conf");
+        assertThat(rappel(REFUSED, "plan", restart, "-l", "host1")).contains("may be its replicas");
     }
 
     @Test

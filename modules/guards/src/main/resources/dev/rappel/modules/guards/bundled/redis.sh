@@ -1,5 +1,5 @@
 # shellcheck shell=sh
-# Prints why the Redis server with the PID $1 must have peers, if anything shows that.
+# Prints why the Redis server with the PID $1 may have peers, if anything shows that.
 # include: ./bundled/connections.sh
 
 # A server opens connections only to its master, or to the other nodes of Redis Cluster.
@@ -7,7 +7,12 @@ if connections "$1" | grep -q '^out '; then
   echo 'it has a connection to another server'
   exit
 fi
-# A master cannot be told from a standalone server, but its Sentinel can.
+# Without a login, a replica cannot be told from a client, and the restart of a master may empty its replicas.
+if connections "$1" | grep -q '^in remote '; then
+  echo 'other hosts are connected to it, and may be its replicas'
+  exit
+fi
+# A master whose replicas are disconnected looks standalone, but its Sentinel does not.
 # shellcheck disable=SC2013 # these paths have no spaces
 for file in $(grep -lszE '^[^ ]*(redis|valkey)-[a-z]+ [^ ]+ \[sentinel\]' /proc/[0-9]*/cmdline); do
   sentinel=${file#/proc/}
