@@ -92,6 +92,10 @@ final class SnapshotClaim implements AutoCloseable {
         return name.startsWith(prefix(cluster)) && name.endsWith(EXTENSION);
     }
 
+    static boolean isSnapshot(Path file) {
+        return String.valueOf(file.getFileName()).endsWith(EXTENSION);
+    }
+
     /** Deletes what killed runs have left of their snapshots of this cluster. */
     static void deleteAbandoned(Path directory, String cluster, Instant now) throws IOException {
         String glob = prefix(cluster) + "*" + EXTENSION + "{" + LOCK + "," + PART + "}";

@@ -62,6 +62,18 @@ record SnapshotHistory(List<StoredSnapshot> own, List<StoredSnapshot> others, Li
                         .max(Comparator.naturalOrder()));
     }
 
+    /**
+     * Returns the job's previous snapshot of the same members, if it has another cluster ID and a higher revision. A
+     * restore changes the ID, and members that then lose their data return to the original one.
+     */
+    static Optional<StoredSnapshot> lostWithClusterId(List<StoredSnapshot> all, StoredSnapshot taken) {
+        return all.stream()
+                .filter(old -> old.job().equals(taken.job()) && !old.file().equals(taken.file()))
+                .filter(old -> sharesHost(old, taken.hosts(), SnapshotHost::isSameAs))
+                .max(Comparator.comparing(StoredSnapshot::time))
+                .filter(last -> !last.cluster().equals(taken.cluster()) && last.revision() > taken.revision());
+    }
+
     /** Returns the job's snapshots from before a loss of data; of the related ones, the last. */
     List<StoredSnapshot> beforeDataLoss(StoredSnapshot taken) {
         Optional<Instant> until = taken.losses().relatedUntil();

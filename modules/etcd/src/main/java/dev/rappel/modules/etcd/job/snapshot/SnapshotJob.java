@@ -177,11 +177,14 @@ final class SnapshotJob {
                 .orElseThrow();
         Earlier earlier;
         Download download;
+        Notices idChange;
         try {
             Files.createDirectories(directory);
             SnapshotClaim.deleteAbandoned(directory, source.clusterId(), Instant.now());
             earlier = earlier(source);
             download = download(member, source, earlier);
+            // A fleet may share the directory, so only a cluster's first snapshot is compared with all the others.
+            idChange = earlier.local.own().isEmpty() ? dataLossWithNewId(download.stored()) : Notices.NONE;
         } catch (IOException e) {
             throw Failure.of(Failure.Kind.FAILED, "cannot save the snapshot in " + directory)
                     .why(
@@ -212,7 +215,15 @@ final class SnapshotJob {
                 uploadFailure.isPresent() ? SnapshotResult.Pruning.NONE : prune(earlier, taken),
                 preserved,
                 earlier.others(name),
-                download.notices().and(dataLoss(earlier, taken, preserved)));
+                download.notices().and(idChange).and(dataLoss(earlier, taken, preserved)));
+    }
+
+    private Notices dataLossWithNewId(StoredSnapshot taken) throws IOException {
+        return SnapshotHistory.lostWithClusterId(StoredSnapshot.listAll(directory), taken)
+                .map(last -> Notices.of(BackupHazards.AFTER_DATA_LOSS.of(
+                        "the members have another cluster ID and a lower revision than in %s, so they have lost data"
+                                .formatted(last.file()))))
+                .orElse(Notices.NONE);
     }
 
     /** @param preserved the locations of the snapshots from before the loss */

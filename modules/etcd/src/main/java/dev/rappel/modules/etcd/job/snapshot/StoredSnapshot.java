@@ -57,6 +57,15 @@ record StoredSnapshot(
         }
     }
 
+    /** Lists the snapshots of all clusters. */
+    static List<StoredSnapshot> listAll(Path directory) throws IOException {
+        try (Stream<Path> files = Files.list(directory)) {
+            return files.filter(SnapshotClaim::isSnapshot)
+                    .flatMap(file -> new SnapshotMetadataFile(file).stored().stream())
+                    .toList();
+        }
+    }
+
     int generation() {
         return losses.generation;
     }

@@ -16,6 +16,8 @@ import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Backups of clusters with one ID into one directory, each keeping a single snapshot. */
 final class SnapshotHistoryTest {
@@ -69,6 +71,26 @@ final class SnapshotHistoryTest {
         assertThat(lost).isEmpty();
         assertThat(others.describe())
                 .contains("1 snapshot with the same cluster ID from other hosts (etcd1 at 10.9.0.1)");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1, n, true", "900, n, false", "1, s, false"})
+    void another_cluster_id_with_a_lower_revision_on_the_same_hosts_is_a_loss(
+            long revision, String machine, boolean isLoss) throws Exception {
+        backUp(700, NORTH);
+        StoredSnapshot taken = new StoredSnapshot(
+                directory.resolve("etcd-9-1.db"),
+                "job",
+                "9",
+                List.of(machine.equals("n") ? NORTH : SOUTH),
+                "3.6.0",
+                SnapshotHistory.EMPTY.lossesBefore(revision),
+                revision,
+                now.plusSeconds(60));
+
+        assertThat(SnapshotHistory.lostWithClusterId(StoredSnapshot.listAll(directory), taken)
+                        .isPresent())
+                .isEqualTo(isLoss);
     }
 
     @Test
