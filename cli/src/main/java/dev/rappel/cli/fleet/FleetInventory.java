@@ -1,5 +1,6 @@
 package dev.rappel.cli.fleet;
 
+import dev.rappel.cli.session.Misspellings;
 import dev.rappel.cli.session.PlaybookOptions;
 import dev.rappel.cli.session.PlaybookSession;
 import dev.rappel.cli.terminal.CommandOutput;
@@ -65,6 +66,7 @@ final class FleetInventory {
         Inventory whole = inventory.orElseThrow(
                 () -> Failure.of(Failure.Kind.USAGE, "no inventory was given, so there are no clusters")
                         .help("pass one with -i INVENTORY"));
+        Misspellings.requireNoneInLimit(input.request(), whole);
         FleetInventory selected = new FleetInventory(input, whole, limit, problems.sorted());
         if (selected.names().isEmpty()) {
             throw Failure.of(Failure.Kind.USAGE, "the limit excludes all clusters")

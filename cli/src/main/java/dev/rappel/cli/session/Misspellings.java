@@ -10,13 +10,16 @@ import dev.rappel.engine.module.Hazard;
 import dev.rappel.engine.module.Notices;
 import dev.rappel.engine.plan.InputHazards;
 import dev.rappel.engine.plan.Plan;
+import dev.rappel.engine.plan.PlanRequest;
 import dev.rappel.engine.plan.PlannedOutcome;
 import dev.rappel.engine.plan.PlayPlan;
 import dev.rappel.engine.plan.TaskPlan;
 import dev.rappel.engine.playbook.model.Play;
+import dev.rappel.engine.playbook.model.TagSelection;
 import dev.rappel.engine.text.Diagnostic;
 import dev.rappel.engine.text.DiagnosticCollector;
 import dev.rappel.engine.text.DidYouMean;
+import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.text.SourceSpan;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -25,9 +28,52 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** Finds the typing errors that would take a protection away from a run, without making it fail. */
-final class Misspellings {
+/** Finds the typing errors with which a run would do more or less than was meant, and still succeed. */
+public final class Misspellings {
     private Misspellings() {}
+
+    /**
+     * Refuses a selection that would leave out what it was meant to include. That is no hazard, because the plan may be
+     * empty, and because nothing is lost by deleting the name.
+     */
+    static void requireNoneIncluded(LoadedPlaybooks loaded, PlanRequest request) throws Failure {
+        Set<String> known = loaded.playbooks().stream()
+                .flatMap(playbook -> playbook.knownTags().stream())
+                .collect(Collectors.toSet());
+        for (String written : loaded.request().tags().only()) {
+            Optional<String> meant =
+                    isUnknownTag(written, loaded) ? DidYouMean.within(1, written, known) : Optional.empty();
+            if (meant.isPresent()) {
+                throw selectsNothing("--tags", written, meant.get());
+            }
+        }
+        // The inventory of a fleet's cluster lacks the other clusters' hosts.
+        if (request.cluster().isEmpty()) {
+            requireNoneInLimit(request, loaded.requireInventory());
+        }
+    }
+
+    public static void requireNoneInLimit(PlanRequest request, Inventory inventory) throws Failure {
+        Optional<HostLimit> limit = request.limit().flatMap(text -> HostLimit.parse(text, new DiagnosticCollector()));
+        List<HostPattern.Misspelling> names =
+                limit.isEmpty() ? List.of() : limit.get().pattern().misspellings(HostPattern.Sign.ADD, inventory);
+        if (!names.isEmpty()) {
+            throw selectsNothing(
+                    "-l", names.getFirst().written(), names.getFirst().meant());
+        }
+    }
+
+    private static Failure selectsNothing(String option, String written, String meant) {
+        return Failure.of(Failure.Kind.INVALID, "`%s` in %s selects nothing".formatted(written, option))
+                .why("the run would leave out `" + meant + "`, and report success")
+                .help("write `" + meant + "`, or delete `" + written + "`");
+    }
+
+    private static boolean isUnknownTag(String tag, LoadedPlaybooks loaded) {
+        return !TagSelection.SPECIAL.contains(tag)
+                && loaded.playbooks().stream()
+                        .noneMatch(each -> each.knownTags().contains(tag));
+    }
 
     static Notices in(Plan plan, PlaybookSession session) {
         if (!plan.hasPendingWork()) {
@@ -69,8 +115,7 @@ final class Misspellings {
     private static List<Hazard> ofSkippedTags(Plan plan, PlaybookSession session) {
         List<Hazard> hazards = new ArrayList<>();
         for (String written : session.loaded().request().tags().skip()) {
-            if (!session.loaded().playbooks().stream()
-                    .allMatch(each -> each.unknownTags().contains(written))) {
+            if (!isUnknownTag(written, session.loaded())) {
                 continue;
             }
             DidYouMean.within(1, written, tagsOfChanges(plan, session.plays()))
@@ -99,7 +144,7 @@ final class Misspellings {
         Set<String> changing =
                 plays.stream().flatMap(play -> play.changingHosts().stream()).collect(Collectors.toSet());
         List<Hazard> hazards = new ArrayList<>();
-        for (HostPattern.Misspelling exclusion : pattern.misspelledExclusions(inventory)) {
+        for (HostPattern.Misspelling exclusion : pattern.misspellings(HostPattern.Sign.NOT_IN, inventory)) {
             List<String> exposed = exclusion.hosts().stream()
                     .map(Host::name)
                     .filter(changing::contains)

@@ -171,14 +171,7 @@ public final class PlanCreation implements AutoCloseable {
                 implements Result {
             /** See {@link Plan#approvedBy}. */
             public Created approvedBy(Optional<Plan> saved) {
-                return new Created(
-                        saved.map(plan::approvedBy).orElse(plan),
-                        learnedValues,
-                        printsMessages,
-                        observedResults,
-                        session,
-                        took,
-                        unreachable);
+                return withPlan(saved.map(plan::approvedBy).orElse(plan));
             }
 
             /** Adds notices about the whole plan. */
@@ -187,14 +180,11 @@ public final class PlanCreation implements AutoCloseable {
                     return this;
                 }
                 Plan noted = plan.withAdded(notices);
-                return new Created(
-                        scope() == WriteScope.HOSTS ? noted : noted.forReading(),
-                        learnedValues,
-                        printsMessages,
-                        observedResults,
-                        session,
-                        took,
-                        unreachable);
+                return withPlan(scope() == WriteScope.HOSTS ? noted : noted.forReading());
+            }
+
+            private Created withPlan(Plan other) {
+                return new Created(other, learnedValues, printsMessages, observedResults, session, took, unreachable);
             }
 
             public boolean coversAllHosts() {
@@ -370,6 +360,9 @@ public final class PlanCreation implements AutoCloseable {
         output.problems(problems);
         if (problems.hasErrors()) {
             return Optional.empty();
+        }
+        if (continuation.isEmpty()) {
+            Misspellings.requireNoneIncluded(loaded, request);
         }
         PlaybookSession opened = new PlaybookSession(
                 loaded,

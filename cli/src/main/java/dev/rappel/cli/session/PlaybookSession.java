@@ -41,7 +41,7 @@ public record PlaybookSession(
                 .map(b -> new Playbook(
                         b.name(),
                         b.plays().stream().map(p -> p.without(excluded)).toList(),
-                        b.unknownTags()))
+                        b.knownTags()))
                 .toList();
         return new PlaybookSession(
                 new LoadedPlaybooks(

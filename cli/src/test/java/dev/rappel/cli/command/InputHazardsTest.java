@@ -18,6 +18,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** The hazards of inputs, and {@code --accept} on each command, with hosts on this machine. */
 @Tag("shell")
 final class InputHazardsTest {
+    private static final int INVALID = 65;
     private static final int REFUSED = 4;
     private static final String VAULT = "undecrypted-variables";
     private static final String WRITE = "copy: {dest: 'DIR/app.conf', content: '{{ db_password }}'}";
@@ -221,6 +222,15 @@ final class InputHazardsTest {
                 .expect(0);
         site("plan", "--no-save", "--skip-tags", "step2").expect(0);
         site("plan", "--no-save", "--skip-tags", "slow").expect(0);
+    }
+
+    @Test
+    void a_misspelled_selection_is_an_error() throws Exception {
+        write("site.yml", "- {hosts: all, tasks: [{copy: {dest: DIR/schema, content: x}, tags: [migrate]}]}\n");
+
+        assertThat(site("run", "--yes", "-t", "migrte").expect(INVALID).text()).contains("write `migrate`");
+        assertThat(site("run", "--yes", "-l", "db,wbe1").expect(INVALID).text()).contains("write `web1`");
+        site("plan", "--no-save", "-t", "migrate,slow", "-l", "db,web2").expect(0);
     }
 
     @Test

@@ -108,11 +108,11 @@ public record HostPattern(String text, List<Part> parts) {
                 .matching(this, limit.map(HostLimit::pattern));
     }
 
-    /** An exclusion that matches nothing, with the host or group that it resembles. */
+    /** A name that matches nothing, with the host or group that it resembles. */
     public record Misspelling(String written, String meant, List<Host> hosts) {}
 
-    public List<Misspelling> misspelledExclusions(Inventory inventory) {
-        return new HostSelector(inventory, new DiagnosticCollector(), false).misspelledExclusions(this);
+    public List<Misspelling> misspellings(Sign sign, Inventory inventory) {
+        return new HostSelector(inventory, new DiagnosticCollector(), false).misspellings(sign, this);
     }
 
     @Override

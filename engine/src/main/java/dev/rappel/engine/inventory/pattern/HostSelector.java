@@ -222,11 +222,11 @@ final class HostSelector {
         return isExact && questions.isEmpty() ? withGroups(diagnostic, part.text()) : diagnostic;
     }
 
-    List<HostPattern.Misspelling> misspelledExclusions(HostPattern pattern) {
+    List<HostPattern.Misspelling> misspellings(Sign sign, HostPattern pattern) {
         Set<Host> _ = hosts(pattern);
         List<HostPattern.Misspelling> found = new ArrayList<>();
         for (Part part : unknown) {
-            if (part.sign() != Sign.NOT_IN || !(part.names() instanceof Names.Exactly(String written))) {
+            if (part.sign() != sign || !(part.names() instanceof Names.Exactly(String written))) {
                 continue;
             }
             List<String> candidates = Stream.concat(inventory.groupNames().stream(), inventory.hostNames().stream())

@@ -8,12 +8,12 @@ import java.util.Set;
  *
  * @param name the file name as given by the user
  * @param plays in execution order, with imports expanded
- * @param unknownTags the requested tags that none of its tasks has
+ * @param knownTags those of its tasks, whether or not they were selected
  */
-public record Playbook(String name, List<Play> plays, Set<String> unknownTags) {
+public record Playbook(String name, List<Play> plays, Set<String> knownTags) {
     public Playbook {
         plays = List.copyOf(plays);
-        unknownTags = Set.copyOf(unknownTags);
+        knownTags = Set.copyOf(knownTags);
     }
 
     public Playbook(String name, List<Play> plays) {

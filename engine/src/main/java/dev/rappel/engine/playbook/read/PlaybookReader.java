@@ -69,10 +69,10 @@ public final class PlaybookReader {
         if (request.ansible().enabled()) {
             Set<String> tags = new HashSet<>();
             Playbook playbook = ansible().read(source, file, request, tags::add, problems);
-            Set<String> unknownTags = checkTags(tags, problems);
+            checkTags(tags, problems);
             List<Play> guarded = guards.read(playbook.plays(), problems);
             SettingSpellingCheck.check(request, guarded, Set.of(), Set.of(), problems);
-            return new Playbook(playbook.name(), guarded, unknownTags);
+            return new Playbook(playbook.name(), guarded, tags);
         }
         return readNative(source, file);
     }
@@ -99,13 +99,13 @@ public final class PlaybookReader {
         known.variables().add(EnabledGuards.VARIABLE);
         guarded.forEach(
                 play -> play.guards().all().forEach(guard -> known.variables().addAll(guard.variables())));
-        Set<String> unknownTags = checkTags(known.tags(), found);
+        checkTags(known.tags(), found);
         checkExtra(known.variables(), found);
         SettingSpellingCheck.check(request, guarded, known.settings(), known.used(), found);
         new AnsiblePlaybookDetector(drafts, request.modules())
                 .summarize(found.sorted(), source.name(), ansibleRemedy)
                 .forEach(problems::add);
-        return new Playbook(source.name(), guarded, unknownTags);
+        return new Playbook(source.name(), guarded, known.tags());
     }
 
     /** Checks the guards that an inventory enables, for a command that has no playbook. */
@@ -148,8 +148,8 @@ public final class PlaybookReader {
                         .anyMatch(guard -> guard.variables().contains(name));
     }
 
-    /** Warns about the requested tags that match no task, which is rarely intended, and returns them. */
-    private Set<String> checkTags(Set<String> known, DiagnosticCollector found) {
+    /** Warns about the requested tags that match no task, which is rarely intended. */
+    private void checkTags(Set<String> known, DiagnosticCollector found) {
         Set<String> asked = new LinkedHashSet<>(request.tags().only());
         asked.addAll(request.tags().skip());
         asked.removeAll(known);
@@ -163,6 +163,5 @@ public final class PlaybookReader {
                                     ? unknown.note("the playbook has no tags")
                                     : unknown.note("available tags: " + DiagnosticPhrases.list(known))));
         }
-        return asked;
     }
 }
