@@ -13,6 +13,7 @@ import dev.rappel.cli.session.PlaybookRunOptions;
 import dev.rappel.cli.session.RunHistory;
 import dev.rappel.cli.session.RunMachines;
 import dev.rappel.cli.session.SavedPlan;
+import dev.rappel.cli.session.UnfinishedWork;
 import dev.rappel.cli.terminal.ExitCode;
 import dev.rappel.engine.fleet.RecordedFleet;
 import dev.rappel.engine.inventory.pattern.HostLimit;
@@ -155,12 +156,8 @@ public final class ResumeCommand implements Callable<Integer> {
                 ? "applying " + text.title(named.run()) + " again; it was undone by "
                         + previous.run().name()
                 : "resuming " + text.line(previous.run()));
-        history.runs()
-                .rolledBackBy(previous.run())
-                .ifPresent(later -> run.reviewWith(_ -> Notices.of(ResumeHazards.ROLLED_BACK_RUN
-                        .of("run " + later.name()
-                                + " has rolled this run back, and resuming would apply its change again")
-                        .about(later.name()))));
+        Notices rolledBack = ifRolledBack(history, previous.run());
+        run.reviewWith(now -> rolledBack.and(new UnfinishedWork().ofResuming(previous.run(), now)));
         List<String> hosts = RemainingHosts.of(chain);
         NextCommands commands = new NextCommands(plan.plan(), run.secrets());
         run.suggestIfUnreachable(
@@ -210,6 +207,16 @@ public final class ResumeCommand implements Callable<Integer> {
             }
             throw failure;
         }
+    }
+
+    private static Notices ifRolledBack(History history, RecordedRun run) throws Failure {
+        return history.runs()
+                .rolledBackBy(run)
+                .map(later -> Notices.of(ResumeHazards.ROLLED_BACK_RUN
+                        .of("run " + later.name()
+                                + " has rolled this run back, and resuming would apply its change again")
+                        .about(later.name())))
+                .orElse(Notices.NONE);
     }
 
     /** What an undo in between has accepted does not count, because that was another job. */

@@ -39,12 +39,12 @@ final class EarlierRuns {
         this.history = history;
     }
 
-    /** Returns the runs on a cluster, or on no cluster, that have ended and may have left work. */
+    /** Returns the runs that have ended, and may have left work on a cluster, or else on any host. */
     List<RecordedRun> unfinished(Optional<ClusterSelection> cluster) {
         // A cluster that is done is still the canary of a fleet that is not.
         Stream<RecordedRun> ofFleets = read(inFleets(cluster, fleet -> !fleet.isDone()));
         return Stream.concat(listing().withWorkLeft().stream(), ofFleets)
-                .filter(run -> run.plan().request().cluster().equals(cluster))
+                .filter(run -> ClusterSelection.overlap(run.plan().request().cluster(), cluster))
                 .filter(run -> !(run.state() instanceof RecordedRun.State.Running))
                 .toList();
     }
@@ -59,7 +59,7 @@ final class EarlierRuns {
                 .toList();
         return () -> read(later.stream())
                 .filter(other -> other.began().isAfter(run.began()))
-                .filter(other -> other.plan().request().cluster().equals(cluster))
+                .filter(other -> ClusterSelection.overlap(other.plan().request().cluster(), cluster))
                 .iterator();
     }
 
@@ -77,12 +77,12 @@ final class EarlierRuns {
     }
 
     private Stream<Path> inFleets(Optional<ClusterSelection> cluster, Predicate<RecordedFleet> selected) {
-        if (cluster.isEmpty()) {
-            return Stream.empty();
-        }
+
         return fleets().stream()
                 .filter(selected)
-                .flatMap(fleet -> fleet.state().cluster(cluster.get().name()).stream()
+                .flatMap(fleet -> fleet.state().clusters().stream()
+                        .filter(record ->
+                                cluster.isEmpty() || cluster.get().name().equals(record.name()))
                         .flatMap(record -> Stream.concat(record.supersededRuns().stream(), record.runs().stream()))
                         .map(new StateDirectory(fleet.directory()).runs()::resolve));
     }

@@ -1,5 +1,6 @@
 package dev.rappel.cli.session;
 
+import dev.rappel.engine.plan.ClusterSelection;
 import dev.rappel.engine.plan.Plan;
 import dev.rappel.engine.plan.PlanDirectory;
 import dev.rappel.engine.plan.PlanRequest;
@@ -37,7 +38,7 @@ record RunInputs(PlanRequest request, Path directory, Supplier<List<Plan.FileHas
     }
 
     boolean sharesInventoryWith(RunInputs other) {
-        if (!request.cluster().equals(other.request.cluster())) {
+        if (!ClusterSelection.overlap(request.cluster(), other.request.cluster())) {
             return false;
         }
         List<String> own = PlanDirectory.inventories(request, directory);
@@ -56,7 +57,7 @@ record RunInputs(PlanRequest request, Path directory, Supplier<List<Plan.FileHas
             return sharesInventoryWith(other);
         }
         return !Collections.disjoint(request.playbooks(), other.request.playbooks())
-                && request.cluster().equals(other.request.cluster())
+                && ClusterSelection.overlap(request.cluster(), other.request.cluster())
                 && hasCopyOfInventory(other);
     }
 

@@ -2,11 +2,13 @@ package dev.rappel.cli.session;
 
 import dev.rappel.engine.event.NextCommand;
 import dev.rappel.engine.journal.RecordedRun;
+import dev.rappel.engine.ledger.Alignment;
 import dev.rappel.engine.ledger.Entry;
 import dev.rappel.engine.ledger.InheritedChange;
 import dev.rappel.engine.ledger.InheritedChange.Role;
 import dev.rappel.engine.ledger.Ledger;
 import dev.rappel.engine.ledger.OpenHooks;
+import dev.rappel.engine.ledger.Outline;
 import dev.rappel.engine.module.Hazard;
 import dev.rappel.engine.module.Note;
 import dev.rappel.engine.module.NoteKind;
@@ -35,7 +37,8 @@ import java.util.stream.Collectors;
  *
  * <ul>
  *   <li>A new run of the same playbook on the same inventory {@linkplain InheritedChange inherits} their due follow-ups,
- *       their cut-off commands and their canaries. From then on, its own journal has what remains of them.
+ *       their cut-off commands and their canaries. From then on, its own journal has what remains of them. So does
+ *       another job, for the tasks that both have.
  *   <li>Any plan on that inventory is judged against their due {@code after} hooks.
  * </ul>
  */
@@ -55,23 +58,30 @@ public final class UnfinishedWork {
         RunInputs inputs = new RunInputs(
                 request, LocalPaths.directory(), () -> PlanInputHashes.offline(session.loaded(), session.inventory()));
         for (RecordedRun run : earlier.unfinished(request.cluster())) {
-            if (!RunInputs.of(run.plan()).isSameJobAs(inputs)) {
+            RunInputs recorded = RunInputs.of(run.plan());
+            if (!recorded.sharesInventoryWith(inputs)) {
                 continue;
             }
             List<InheritedChange> untaken = untaken(run);
             if (untaken.isEmpty() && dueHooks(run).isEmpty()) {
                 earlier.markSettled(run);
             }
+            boolean hasSameScope = run.plan().request().cluster().equals(request.cluster());
             List<InheritedChange> changes = untaken.stream()
-                    .filter(change -> hosts.contains(change.host()))
+                    .filter(change -> hosts.contains(change.host()) || (hasSameScope && change.concernsOtherHosts()))
                     .toList();
+            if (changes.isEmpty()) {
+                continue;
+            }
+            boolean isSameJob = recorded.isSameJobAs(inputs);
             try {
-                if (!changes.isEmpty()) {
-                    calls = calls.inheriting(
-                            changes, run.ledger(session.secrets()).outline());
-                }
+                Outline from = run.ledger(session.secrets()).outline();
+                Outline to = calls.ledger().outline();
+                calls = calls.inheriting(
+                        isSameJob ? Alignment.align(changes, from, to) : Alignment.shared(changes, from, to));
             } catch (Failure unmatched) {
-                notices.addAll(unmatched(run, changes, unmatched));
+                // Nothing suggests that another job has the same tasks.
+                notices.addAll(isSameJob ? unmatched(run, changes, unmatched) : List.of());
             }
         }
         return new Inheritance(calls, Notices.of(notices));
@@ -100,7 +110,7 @@ public final class UnfinishedWork {
         }
         Set<String> own = hostsOf(run.plan());
         List<InheritedChange> changes = new ArrayList<>(run.inheritableChanges());
-        changes.removeIf(change -> !own.contains(change.host()));
+        changes.removeIf(change -> !own.contains(change.host()) && !change.concernsOtherHosts());
         for (Iterator<RecordedRun> later = earlier.after(run).iterator(); !changes.isEmpty() && later.hasNext(); ) {
             RecordedRun next = later.next();
             if (next.hasBegunPlay()) {
@@ -114,7 +124,7 @@ public final class UnfinishedWork {
         if (later.origin().equals(run.origin())) {
             return later.isUndo()
                     ? hasUndone(later, change)
-                    : hostsOf(later.plan()).contains(change.host());
+                    : hostsOf(later.plan()).contains(change.host()) || (change.concernsOtherHosts() && !later.isDone());
         }
         Acceptances.Occurrence accepted =
                 new Acceptances.Occurrence(ResumeHazards.UNFINISHED_RUN.name(), change.host(), change.origin());
@@ -142,6 +152,28 @@ public final class UnfinishedWork {
                                         && entry.invocation()
                                                 .arguments()
                                                 .equals(made.invocation().arguments()));
+    }
+
+    /** Returns the hazards of resuming a run whose due work a later run has taken over, and may have done. */
+    public Notices ofResuming(RecordedRun run, Plan plan) {
+        List<InheritedChange> owed = run.inheritableChanges().stream()
+                .filter(change -> change.role() == Role.TRIGGER && hostsOf(plan).contains(change.host()))
+                .toList();
+        List<Hazard> hazards = new ArrayList<>();
+        for (RecordedRun later : owed.isEmpty() ? List.<RecordedRun>of() : earlier.after(run)) {
+            List<String> hosts = later.plan().resumed().inherited().stream()
+                    .filter(taken -> owed.stream().anyMatch(taken::isSame))
+                    .map(InheritedChange::host)
+                    .distinct()
+                    .toList();
+            if (!hosts.isEmpty() && later.hasBegunPlay() && !later.origin().equals(run.origin())) {
+                hazards.add(ResumeHazards.SUPERSEDED_RUN
+                        .of("run " + later.name() + " has taken over the handlers that this run owed")
+                        .about(later.origin())
+                        .on(hosts));
+            }
+        }
+        return Notices.of(hazards);
     }
 
     /** Returns the notices about due hooks, and about the run that may have caused what a check has found. */

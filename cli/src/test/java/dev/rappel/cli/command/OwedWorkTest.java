@@ -96,6 +96,31 @@ final class OwedWorkTest {
     }
 
     @Test
+    void a_playbook_that_imports_the_unfinished_one_runs_them() throws Exception {
+        killBeforeFollowUps("");
+        site.write("wrapper.yml", "- import_playbook: site.yml\n");
+
+        site.rappel("run @/wrapper.yml -i @/hosts.ini -y").expect(0);
+        site.run("").expect(0);
+
+        assertThat(site.read("one")).isEqualTo("ELH");
+    }
+
+    @Test
+    void the_run_that_owed_them_is_not_resumed_afterwards() throws Exception {
+        killBeforeFollowUps("");
+        Outcome status = site.rappel("status");
+        site.run("").expect(0);
+
+        assertThat(site.follow(status, "rappel resume ").expect(REFUSED).text()).contains("--accept superseded-run");
+        assertThat(site.read("one")).isEqualTo("ELH");
+
+        String resume = status.text().replaceFirst("(?s).*rappel (resume \\S+).*", "$1");
+        site.rappel(resume + " --check -l !one").expect(0);
+        site.rappel(resume + " -y --accept superseded-run").expect(0);
+    }
+
+    @Test
     void a_resume_settles_them() throws Exception {
         killBeforeFollowUps("");
         site.rappel("resume -y").expect(0);

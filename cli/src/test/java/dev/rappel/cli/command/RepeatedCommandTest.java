@@ -66,6 +66,39 @@ final class RepeatedCommandTest {
         site.rappel("run @/first.yml -i @/hosts.ini -y").expect(0);
     }
 
+    @ParameterizedTest
+    @CsvSource({"'', wrapper.yml", "'', renamed.yml", "'', site.yml --each cluster", "--each cluster, site.yml"})
+    void another_job_with_the_same_command_repeats_nothing_either(String options, String job) throws Exception {
+        String migrate = "shell: 'printf x >> @/count; test -e @/open'";
+        site.write("site.yml", "- {hosts: all, tasks: [{name: Migrate, " + migrate + "}]}");
+        site.run(options + " -l one").expect(FAILED);
+        site.killDuring("Migrate");
+        site.write("open", "");
+        String retry = "run @/" + job + " -i @/hosts.ini -y";
+        site.write("wrapper.yml", "- import_playbook: site.yml\n");
+        site.write("renamed.yml", "- {hosts: all, tasks: [{name: Other, " + migrate + "}]}");
+        site.write("unrelated.yml", "- {hosts: all, tasks: [{name: Migrate, shell: 'true'}]}");
+
+        site.rappel("run @/unrelated.yml -i @/hosts.ini -y").expect(0);
+        assertThat(site.rappel(retry + " -l one").expect(REFUSED).text()).contains("repeated-command");
+        assertThat(site.read("count")).isEqualTo("x");
+
+        site.rappel(retry + " -l one --accept repeated-command").expect(0);
+        site.run("").expect(0);
+    }
+
+    @Test
+    void a_killed_exec_is_not_repeated_unasked() throws Exception {
+        String exec = "exec one -i @/hosts.ini -y -m shell -a ";
+        site.rappel(exec + "true").expect(0);
+        site.killDuring("shell");
+
+        site.rappel(exec + ":").expect(0);
+        assertThat(site.rappel(exec + "true").expect(REFUSED).text()).contains("repeated-command");
+        site.rappel(exec + "true --accept repeated-command").expect(0);
+        site.rappel(exec + "true").expect(0);
+    }
+
     @Test
     void each_kill_needs_an_acceptance_of_its_own() throws Exception {
         killDuring(MIGRATE, "");

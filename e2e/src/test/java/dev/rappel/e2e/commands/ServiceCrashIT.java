@@ -153,6 +153,11 @@ final class ServiceCrashIT {
         resume(REFUSED, "crashed-canary", "canary.service has crashed 1 time");
         assertThat(rappel(REFUSED, "run", "-y", "canary.yml", "-i", "hosts.yml"))
                 .contains("crashed-canary");
+        assertThat(rappel(REFUSED, "resume", "-y", "-l", "!host1")).contains("crashed-canary");
+        assertThat(rappel(REFUSED, "run", "-y", "canary.yml", "-i", "hosts.yml", "-l", "host2"))
+                .contains("crashed-canary");
+        String _ = site.on("host1", "systemctl stop canary");
+        resume(REFUSED, "crashed-canary", "canary.service has");
         assertThat(site.on("host2", "find /etc -name canary.conf")).isEmpty();
         rappel(0, "resume", "-y", "--accept", "crashed-canary");
     }

@@ -67,6 +67,42 @@ public final class Alignment {
         return alignment.translate(changes);
     }
 
+    /**
+     * Returns those changes of another job whose tasks the current playbook has too, at their positions in it. A command
+     * that was cut off needs the same arguments, as in a repeated {@code exec}. Any other change needs its whole play, as
+     * in a playbook that imports the other.
+     */
+    public static List<InheritedChange> shared(List<InheritedChange> changes, Outline recorded, Outline current) {
+        List<InheritedChange> shared = new ArrayList<>();
+        for (InheritedChange change : changes) {
+            Place place = change.entry().place();
+            if (place.task() == Place.REMOVED) {
+                continue;
+            }
+            PlayAddress play = recorded.plays().get(place.play());
+            Optional<TaskIndex> position = positionInSamePlay(play, place.task(), current);
+            if (position.isEmpty() && change.role() == InheritedChange.Role.CUT_OFF) {
+                position = positionOfSameCall(play.tasks().get(place.task()), current);
+            }
+            position.map(at -> new Place(at.play(), at.task(), place.iteration(), place.host(), place.title()))
+                    .ifPresent(moved -> shared.add(change.with(change.entry().at(moved))));
+        }
+        return shared;
+    }
+
+    private static Optional<TaskIndex> positionInSamePlay(PlayAddress play, int task, Outline current) {
+        int index = current.plays().indexOf(play);
+        return index < 0 ? Optional.empty() : Optional.of(new TaskIndex(index, task));
+    }
+
+    private static Optional<TaskIndex> positionOfSameCall(TaskAddress call, Outline current) {
+        return candidates(current, Optional::of).stream()
+                .filter(task -> task.address().module().equals(call.module())
+                        && task.address().content().equals(call.content()))
+                .map(Candidate::position)
+                .findFirst();
+    }
+
     private List<InheritedChange> translate(List<InheritedChange> changes) {
         return changes.stream()
                 .map(change ->

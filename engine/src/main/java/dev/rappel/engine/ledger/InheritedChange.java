@@ -23,6 +23,11 @@ public record InheritedChange(String origin, Role role, Entry entry) {
         return entry.place().host();
     }
 
+    /** Whether it matters to a run that leaves its host out. */
+    public boolean concernsOtherHosts() {
+        return role == Role.CANARY;
+    }
+
     public InheritedChange with(Entry other) {
         return new InheritedChange(origin, role, other);
     }

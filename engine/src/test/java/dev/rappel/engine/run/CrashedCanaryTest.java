@@ -58,6 +58,16 @@ final class CrashedCanaryTest {
         assertThat(trial.hosts.done()).containsExactly("h1 put unit=new");
     }
 
+    @Test
+    void leaving_the_canary_out_does_not_hide_its_crash() throws Exception {
+        trial.hosts.of("h1").put("pid", "8");
+        trial.resumed = trial.resumed.leavingOut(List.of("h1"));
+
+        assertThat(trial.kindOf(ROLL.replace("hosts: all", "hosts: all:!h1"))).isEqualTo(Failure.Kind.REFUSED);
+
+        assertThat(trial.plans.getLast().openHazards()).extracting(Hazard::name).containsExactly("crashed-canary");
+    }
+
     @ParameterizedTest
     @CsvSource({"8, false", "9, true"})
     void only_a_further_crash_is_asked_about_again(String process, boolean blocked) throws Exception {

@@ -86,25 +86,29 @@ public record CrashReview(
         if (later.id() <= start.id() || !later.invocation().sharesMachine(start.invocation())) {
             return false;
         }
-        boolean isUnseen = start.lastSeen().isEmpty()
-                || later.id() >= start.lastSeen().get().nextEntry();
+
         boolean hasNoUnit =
                 services(start).stream().anyMatch(service -> service.unit().isEmpty());
         if (hasNoUnit) {
-            return isUnseen && (later.controlsService() || later.ranProgram());
+            return isUnseenChange(later, start) && (later.controlsService() || later.ranProgram());
         }
         return later.controlsService()
                 && !later.onlyReloads()
                 && !Collections.disjoint(Subjects.units(later), Subjects.units(start));
     }
 
+    /** Whether a change of the service's machine came after the service was last seen. */
+    private static boolean isUnseenChange(Entry later, Entry start) {
+        long firstUnseen = start.lastSeen().map(seen -> seen.nextEntry()).orElse(start.id() + 1);
+        return later.id() >= firstUnseen && later.invocation().sharesMachine(start.invocation());
+    }
+
     public Notices of(List<PlayPlan> plans, Parallel parallel) throws InterruptedException {
         List<Entry> starts = canaries(calls.ledger()).stream()
                 .map(InheritedChange::entry)
-                .filter(start -> plans.get(start.place().play())
-                        .hosts()
-                        .contains(start.place().host()))
+                .filter(start -> inventory.host(start.place().host()).isPresent())
                 .toList();
+        // A host that -l leaves out is checked too: its crash is no less a reason to spare the others.
         return Notices.of(parallel.each(starts, this::crashes).stream()
                 .flatMap(List::stream)
                 .map(crash -> notice(crash, plans))
@@ -132,13 +136,25 @@ public record CrashReview(
         // On a host that has not finished its play, starting a failed unit is the run's own repair.
         boolean hasFailed = liveness == Liveness.FAILED && !start.isOpen();
         boolean hasRespawned = liveness == Liveness.RESPAWNED && !isWatched(start);
-        if (!hasFailed && !hasRespawned) {
+        // Stopping a unit that keeps crashing is the usual first reaction, and may reset its counter.
+        boolean hasStopped =
+                liveness.isDown() && before.needsProcess() && !start.isOpen() && !isFollowedByCommand(start);
+        if (!hasFailed && !hasRespawned && !hasStopped) {
             return Optional.empty();
         }
         int crashes = Math.max(1, now.restarts().orElse(1));
-        String text = "%s has %s since the roll started it\njournalctl -u %s"
-                .formatted(unit, hasFailed ? "failed" : "crashed " + QuantityText.count(crashes, "time"), unit);
+        String event = switch (liveness) {
+            case FAILED -> "failed";
+            case RESPAWNED -> "crashed " + QuantityText.count(crashes, "time");
+            default -> "stopped";
+        };
+        String text = "%s has %s since the roll started it\njournalctl -u %s".formatted(unit, event, unit);
         return Optional.of(new Crash(start, text, unit + " " + now.invocation() + " " + crashes));
+    }
+
+    /** Whether the playbook may itself have stopped the service, by a command that does not show it. */
+    private boolean isFollowedByCommand(Entry start) {
+        return calls.ledger().entries().stream().anyMatch(later -> later.ranProgram() && isUnseenChange(later, start));
     }
 
     /** A static pod or a container has no counter, so any new process counts as a crash. */

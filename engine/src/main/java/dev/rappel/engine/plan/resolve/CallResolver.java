@@ -8,7 +8,6 @@ import dev.rappel.engine.ledger.Entry;
 import dev.rappel.engine.ledger.InheritedChange;
 import dev.rappel.engine.ledger.Interruption;
 import dev.rappel.engine.ledger.Ledger;
-import dev.rappel.engine.ledger.Outline;
 import dev.rappel.engine.ledger.Place;
 import dev.rappel.engine.ledger.TaskIndex;
 import dev.rappel.engine.module.LocalFileWriter;
@@ -147,21 +146,19 @@ public final class CallResolver {
     /**
      * Returns a resolver for a new run that takes over these changes of an unfinished one.
      *
-     * @param recorded the playbook that their positions refer to
-     * @throws Failure of kind REFUSED if the playbooks have been edited so that their tasks cannot be identified
+     * @param aligned at their positions in the outline of {@link #ledger}
      */
-    public CallResolver inheriting(List<InheritedChange> changes, Outline recorded) throws Failure {
-        Ledger ledger = ledger();
+    public CallResolver inheriting(List<InheritedChange> aligned) {
         Set<TaskIndex> followed = FollowUps.followedIn(plays);
-        List<InheritedChange> taken = Alignment.align(changes, recorded, ledger.outline()).stream()
+        List<InheritedChange> taken = aligned.stream()
                 // If tags have removed its follow-ups, a trigger is left for a later run.
                 .filter(change -> change.role() != InheritedChange.Role.TRIGGER
                         || followed.contains(change.entry().place().taskIndex()))
                 .filter(change -> change.entry().place().task() != Place.REMOVED)
-                .filter(change ->
-                        plays.get(change.entry().place().play()).hosts().contains(change.host()))
+                .filter(change -> change.concernsOtherHosts()
+                        || plays.get(change.entry().place().play()).hosts().contains(change.host()))
                 .toList();
-        return new CallResolver(this, ledger.inheriting(taken), Set.of());
+        return new CallResolver(this, ledger().inheriting(taken), Set.of());
     }
 
     /** Whether this is a rehearsal, which cannot be resumed or repeated. */

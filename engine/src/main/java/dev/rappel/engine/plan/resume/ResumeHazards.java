@@ -10,7 +10,7 @@ public final class ResumeHazards implements HazardSource {
     public static final HazardKind CRASHED_CANARY = new HazardKind(
             "crashed-canary",
             Harm.OUTAGE,
-            "A service that a paused or stopped roll has started has crashed since, and the roll would go on to other hosts",
+            "A service that a paused or stopped roll has started has crashed or stopped since, and the roll would go on to other hosts",
             "find the cause in the service's log. If it is the change, take that back");
 
     public static final HazardKind REPEATED_COMMAND = new HazardKind(
@@ -36,6 +36,12 @@ public final class ResumeHazards implements HazardSource {
             Harm.WRONG_RESULT,
             "A rollback playbook has taken the run back, and `resume` would apply its change again from an outdated journal",
             "to apply the change again, start a new run");
+
+    public static final HazardKind SUPERSEDED_RUN = new HazardKind(
+            "superseded-run",
+            Harm.REPEATED_SIDE_EFFECT,
+            "A new run has taken over the handlers of an unfinished one, and `resume` of that one would run them again",
+            "resume the newer run instead, or run the playbook again");
 
     public static final HazardKind APPLIED_PLAN = new HazardKind(
             "applied-plan",
@@ -63,6 +69,7 @@ public final class ResumeHazards implements HazardSource {
                 DRAINED_HOST,
                 UNFINISHED_RUN,
                 ROLLED_BACK_RUN,
+                SUPERSEDED_RUN,
                 APPLIED_PLAN,
                 POINT_OF_NO_RETURN,
                 UNDO_WITHOUT_HOOKS);
