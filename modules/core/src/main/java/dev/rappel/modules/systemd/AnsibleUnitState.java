@@ -65,7 +65,7 @@ public record AnsibleUnitState(
         properties.putAll(NameValueParser.pairs(lines.subList(0, separator)));
         // The process is not compared with its files, so a rollback must not record that they match.
         UnitState state = new UnitState(unit, properties, true, false, List.of(), Map.of(), false);
-        return new AnsibleUnitState(UnitCommands.withShown(state, reply.out()), status, false, false);
+        return new AnsibleUnitState(StartCommands.withShown(state, reply.out()), status, false, false);
     }
 
     /** Whether systemd knows the unit, or will when it next looks for it. */

@@ -81,7 +81,7 @@ public record SystemdModule(ModuleSpec<SystemdArguments> spec) implements UnitCo
                             .with("ActiveState", "inactive")
                             .with("UnitFileState", "disabled");
                 }
-                state = UnitCommands.withWritten(withChangedUnitFile(state), act);
+                state = StartCommands.withWritten(withChangedUnitFile(state), act);
                 if (act.kind() == Act.Kind.REMOVE) {
                     state = state.with("FragmentPath", "");
                 }

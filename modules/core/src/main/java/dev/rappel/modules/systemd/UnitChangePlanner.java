@@ -230,7 +230,7 @@ final class UnitChangePlanner {
         if (verb == UnitAction.START) {
             return Act.quiet(Act.Kind.CHANGE, state.unit(), verb.word(), step)
                     .withEffects(List.of(verb, new ServiceStart(unit), after))
-                    .withAddedEffects(UnitCommands.effects(state));
+                    .withAddedEffects(StartCommands.effects(state));
         }
         Disruption.Extent extent = after.running() ? Disruption.Extent.TEMPORARY : Disruption.Extent.LASTING;
         return Act.quiet(
@@ -239,7 +239,7 @@ final class UnitChangePlanner {
                         verb.word() + DependentUnits.describe(state.dependents()),
                         step)
                 .withAddedEffects(List.of(verb, new Disruption(unit, extent), after))
-                .withAddedEffects(after.running() ? UnitCommands.effects(state) : List.of());
+                .withAddedEffects(after.running() ? StartCommands.effects(state) : List.of());
     }
 
     static Step run(String script, Value... parameters) {

@@ -66,7 +66,7 @@ final class UnitStateReader {
         boolean restarted =
                 call.done().map(d -> d.fields().containsKey("restarted")).orElse(false);
         boolean hidden = "hidden".equals(output.get("exe"));
-        return UnitCommands.withShown(
+        return StartCommands.withShown(
                 new UnitState(unit, properties, differs, hidden, files, dropIns, restarted), reply.out());
     }
 

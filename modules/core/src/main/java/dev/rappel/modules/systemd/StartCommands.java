@@ -16,7 +16,7 @@ import java.util.stream.Collectors;
  * Finds the other units that a unit's start commands stop or restart, as those of a maintenance job do. Only the command
  * lines are examined, so what a script does in turn stays unknown.
  */
-final class UnitCommands {
+final class StartCommands {
     /** The property with the start commands, as a shell script. */
     private static final String COMMANDS = "start_commands";
 
@@ -30,7 +30,7 @@ final class UnitCommands {
     private static final Pattern WRITTEN = Pattern.compile("(?m)^\\s*ExecStart(?:Pre|Post)?\\s*=\\s*[-+!:]*(.+)");
     private static final Pattern WRITTEN_TYPE = Pattern.compile("(?m)^\\s*Type\\s*=\\s*(\\S+)");
 
-    private UnitCommands() {}
+    private StartCommands() {}
 
     /** Adds the commands in the output of {@code systemctl show}, which has a line for each. */
     static UnitState withShown(UnitState state, String output) {
