@@ -9,7 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** The host of a run that was given these {@code --accept} options. It records the notices of acts. */
-public final class AcceptingHost extends LocalHost {
+public class AcceptingHost extends LocalHost {
     public final List<Notice> recorded = new ArrayList<>();
 
     private final Acceptances accepted;

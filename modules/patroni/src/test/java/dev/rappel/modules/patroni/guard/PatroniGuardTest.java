@@ -7,12 +7,14 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.rappel.engine.module.Disruption;
 import dev.rappel.engine.module.GuardSettings;
 import dev.rappel.engine.module.GuardVerdict;
+import dev.rappel.engine.module.Hazard;
 import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.module.ModuleCall;
 import dev.rappel.engine.module.ObservationMethod;
 import dev.rappel.engine.module.ScriptResult;
 import dev.rappel.engine.module.ServiceCluster;
 import dev.rappel.engine.module.ServiceMember;
+import dev.rappel.engine.plan.Acceptances;
 import dev.rappel.modules.patroni.LocalMember;
 import dev.rappel.modules.patroni.PatroniHealthArguments;
 import dev.rappel.modules.patroni.PatroniHealthModule;
@@ -347,5 +349,22 @@ final class PatroniGuardTest {
 
         cluster.config.put("failsafe_mode", true);
         assertThat(etcdOutcome(cluster.a)).isEqualTo("unaffected");
+    }
+
+    @Test
+    void that_hazard_is_accepted_by_its_name() throws Exception {
+        cluster.a.useEtcd("{host: '127.0.0.1:2379', use_proxies: true}");
+        cluster.standbys();
+        ServiceMember primary =
+                members(cluster.a, new Disruption.Unit("etcd.service")).getFirst();
+
+        List<Hazard> raised = ((GuardVerdict.Allowed) primary.canSpare(cluster.a, PLAN))
+                .notices()
+                .hazards();
+
+        assertThat(raised).singleElement().matches(hazard -> !hazard.isAccepted());
+        assertThat(raised)
+                .map(Acceptances.of(List.of("patroni-loses-etcd"))::applyTo)
+                .allMatch(Hazard::isAccepted);
     }
 }

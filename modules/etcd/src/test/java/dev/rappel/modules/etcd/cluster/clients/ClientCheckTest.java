@@ -1,5 +1,6 @@
 package dev.rappel.modules.etcd.cluster.clients;
 
+import static dev.rappel.modules.etcd.HazardAssertions.assertOpenUntilAccepted;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rappel.engine.module.Hazard;
@@ -73,9 +74,7 @@ final class ClientCheckTest {
     void a_lockout_by_new_users_is_a_hazard_with_a_waiver() throws Exception {
         ClientCheck anonymous = check(
                 client(Kind.PATRONI, "4.1.1", Optional.empty(), false), member("3.7.4", false), member("3.7.4", true));
-        assertThat(anonymous.lockouts(false).hazards())
-                .singleElement()
-                .matches(hazard -> hazard.name().equals(ClientHazards.LOCKED_OUT.name()) && !hazard.isAccepted());
+        assertOpenUntilAccepted(anonymous.lockouts(false).hazards(), "etcd-auth-locks-out-client");
         assertThat(anonymous.lockouts(true).hazards()).singleElement().matches(Hazard::isAccepted);
         assertThat(check(
                                 client(Kind.PATRONI, "4.1.1", Optional.of("pg"), false),
@@ -90,6 +89,7 @@ final class ClientCheckTest {
         ClientCheck check = check(
                 client(Kind.PATRONI, "3.0.2", Optional.of("pg"), false), member("3.6.8", true), member("3.6.8", false));
         assertThat(check.problems()).isEmpty();
+        assertOpenUntilAccepted(check.notices().hazards(), "etcd-client-cannot-restart");
         assertThat(check.notices().hazards())
                 .singleElement()
                 .asString()
@@ -114,6 +114,11 @@ final class ClientCheckTest {
                 old.prefix(),
                 old.release(),
                 Optional.of("/p.yml"));
+        assertOpenUntilAccepted(
+                check(edited, member("3.5.27", false), member("3.5.27", true))
+                        .changedSettings(ClientSettings.DEFAULTS)
+                        .hazards(),
+                "etcd-client-settings-changed");
         assertThat(check(edited, member("3.6.8", false), member("3.6.8", true))
                         .changedSettings(ClientSettings.DEFAULTS)
                         .hazards())

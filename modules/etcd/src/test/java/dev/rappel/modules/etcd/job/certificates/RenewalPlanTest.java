@@ -1,5 +1,6 @@
 package dev.rappel.modules.etcd.job.certificates;
 
+import static dev.rappel.modules.etcd.HazardAssertions.assertOpenUntilAccepted;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.bouncycastle.asn1.x509.KeyPurposeId.id_kp_clientAuth;
 import static org.bouncycastle.asn1.x509.KeyPurposeId.id_kp_serverAuth;
@@ -237,9 +238,9 @@ final class RenewalPlanTest {
         Files.writeString(directory.resolve("ca.pem"), next.certificate());
         give("a", good(next, "a"));
         give("b", good(next, "b"));
-        assertThat(notices(List.of()).hazards())
-                .singleElement()
-                .matches(hazard -> hazard.name().equals(CertificateHazards.CA_AT_ONCE.name()) && !hazard.isAccepted());
+        assertOpenUntilAccepted(notices(List.of()).hazards(), "etcd-ca-replaced-at-once");
+        assertThat(renewal(false).step()).as("planned as if it were accepted").isEqualTo(RenewalStep.REPLACE);
+        assertThat(renewal(false).problems()).isEmpty();
 
         atOnce = true;
         assertThat(notices(List.of()).hazards()).singleElement().matches(Hazard::isAccepted);
@@ -285,6 +286,8 @@ final class RenewalPlanTest {
                 .singleElement()
                 .asString()
                 .contains(CertificateHazards.LOSES_NAME.name(), "valid for balancer");
+        assertOpenUntilAccepted(
+                notices(List.of(RenewedMember.of(current, directory))).hazards(), "etcd-certificate-loses-name");
 
         Files.writeString(own.resolve("server.pem"), good(old, "balancer").certificate());
         assertThat(notices(List.of(RenewedMember.of(current, directory)))).isEqualTo(Notices.NONE);

@@ -1,5 +1,6 @@
 package dev.rappel.modules.etcd.job.preflight;
 
+import static dev.rappel.modules.etcd.HazardAssertions.assertOpenUntilAccepted;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rappel.engine.module.Hazard;
@@ -141,6 +142,7 @@ final class PreflightChecksTest {
             assertThat(hazard.help()).contains("3.4.32", "--accept etcd-old-patch");
             assertThat(hazard.isAccepted()).isFalse();
         });
+        assertOnlyHazardBlocks("3.4.31", "etcd-old-patch");
         assertThat(hazards("3.4.32")).isEmpty();
         assertThat(hazards("3.4.31", true))
                 .extracting(Hazard::acceptance)
@@ -163,6 +165,9 @@ final class PreflightChecksTest {
     void a_learner_is_a_hazard() {
         assertThat(hazards("3.6.14")).isEmpty();
         learner = true;
+        size = 4;
+        versions.add("3.7.1");
+        assertOnlyHazardBlocks("3.6.14", "etcd-learner");
         assertThat(hazards("3.6.14")).singleElement().satisfies(hazard -> {
             assertThat(hazard.help()).contains("etcdctl member promote 3", "--accept etcd-learner");
             assertThat(hazard.isAccepted()).isFalse();
@@ -188,6 +193,7 @@ final class PreflightChecksTest {
     @Test
     void a_binary_of_a_package_is_replaced_only_where_the_package_stays_as_it_is() {
         packaged = List.of(new PackagedBinary("/usr/bin/etcd", "etcd-server", false, "dpkg"));
+        assertOnlyHazardBlocks("3.6.14", "etcd-packaged-binary");
         assertThat(hazards("3.6.14")).singleElement().satisfies(hazard -> {
             assertThat(hazard.text()).contains("/usr/bin/etcd", "the package etcd-server");
             assertThat(hazard.help()).contains("apt-mark hold etcd-server", "--accept etcd-packaged-binary");
@@ -206,6 +212,7 @@ final class PreflightChecksTest {
     @Test
     void a_binary_that_another_member_runs_too_is_reported_as_long_as_it_would_be_replaced() {
         others = List.of("etcd-events.service");
+        assertOnlyHazardBlocks("3.6.14", "etcd-shared-binary");
         assertThat(hazards("3.6.14")).singleElement().satisfies(hazard -> {
             assertThat(hazard.text()).startsWith("etcd-events.service runs the same binary");
             assertThat(hazard.help()).contains("--accept etcd-shared-binary");
@@ -426,6 +433,11 @@ final class PreflightChecksTest {
         versions.replaceAll(_ -> "3.7.1");
         assertThat(PreflightChecks.rewrites(situation(), arguments("3.7.1", Optional.empty(), false)))
                 .isEmpty();
+    }
+
+    private void assertOnlyHazardBlocks(String version, String name) {
+        assertOpenUntilAccepted(hazards(version), name);
+        assertThat(to(version)).as("blockers").isEmpty();
     }
 
     private List<Hazard> hazards(String version) {

@@ -9,6 +9,7 @@ import dev.rappel.engine.module.ModuleCall;
 import dev.rappel.engine.module.Script;
 import dev.rappel.engine.module.ScriptResult;
 import dev.rappel.engine.text.Failure;
+import dev.rappel.modules.etcd.AcceptingHost;
 import dev.rappel.modules.etcd.access.rpc.RpcReason;
 import dev.rappel.modules.etcd.access.survey.MemberAccess;
 import dev.rappel.modules.etcd.access.survey.MemberReason;
@@ -67,6 +68,13 @@ final class QuorumProbeTest {
         assertThat(verdict()).isInstanceOf(GuardVerdict.Denied.class);
         member.refusal = Status.PERMISSION_DENIED.withDescription("etcdserver: permission denied");
         assertThat(verdict()).isInstanceOf(GuardVerdict.Denied.class);
+    }
+
+    @Test
+    void one_that_serves_is_stopped_only_if_that_hazard_is_accepted() throws Exception {
+        member.refusal = Status.PERMISSION_DENIED.withDescription("etcdserver: permission denied");
+        assertThat(verdict(new AcceptingHost("etcd-restore-newer-data"))).isInstanceOf(GuardVerdict.Denied.class);
+        assertThat(verdict(new AcceptingHost("etcd-restore-while-serving"))).isInstanceOf(GuardVerdict.Allowed.class);
     }
 
     @Test
@@ -202,10 +210,14 @@ final class QuorumProbeTest {
     }
 
     private GuardVerdict verdict() throws Exception {
+        return verdict(new VirtualTimeHost());
+    }
+
+    private GuardVerdict verdict(HostAccess host) throws Exception {
         MemberAccess access = access("http://127.0.0.1:" + server.getPort());
         RestoreArguments args = new RestoreArguments(
                 Optional.of("s.db"), "", "", "", 0, "", false, false, false, Duration.ofSeconds(9), access);
         return new RestoreModule(TestMember.discovery(), new SnapshotReader(Path.of("unused")))
-                .guard(new VirtualTimeHost(), ModuleCall.of(args), Act.quiet(Act.Kind.INTERRUPT, "etcd", "stop"));
+                .guard(host, ModuleCall.of(args), Act.quiet(Act.Kind.INTERRUPT, "etcd", "stop"));
     }
 }

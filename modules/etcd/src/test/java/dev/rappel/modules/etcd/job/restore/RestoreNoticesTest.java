@@ -1,5 +1,6 @@
 package dev.rappel.modules.etcd.job.restore;
 
+import static dev.rappel.modules.etcd.HazardAssertions.assertOpenUntilAccepted;
 import static dev.rappel.modules.etcd.job.restore.RestoreFixtures.NOW;
 import static dev.rappel.modules.etcd.job.restore.RestoreFixtures.data;
 import static dev.rappel.modules.etcd.job.restore.RestoreFixtures.host;
@@ -52,7 +53,7 @@ final class RestoreNoticesTest {
 
         bump = Optional.empty();
         member = host("a", member.data(), Map.of(), "");
-        assertThat(hazard(RestoreHazards.LOWERS_REVISION).isAccepted()).isFalse();
+        assertOpenUntilAccepted(notices().hazards(), "etcd-restore-lowers-revision");
 
         member = host("a", StoredData.NONE, Map.of(), "");
         assertThat(notices().hazards()).as("no higher revision is known").isEmpty();
@@ -71,7 +72,7 @@ final class RestoreNoticesTest {
     @Test
     void a_snapshot_of_another_cluster_is_waived_only_by_its_id() {
         snapshot = snapshotOf("c9");
-        assertThat(hazard(RestoreHazards.OTHER_CLUSTER).isAccepted()).isFalse();
+        assertOpenUntilAccepted(notices().hazards(), "etcd-restore-other-cluster");
         fromCluster = Optional.of("c8");
         assertThat(hazard(RestoreHazards.OTHER_CLUSTER).isAccepted()).isFalse();
         fromCluster = Optional.of("c9");
@@ -107,6 +108,7 @@ final class RestoreNoticesTest {
                         Set.of(),
                         Optional.of(backend(List.of(), true))));
         assertThat(hazard(RestoreHazards.DISABLES_AUTHENTICATION).harm()).isEqualTo(HazardKind.Harm.LEAK);
+        assertOpenUntilAccepted(notices().hazards(), "etcd-restore-disables-auth");
 
         snapshot = RestoreFixtures.snapshotWith(Optional.of("c1"), backend(List.of(), true));
         assertThat(notices().hazards()).isEmpty();
@@ -121,6 +123,7 @@ final class RestoreNoticesTest {
         MemberToRestore spacious = member;
         member = host("a", member.data(), member.state(), "--quota-backend-bytes 4096");
         assertThat(hazard(RestoreHazards.ALARM).remedy()).contains("quota-backend-bytes");
+        assertOpenUntilAccepted(notices().hazards(), "etcd-restore-keeps-alarm");
         assertThat(RestoreNotices.canDisarm(cluster(), args())).isFalse();
 
         member = spacious;
@@ -132,8 +135,8 @@ final class RestoreNoticesTest {
     void a_cluster_that_may_serve_is_a_hazard_with_a_waiver() {
         for (QuorumProbe.Finding finding : List.of(QuorumProbe.Finding.SERVES, QuorumProbe.Finding.UNKNOWN)) {
             List<QuorumProbe> probes = List.of(new QuorumProbe("a", finding, ""));
-            assertThat(RestoreNotices.ofQuorum(probes, false).map(Hazard::name))
-                    .contains(RestoreHazards.WHILE_SERVING.name());
+            assertOpenUntilAccepted(
+                    RestoreNotices.ofQuorum(probes, false).stream().toList(), "etcd-restore-while-serving");
             assertThat(RestoreNotices.ofQuorum(probes, true).flatMap(Hazard::acceptance))
                     .contains("etcd_restore_while_serving");
         }
@@ -156,6 +159,9 @@ final class RestoreNoticesTest {
                             finding == ExcludedMemberProbe.Finding.NO_QUORUM
                                     ? RestoreHazards.OLD_MEMBER_RUNS.name()
                                     : "etcd-restore-left-out");
+            if (finding == ExcludedMemberProbe.Finding.NO_QUORUM) {
+                assertOpenUntilAccepted(notices.hazards(), "etcd-restore-old-member-runs");
+            }
         }
     }
 

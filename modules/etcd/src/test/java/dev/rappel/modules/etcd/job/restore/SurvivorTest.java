@@ -1,5 +1,6 @@
 package dev.rappel.modules.etcd.job.restore;
 
+import static dev.rappel.modules.etcd.HazardAssertions.assertOpenUntilAccepted;
 import static dev.rappel.modules.etcd.job.restore.RestoreFixtures.data;
 import static dev.rappel.modules.etcd.job.restore.RestoreFixtures.host;
 import static dev.rappel.modules.etcd.job.restore.RestoreFixtures.snapshotOf;
@@ -80,7 +81,7 @@ final class SurvivorTest {
         Hazard hazard = newer.onSurvivors(List.of(survivor("a", 8, 2, 21, 0), survivor("b", 8, 2, 23, 2)))
                 .orElseThrow();
 
-        assertThat(hazard.name()).isEqualTo(RestoreHazards.NEWER_DATA.name());
+        assertOpenUntilAccepted(List.of(hazard), "etcd-restore-newer-data");
         assertThat(hazard.text()).contains("revision 8, plus 2 writes in its WAL", "the snapshot at revision 7");
         assertThat(hazard.remedy()).contains("-e etcd_snapshot_from=b", "may need no restore");
         assertThat(newer.onSurvivors(List.of())).isEmpty();

@@ -1,5 +1,6 @@
 package dev.rappel.modules.etcd.job.space;
 
+import static dev.rappel.modules.etcd.HazardAssertions.assertOpenUntilAccepted;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rappel.engine.module.Change;
@@ -53,7 +54,7 @@ final class DefragModuleTest {
 
     @Test
     void that_hazard_has_a_waiver_and_needs_a_defragmentation() {
-        assertThat(hazards("3.5.2", true, false)).noneMatch(Hazard::isAccepted);
+        assertOpenUntilAccepted(hazards("3.5.2", true, false), "etcd-unsafe-defrag");
         assertThat(hazards("3.5.2", true, true))
                 .extracting(Hazard::acceptance)
                 .containsExactly(Optional.of("etcd_any_patch"));

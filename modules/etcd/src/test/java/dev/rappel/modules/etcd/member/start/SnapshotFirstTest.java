@@ -1,5 +1,6 @@
 package dev.rappel.modules.etcd.member.start;
 
+import static dev.rappel.modules.etcd.HazardAssertions.assertOpenUntilAccepted;
 import static dev.rappel.modules.etcd.member.start.TestChanges.RESTART;
 import static dev.rappel.modules.etcd.member.start.TestChanges.START;
 import static dev.rappel.modules.etcd.member.start.TestChanges.STOP;
@@ -170,11 +171,14 @@ final class SnapshotFirstTest {
     void a_change_that_cannot_have_one_is_a_hazard() throws Exception {
         blockDirectory();
 
-        assertThat(upgrade().hazards()).singleElement().satisfies(hazard -> {
-            assertThat(hazard.name()).isEqualTo("etcd-no-snapshot");
-            assertThat(hazard.isAccepted()).isFalse();
-            assertThat(hazard.remedy()).contains("etcd_backups");
-        });
+        assertOpenUntilAccepted(upgrade().hazards(), "etcd-no-snapshot");
+        assertThat(upgrade().hazards())
+                .singleElement()
+                .satisfies(hazard -> assertThat(hazard.remedy()).contains("etcd_backups"));
+        assertThat(upgrade(work(shell("etcdctl snapshot save a.db"), "rc", new Value.Int(0)))
+                        .hazards())
+                .as("the playbook has saved one")
+                .isEmpty();
     }
 
     @Test
