@@ -1,9 +1,11 @@
 package dev.rappel.modules.etcd.member.start;
 
+import dev.rappel.engine.module.Hazard;
 import dev.rappel.engine.module.Parallel;
 import dev.rappel.engine.module.PortReason;
 import dev.rappel.engine.module.Script;
 import dev.rappel.engine.module.ScriptResult;
+import dev.rappel.engine.plan.Acceptances;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.value.Value;
 import dev.rappel.modules.ScriptFactory;
@@ -79,6 +81,10 @@ final class FakeMemberHost extends VirtualTimeHost {
     boolean hasQuorum = true;
     boolean auth;
     Predicate<Script> killed = _ -> false;
+
+    /** What the run has accepted; empty in a plan. */
+    Optional<Acceptances> accepted = Optional.empty();
+
     private final Set<Object> prefetched = ConcurrentHashMap.newKeySet();
 
     FakeMemberHost with(Consumer<FakeMemberHost> change) {
@@ -279,6 +285,11 @@ final class FakeMemberHost extends VirtualTimeHost {
 
     @Override
     public boolean isPlanning() {
-        return true;
+        return accepted.isEmpty();
+    }
+
+    @Override
+    public boolean proceedsDespite(Hazard hazard) {
+        return isPlanning() || accepted.orElseThrow().applyTo(hazard).isAccepted();
     }
 }

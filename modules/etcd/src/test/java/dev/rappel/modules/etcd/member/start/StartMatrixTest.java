@@ -1,5 +1,6 @@
 package dev.rappel.modules.etcd.member.start;
 
+import static dev.rappel.modules.etcd.HazardAssertions.assertOpenUntilAccepted;
 import static dev.rappel.modules.etcd.member.start.TestChanges.ETCD;
 import static dev.rappel.modules.etcd.member.start.TestChanges.shell;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -9,10 +10,12 @@ import dev.rappel.engine.module.ForwardingHost;
 import dev.rappel.engine.module.Hazard;
 import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.module.MayStart;
+import dev.rappel.engine.module.Note;
 import dev.rappel.engine.module.PendingChange;
 import dev.rappel.engine.module.ServiceMember;
 import dev.rappel.engine.module.StartReview;
 import dev.rappel.engine.plan.Acceptances;
+import dev.rappel.modules.etcd.access.database.TestDatabase;
 import dev.rappel.modules.etcd.access.rpc.MemberAlarm;
 import dev.rappel.modules.etcd.access.survey.MemberAccess;
 import dev.rappel.modules.etcd.change.restart.OutageRestart;
@@ -22,12 +25,19 @@ import dev.rappel.testkit.TestCa;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.KeyPairGenerator;
+import java.security.PrivateKey;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Date;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.bouncycastle.asn1.x500.X500Name;
+import org.bouncycastle.cert.X509v2CRLBuilder;
+import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -116,6 +126,51 @@ final class StartMatrixTest {
         assertThat(start(way, host(way), Waivers.NONE)).isEqualTo(StartReview.NONE);
     }
 
+    /** A run refuses the start itself, so the acceptance has to reach the check. */
+    @ParameterizedTest
+    @EnumSource
+    void a_run_makes_the_start_only_if_its_hazard_is_accepted(StartCheck check) throws Exception {
+        FakeMemberHost host = new FakeMemberHost();
+        var _ = damage(check, host);
+        String name = hazardName(check);
+        Way way = wayThatRaises(check);
+
+        assertOpenUntilAccepted(start(way, host, Waivers.NONE).notices().hazards(), name);
+
+        host.accepted = Optional.of(Acceptances.of(List.of("etcd-learner")));
+        assertThat(start(way, host, Waivers.NONE).denial()).isPresent();
+        host.accepted = Optional.of(Acceptances.of(List.of(name)));
+        assertThat(start(way, host, Waivers.NONE).denial()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void a_near_miss_is_no_hazard(StartCheck check) throws Exception {
+        FakeMemberHost host = new FakeMemberHost();
+        var _ = damage(check, host);
+        makeHarmless(check, host);
+
+        StartReview review = start(wayThatRaises(check), host, Waivers.NONE);
+
+        assertThat(review.notices().hazards()).isEmpty();
+        assertThat(review.notices().notes()).extracting(Note::name).doesNotContain("etcd-start-not-checked");
+        assertThat(review.denial()).isEmpty();
+    }
+
+    /** Returns a way in which the fault raises the hazard of its check, and no other. */
+    private static Way wayThatRaises(StartCheck check) {
+        return switch (check) {
+            case IMAGE -> Way.POD;
+            case WAL_ENTRIES -> Way.ALL_MEMBERS; // elsewhere those releases are also too old
+            case MANIFEST, PEER_URL, POD_PROBE -> Way.ETCD_START;
+            default -> Way.SYSTEMD;
+        };
+    }
+
+    private static String hazardName(StartCheck check) {
+        return check == StartCheck.RELEASE ? "etcd-old-patch" : "etcd-start-" + check.id();
+    }
+
     @Test
     void a_rollback_is_refused_unless_the_operator_has_accepted_the_hazard() throws Exception {
         FakeMemberHost host = host(Way.ROLLBACK);
@@ -177,8 +232,7 @@ final class StartMatrixTest {
         if (hazard.isEmpty()) {
             return review.notices().notes().toString().contains(symptom) ? "W" : "-";
         }
-        assertThat(hazard.get().name())
-                .isEqualTo(check == StartCheck.RELEASE ? "etcd-old-patch" : "etcd-start-" + check.id());
+        assertThat(hazard.get().name()).isEqualTo(hazardName(check));
         assertThat(hazard.get().isAccepted()).isFalse();
         assertThat(start(way, host, new Waivers(Optional.of(check.id())))
                         .notices()
@@ -239,7 +293,7 @@ final class StartMatrixTest {
                 yield "crashes on WAL entries";
             }
             case ACCESS_CONTROL -> {
-                host.versions("3.5.33", "3.4.45").auth = true;
+                host.versions("3.5.33", "3.4.45").option("next-cluster-version-compatible", "true").auth = true;
                 yield "authentication is enabled";
             }
             case MANIFEST -> {
@@ -288,7 +342,7 @@ final class StartMatrixTest {
             }
             case CRL -> {
                 useTls(host, Duration.ofDays(1));
-                host.option("peer-crl-file", "/d/key");
+                host.option("peer-crl-file", "/d/crl").files.put("/d/crl", "none".getBytes(StandardCharsets.UTF_8));
                 yield "is not a CRL";
             }
             case PEER_TLS -> {
@@ -300,6 +354,43 @@ final class StartMatrixTest {
                 yield "too old a patch";
             }
         };
+    }
+
+    /** Changes a damaged member just enough for its start to do no harm. */
+    private static void makeHarmless(StartCheck check, FakeMemberHost host) throws Exception {
+        switch (check) {
+            case FORCE_NEW_CLUSTER -> host.option("force-new-cluster", "false");
+            case DATA_DIR -> {
+                host.stopped = true;
+                host.databases.put("/d/new", new TestDatabase(host.running, 100, 50, 3, false));
+            }
+            case WAL_DIR -> host.option("wal-dir", "/d/data/member/wal");
+            case DATA_MOUNT ->
+                host.answers.merge("member/mount/mounts.sh", "mounted /d xfs /dev/sdb\n", String::concat);
+            case BINARY -> host.versions("3.6.14", "3.6.17").answers.clear();
+            case VERSION -> host.versions("3.7.4", "3.7.5");
+            case V2_DATA -> host.snapshot = "0000000000000002-0000000000000200.snap"; // later than the request
+            case WAL_ENTRIES -> host.versions("3.6.14", "3.7.4");
+            case ACCESS_CONTROL -> host.auth = false;
+            case MANIFEST -> host.directives = "# - --flag\n";
+            case IMAGE -> host.answers.put(FakeMemberHost.IMAGE_QUERY, "absent");
+            case OPTIONS -> host.option("heartbeat-interval", "20");
+            case UNIT -> host.answers.remove("member/start/unit-needs.sh");
+            case DISK_SPACE -> host.discovered.set(0, "data_space 1024 /d/data");
+            case LISTEN_URLS -> host.directives = "[Unit]\nConflicts=nginx.service\n";
+            case PEER_URL -> host.option("listen-peer-urls", "http://10.0.0.1:2390,http://10.0.0.1:2380");
+            case POD_PROBE -> host.alarms = List.of();
+            case FILES, PEER_TLS -> useTls(host, Duration.ofDays(1));
+            case CRL -> host.files.put("/d/crl", revocationList());
+            case RELEASE -> host.versions("3.5.33", "3.6.14");
+        }
+    }
+
+    private static byte[] revocationList() throws Exception {
+        PrivateKey key = KeyPairGenerator.getInstance("EC").generateKeyPair().getPrivate();
+        return new X509v2CRLBuilder(new X500Name("CN=member"), Date.from(Instant.EPOCH))
+                .build(new JcaContentSignerBuilder("SHA256withECDSA").build(key))
+                .getEncoded();
     }
 
     private static void useTls(FakeMemberHost host, Duration validity) throws Exception {
