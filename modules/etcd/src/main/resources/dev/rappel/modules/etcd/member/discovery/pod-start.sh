@@ -4,6 +4,7 @@
 # $1 the manifest's name, $2 the seconds to wait, $3 the text of bridge.sh
 # include: durable.sh
 # include: attributes.sh
+# include: ./close-clients.sh
 bridge_unit=rappel-etcd-bridge note=
 
 # Prints a flag of the running member. $1 its name
@@ -111,10 +112,12 @@ if draft_of "$manifest"; then
   keep_image
   copy_draft
   start_bridge "$3" "$2"
+  [ -z "$old_pid" ] || close_clients_after_stop
   replacement "$new" > "$replaced"
   replace_files "$new" "$manifest" && rm -f -- "$draft" "$draft.of" || exit
 elif [ -n "$old_pid" ]; then
   start_bridge "$3" "$2"
+  close_clients_after_stop
   kill "$old_pid" && replacement "$manifest" > "$replaced"
 fi
 if [ -n "$parked" ]; then

@@ -3,6 +3,7 @@
 # $1 the manifest's name, $2 the seconds to wait, $3 "stop" to start it again at the next boot or "disable" not to,
 # $4 the data directory, if known
 # include: durable.sh
+# include: ./close-clients.sh
 name=$1 timeout=$2 action=$3 data=$4
 # How long the kubelet may take to react before this script takes over.
 kubelet_delay=5
@@ -57,6 +58,7 @@ fi
 if [ -n "$parked" ] && [ -z "$pid" ] && [ ! -e "$stopping" ]; then exit 0; fi
 pod=$uid end=$(($(now) + timeout))
 : > "$stopping" || exit
+[ -z "$pid" ] || close_clients_after_stop
 if [ -z "$parked" ]; then
   mkdir -p -- "$parking" && replace_files "$manifest" "$parking/$name" || exit
 fi

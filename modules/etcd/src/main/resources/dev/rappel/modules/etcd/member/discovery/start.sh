@@ -4,6 +4,7 @@
 # $1 unit, $2 seconds to serve, $3 restart, or start where it does not run, or stop, or back: start what ran before, and
 # leave it running whatever it does: there is nothing better to put in its place. $4 is the version that will start, for
 # those who must know before anything stops, and $5 seconds to stop. With launch as $3, it only waits for the process
+# include: ./close-clients.sh
 u=$1 how=$3 keep= stops=${5:-$2}
 [ "$how" != back ] || how=start keep=yes
 launch=
@@ -123,6 +124,7 @@ case $keep/$active in yes/active | yes/activating) do=restart ;; esac
 span "$start_timeout"
 if [ -n "$launch" ]; then endless_patience
 elif [ "$do" != stop ] && [ "$seconds" -gt 0 ] && [ "$seconds" -lt 15 ]; then extend "$2"; fi
+case $do/$active in restart/active | stop/active) close_clients_after_stop ;; esac
 now
 old=$main began=$t why= requested= grace=0
 end=$((began + stops))
