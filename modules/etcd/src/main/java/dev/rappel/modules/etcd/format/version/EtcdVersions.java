@@ -72,6 +72,12 @@ public final class EtcdVersions {
     public static final ReleaseSet MATCHING_PERMISSION_CHECKS =
             between("3.4.44", "3.4.45").or(between("3.5.32", "3.5.37"));
 
+    /** Goes on checking permissions after a NOSPACE alarm, which 3.4 stops doing (server/etcdserver/apply.go). */
+    public static final ReleaseSet CHECKS_PERMISSIONS_UNDER_ALARM = since("3.5.36");
+
+    /** Counts the gRPC requests of only one of its listeners (server/etcdserver/api/v3rpc/grpc.go). */
+    public static final ReleaseSet INCOMPLETE_GRPC_METRICS = between("3.6.0", "3.6.5");
+
     /** A start may hand the plain connections of a shared port to the TLS server (etcd-io/etcd#15517). */
     public static final ReleaseSet SHARED_PORT_RACE = between("3.4.0", "3.4.24").or(between("3.5.0", "3.5.7"));
 
@@ -148,6 +154,9 @@ public final class EtcdVersions {
 
     /** Keeps the hash that it computes during a compaction, and answers HashKV for that revision with it. */
     public static final ReleaseSet STORES_COMPACTION_HASH = since("3.5.5");
+
+    /** Reads all WAL segments for the last snapshot's entry when a downgrade is enabled (server/storage/storage.go). */
+    public static final ReleaseSet SCANS_WHOLE_WAL = since("3.7.2");
 
     /** Has options named {@code experimental-…}. Later versions ignore their environment variables. */
     public static final ReleaseSet EXPERIMENTAL_OPTIONS = through("3.6");

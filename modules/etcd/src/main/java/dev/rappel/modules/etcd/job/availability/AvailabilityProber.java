@@ -228,6 +228,7 @@ final class AvailabilityProber implements BackgroundTask {
         }
         if (!stopped && firstAttempts.getCount() == 0) {
             recorder.failed(begun);
+            failedProposals.recordOutage();
         }
     }
 

@@ -30,7 +30,7 @@ final class AvailabilityText {
                 + ", longest gap "
                 + time(statistics.gap)
                 + ", p99 "
-                + time(statistics.latencies.p99())
+                + time(statistics.p99())
                 + "  ("
                 + count(statistics.probes)
                 + " probes)";
@@ -81,7 +81,7 @@ final class AvailabilityText {
                 count(statistics.probes),
                 count(statistics.errors),
                 time(statistics.gap),
-                statistics.probes == statistics.errors ? "-" : time(statistics.latencies.p99()),
+                statistics.probes == statistics.errors ? "-" : time(statistics.p99()),
                 statistics.slowestAnswers.isEmpty() ? "-" : time(statistics.slowestAnswer())));
         if (writes) {
             cells.addAll(List.of(count(statistics.writes), count(statistics.writeErrors), time(statistics.writeGap)));
@@ -128,7 +128,7 @@ final class AvailabilityText {
                 .put("probes", statistics.probes)
                 .put("errors", statistics.errors)
                 .put("longest_gap_ms", millis(statistics.gap))
-                .put("p99_ms", millis(statistics.latencies.p99()))
+                .put("p99_ms", millis(statistics.p99()))
                 .put("writes", statistics.writes)
                 .put("write_errors", statistics.writeErrors)
                 .put("longest_write_gap_ms", millis(statistics.writeGap))

@@ -2,8 +2,10 @@ package dev.rappel.modules.etcd.job.availability;
 
 import dev.rappel.engine.module.BackgroundTask;
 import dev.rappel.engine.value.Value;
+import dev.rappel.engine.value.VersionNumber;
 import dev.rappel.modules.ResultBuilder;
 import dev.rappel.modules.etcd.access.rpc.MetricSamples;
+import dev.rappel.modules.etcd.format.version.EtcdVersions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -11,11 +13,12 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
- * Adds up the proposals that the members have failed, from readings of their own counters. A counter starts at zero
+ * Adds up the clients' writes that the members have failed, from readings of their own counters of requests. Those of
+ * proposals would include Rappel's own, and etcd's. A counter starts at zero
  * with its process, so what it gains between the last reading and a restart is lost. Thread-safe.
  */
 final class FailedProposals {
@@ -24,27 +27,46 @@ final class FailedProposals {
      *
      * @param started identifies the process, in Unix seconds
      * @param pending the proposals that have not been answered yet
+     * @param isComplete whether the member counts the requests of all its listeners
      */
-    record Reading(long started, long failed, long pending) {
+    record Reading(long started, long failed, long pending, boolean isComplete) {
         private static final String STARTED = "process_start_time_seconds";
-        private static final String PREFIX = "etcd_server_proposals_";
-        private static final String HANDLED = "grpc_server_handled_total";
-        private static final String REFUSED = HANDLED + "{grpc_code=\"ResourceExhausted\"";
+        private static final String PENDING = "etcd_server_proposals_pending";
+        private static final String VERSION = "etcd_server_version{";
+        private static final String HANDLED = "grpc_server_handled_total{";
+
+        /** The other codes are the client's own mistakes. An alarm refuses with the last two. */
+        private static final String LOST = "Unknown|Unavailable|DeadlineExceeded|Canceled|Internal";
+
+        /** Rappel grants a lease to see whether an alarm refuses it, so a refused grant does not count. */
+        private static final Pattern FAILED_WRITE = Pattern.compile(
+                "grpc_code=\"(%s|ResourceExhausted|DataLoss)\",grpc_method=\"(Put|Txn|DeleteRange)\"|grpc_code=\"(%s)\",grpc_method=\"LeaseGrant\""
+                        .formatted(LOST, LOST));
+
+        Reading(long started, long failed, long pending) {
+            this(started, failed, pending, true);
+        }
 
         static Optional<Reading> parse(String text) {
-            MetricSamples metrics = MetricSamples.parse(text, STARTED, PREFIX, REFUSED);
-            // A write that meets the quota, or a backlog of entries, is refused without counting as a failed proposal.
-            long refused = Stream.of("Put", "Txn", "DeleteRange", "LeaseGrant")
-                    .mapToLong(method -> metrics.sum(HANDLED, "grpc_method=\"" + method + "\""))
-                    .sum();
+            MetricSamples metrics = MetricSamples.parse(text, STARTED, PENDING, VERSION, HANDLED);
             OptionalLong started = metrics.whole(STARTED);
-            OptionalLong failed = metrics.whole(PREFIX + "failed_total");
-            return started.isEmpty() || failed.isEmpty()
-                    ? Optional.empty()
-                    : Optional.of(new Reading(
-                            started.getAsLong(),
-                            failed.getAsLong() + refused,
-                            metrics.whole(PREFIX + "pending").orElse(0)));
+            if (started.isEmpty()) {
+                return Optional.empty();
+            }
+            double failed = metrics.values().entrySet().stream()
+                    .filter(sample -> sample.getValue() > 0
+                            && FAILED_WRITE.matcher(sample.getKey()).find())
+                    .mapToDouble(Map.Entry::getValue)
+                    .sum();
+            boolean isComplete = metrics.values().keySet().stream()
+                    .filter(name -> name.startsWith(VERSION))
+                    .flatMap(name -> VersionNumber.parse(name.replaceAll(".*=\"|\".*", "")).stream())
+                    .noneMatch(EtcdVersions.INCOMPLETE_GRPC_METRICS::includes);
+            return Optional.of(new Reading(
+                    started.getAsLong(),
+                    Math.round(failed),
+                    metrics.whole(PENDING).orElse(0),
+                    isComplete));
         }
     }
 
@@ -84,6 +106,10 @@ final class FailedProposals {
             counter.hasGap |= counter.missed && now.failed() > 0;
         } else if (isSameProcess(counter.last.get(), now)) {
             counter.total += now.failed() - counter.last.get().failed();
+        } else if (!counter.closed && now.failed() >= counter.last.get().failed()) {
+            // A step of the host's clock looks like a restart, and the failures before the run must not count.
+            counter.total += now.failed() - counter.last.get().failed();
+            counter.hasGap = true;
         } else {
             counter.total += now.failed();
             counter.hasGap |= !counter.closed;
@@ -93,6 +119,7 @@ final class FailedProposals {
             counter.beforeThisRun = counter.total;
             counter.readInThisRun = true;
         }
+        counter.hasGap |= !now.isComplete();
         counter.last = Optional.of(now);
         counter.missed = false;
     }
@@ -109,6 +136,11 @@ final class FailedProposals {
     /** Notes that the latest reading was the process's last chance, because the run now interrupts it. */
     synchronized void close(String host) {
         counter(host).closed = true;
+    }
+
+    /** Notes that no member has answered for a moment. A write that reaches no member fails uncounted. */
+    synchronized void recordOutage() {
+        counters.values().forEach(counter -> counter.hasGap = true);
     }
 
     /** Notes the proposals that an election has probably dropped, and whose deadline has not passed yet. */

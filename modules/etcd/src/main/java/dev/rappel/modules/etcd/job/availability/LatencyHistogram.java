@@ -10,11 +10,13 @@ final class LatencyHistogram {
 
     private final long[] counts = new long[BUCKETS];
     private long all;
+    private long longest;
 
     void add(long nanos) {
         double micros = Math.max(1, nanos / NANOS_PER_MICRO);
         counts[Math.min(BUCKETS - 1, (int) (Math.log(micros) / WIDTH))]++;
         all++;
+        longest = Math.max(longest, nanos);
     }
 
     void addAll(LatencyHistogram others) {
@@ -22,6 +24,7 @@ final class LatencyHistogram {
             counts[i] += others.counts[i];
         }
         all += others.all;
+        longest = Math.max(longest, others.longest);
     }
 
     /** Returns the 99th percentile; zero if there are no samples. */
@@ -30,7 +33,7 @@ final class LatencyHistogram {
         for (int i = 0; i < BUCKETS; i++) {
             left -= counts[i];
             if (counts[i] > 0 && left <= 0) {
-                return Duration.ofNanos((long) (Math.exp((i + 1) * WIDTH) * NANOS_PER_MICRO));
+                return Duration.ofNanos(Math.min(longest, (long) (Math.exp((i + 1) * WIDTH) * NANOS_PER_MICRO)));
             }
         }
         return Duration.ZERO;

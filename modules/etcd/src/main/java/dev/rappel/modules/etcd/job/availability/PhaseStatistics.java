@@ -1,6 +1,8 @@
 package dev.rappel.modules.etcd.job.availability;
 
 import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
 import java.util.SequencedMap;
 import java.util.TreeMap;
 
@@ -51,6 +53,11 @@ final class PhaseStatistics {
 
     Duration slowestAnswer() {
         return slowestAnswers.values().stream().reduce(Duration.ZERO, PhaseStatistics::max);
+    }
+
+    /** A read that has failed over, or waited for a member's start, shows in the gap and is no member's slow answer. */
+    Duration p99() {
+        return slowestAnswers.isEmpty() ? latencies.p99() : Collections.min(List.of(latencies.p99(), slowestAnswer()));
     }
 
     void addAll(PhaseStatistics other) {

@@ -43,7 +43,40 @@ final class FailedProposalsTest {
 
         read("b", 100, 0);
         assertThat(counts.line()).contains("at least 0", "not measured throughout on a");
-        assertThat(Reading.parse("process_start_time_seconds 1.7e+09\n")).isEmpty();
+        assertThat(Reading.parse("")).isEmpty();
+    }
+
+    @Test
+    void only_the_writes_of_clients_count() {
+        String metrics = """
+            process_start_time_seconds 1.7e+09
+            etcd_server_proposals_failed_total 300
+            etcd_server_version{server_version="3.6.18"} 1
+            grpc_server_handled_total{grpc_code="Unavailable",grpc_method="Alarm",grpc_type="unary"} 256
+            grpc_server_handled_total{grpc_code="ResourceExhausted",grpc_method="LeaseGrant",grpc_type="unary"} 64
+            grpc_server_handled_total{grpc_code="OK",grpc_method="Put",grpc_type="unary"} 32
+            grpc_server_handled_total{grpc_code="PermissionDenied",grpc_method="Put",grpc_type="unary"} 16
+            grpc_server_handled_total{grpc_code="Unknown",grpc_method="Txn",grpc_type="unary"} 1
+            grpc_server_handled_total{grpc_code="ResourceExhausted",grpc_method="Txn",grpc_type="unary"} 1
+            grpc_server_handled_total{grpc_code="DataLoss",grpc_method="Put",grpc_type="unary"} 1
+            """;
+
+        assertThat(Reading.parse(metrics)).contains(new Reading(1_700_000_000, 3, 0, true));
+        assertThat(Reading.parse(metrics.replace("3.6.18", "3.6.5"))).contains(new Reading(1_700_000_000, 3, 0, false));
+    }
+
+    @Test
+    void a_step_of_the_clock_does_not_add_the_earlier_failures() {
+        read("a", 100, 70);
+        read("a", 160, 71);
+        assertThat(counts.line()).contains("at least 1,");
+    }
+
+    @Test
+    void writes_may_have_failed_uncounted_while_no_member_answered() {
+        read("a", 100, 0);
+        counts.recordOutage();
+        assertThat(counts.line()).contains("at least 0,");
     }
 
     @Test
@@ -94,16 +127,5 @@ final class FailedProposalsTest {
             assertThat(field("failed_proposals")).as("seed %d", seed).isEqualTo(new Value.Int(failed));
             assertThat(counts.line()).as("seed %d", seed).doesNotContain("at least");
         }
-    }
-
-    @Test
-    void writes_that_the_quota_refuses_count_too() {
-        assertThat(Reading.parse("""
-            process_start_time_seconds 100
-            etcd_server_proposals_failed_total 2
-            grpc_server_handled_total{grpc_code="OK",grpc_method="Put",grpc_service="etcdserverpb.KV"} 500
-            grpc_server_handled_total{grpc_code="ResourceExhausted",grpc_method="Range",grpc_service="etcdserverpb.KV"} 1
-            grpc_server_handled_total{grpc_code="ResourceExhausted",grpc_method="Txn",grpc_service="etcdserverpb.KV"} 30
-            """)).contains(new Reading(100, 32, 0));
     }
 }
