@@ -103,6 +103,12 @@ public abstract class ForwardingHost implements HostAccess {
     }
 
     @Override
+    public ByteChannel connectForDownload(String address, int port, Duration deadline)
+            throws Failure, InterruptedException {
+        return connected().connectForDownload(address, port, deadline);
+    }
+
+    @Override
     public ConnectionCache connectionCache() throws Failure, InterruptedException {
         return connected().connectionCache();
     }

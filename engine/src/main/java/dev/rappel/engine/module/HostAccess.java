@@ -117,6 +117,15 @@ public interface HostAccess {
     ByteChannel connect(String address, int port, Duration deadline) throws Failure, InterruptedException;
 
     /**
+     * Like {@link #connect}, for a download that is costly for the server to keep open. Where it can, the host closes the
+     * connection by itself once no data has flowed for half a minute, as after a lost link.
+     */
+    default ByteChannel connectForDownload(String address, int port, Duration deadline)
+            throws Failure, InterruptedException {
+        return connect(address, port, deadline);
+    }
+
+    /**
      * Returns the current user's cache of objects that live as long as the connection to the host.
      */
     ConnectionCache connectionCache() throws Failure, InterruptedException;

@@ -13,12 +13,11 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import net.schmizz.sshj.connection.channel.Channel;
-import net.schmizz.sshj.connection.channel.OpenFailException;
 import net.schmizz.sshj.connection.channel.direct.Session;
 
 /**
  * Relays a TCP connection through bash on the host. Used when {@code AllowTcpForwarding} is off, as
- * hardening guides such as CIS recommend.
+ * hardening guides such as CIS recommend, and for a connection that the host must close by itself.
  */
 final class BashPortRelay {
     /** Addresses that are safe to pass to a login shell unquoted. */
@@ -33,34 +32,56 @@ final class BashPortRelay {
     private static final String COMMAND = "exec "
             + ShellEnvironmentReset.ENV_PREFIX
             + " -u BASH_ENV LC_ALL=C bash -c 'exec 2>&1; exec 3<>/dev/tcp/$0/$1 || exit 1; echo; echo $2;"
-            + " exec 2>/dev/null; { cat <&3; kill 0; } & cat >&3; kill 0' ";
+            + " exec 2>/dev/null; %s & cat >&3; kill 0' ";
+
+    private static final String DOWNLOAD = "{ cat <&3; kill 0; }";
+
+    /** Ends the relay once the I/O counters of the process that reads the socket have stood still for 30 s. */
+    private static final String WATCHED_DOWNLOAD = "{ cat <&3 & reader=$!;"
+            + " { still=0; while sleep 5 && now=$(cat /proc/$reader/io); do"
+            + " [ \"$now\" = \"$last\" ] || still=0; last=$now; [ $((still += 1)) -le 6 ] || kill 0; done; } >/dev/null &"
+            + " wait $reader; kill 0; }";
 
     private BashPortRelay() {}
 
     /**
-     * Opens the relay.
+     * Opens the relay, or returns empty if the host has no bash that can relay.
      *
-     * @param forbidden the error with which sshd refused to forward; rethrown if bash cannot relay either
      * @param lacksSession is set from the request for a session until the host grants it
      * @throws IOException if the host cannot connect to the port; contains the host's error message
      */
-    static Channel open(
-            SshConnection connection, String address, int port, OpenFailException forbidden, AtomicBoolean lacksSession)
+    static Optional<Channel> open(SshConnection connection, String address, int port, AtomicBoolean lacksSession)
+            throws IOException, InterruptedException {
+        return open(connection, address, port, lacksSession, DOWNLOAD);
+    }
+
+    /** Like {@link #open}, for a relay that ends once nothing has arrived from the port, or been passed on, for 30 s. */
+    static Optional<Channel> openWatched(SshConnection connection, String address, int port, AtomicBoolean lacksSession)
+            throws IOException, InterruptedException {
+        return open(connection, address, port, lacksSession, WATCHED_DOWNLOAD);
+    }
+
+    private static Optional<Channel> open(
+            SshConnection connection, String address, int port, AtomicBoolean lacksSession, String download)
             throws IOException, InterruptedException {
         if (!ADDRESS.matcher(address).matches()) {
-            throw forbidden;
+            return Optional.empty();
         }
         String nonce = SudoShell.nonce();
         lacksSession.set(true);
-        Session.Command command = SshCommandChannel.open(connection, COMMAND + address + " " + port + " " + nonce);
+        Session.Command command =
+                SshCommandChannel.open(connection, COMMAND.formatted(download) + address + " " + port + " " + nonce);
         lacksSession.set(false);
         Optional<String> error = readUntil("\n" + nonce + "\n", command.getInputStream());
         if (error.isEmpty()) {
-            return command;
+            return Optional.of(command);
         }
         command.close();
         Matcher reason = REASON.matcher(error.get());
-        throw reason.find() ? new IOException(reason.group("reason")) : forbidden;
+        if (reason.find()) {
+            throw new IOException(reason.group("reason"));
+        }
+        return Optional.empty();
     }
 
     /**

@@ -269,6 +269,14 @@ final class ConnectedHost implements HostAccess {
     }
 
     @Override
+    public ByteChannel connectForDownload(String address, int port, Duration deadline)
+            throws Failure, InterruptedException {
+        return hostConnection.connection() instanceof SshConnection ssh
+                ? TunnelChannel.openForDownload(ssh, address, port, deadline)
+                : connect(address, port, deadline);
+    }
+
+    @Override
     public boolean isLocal() {
         return hostConnection.target().isLocal();
     }

@@ -11,6 +11,7 @@ import java.nio.channels.ByteChannel;
 import java.nio.channels.ClosedByInterruptException;
 import java.nio.channels.ClosedChannelException;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
@@ -40,11 +41,29 @@ final class TunnelChannel implements ByteChannel {
 
     static TunnelChannel open(SshConnection connection, String address, int port, Duration deadline)
             throws Failure, InterruptedException {
+        return open(connection, address, port, deadline, lacksSession -> dial(connection, address, port, lacksSession));
+    }
+
+    /** sshd would keep a forwarded connection open for as long as it takes TCP to give up a lost link. */
+    static TunnelChannel openForDownload(SshConnection connection, String address, int port, Duration deadline)
+            throws Failure, InterruptedException {
+        return open(connection, address, port, deadline, lacksSession -> {
+            Optional<Channel> relay = BashPortRelay.openWatched(connection, address, port, lacksSession);
+            return relay.isPresent() ? relay.get() : dial(connection, address, port, lacksSession);
+        });
+    }
+
+    private interface Dial {
+        Channel open(AtomicBoolean lacksSession) throws IOException, InterruptedException;
+    }
+
+    private static TunnelChannel open(SshConnection connection, String address, int port, Duration deadline, Dial dial)
+            throws Failure, InterruptedException {
         AtomicBoolean lacksSession = new AtomicBoolean();
         CompletableFuture<Channel> opening = new CompletableFuture<>();
         PooledTask.start("tunnel", () -> {
             try {
-                opening.complete(dial(connection, address, port, lacksSession));
+                opening.complete(dial.open(lacksSession));
             } catch (IOException | InterruptedException e) {
                 opening.completeExceptionally(e);
             }
@@ -115,7 +134,8 @@ final class TunnelChannel implements ByteChannel {
             return connection.forward(address, port);
         } catch (OpenFailException e) {
             if (isForbidden(e)) {
-                return BashPortRelay.open(connection, address, port, e, lacksSession);
+                return BashPortRelay.open(connection, address, port, lacksSession)
+                        .orElseThrow(() -> e);
             }
             throw e;
         }

@@ -10,7 +10,6 @@ import dev.rappel.modules.etcd.access.rpc.EtcdClient;
 import dev.rappel.modules.etcd.access.rpc.EtcdClientTls;
 import dev.rappel.modules.etcd.access.rpc.ListedMember;
 import dev.rappel.modules.etcd.access.rpc.MemberStatus;
-import dev.rappel.modules.etcd.access.rpc.TimeLimitHelp;
 import dev.rappel.modules.etcd.access.survey.ClusterHealthCheck;
 import dev.rappel.modules.etcd.access.survey.ClusterProblem;
 import dev.rappel.modules.etcd.access.survey.ClusterQuery;
@@ -18,6 +17,7 @@ import dev.rappel.modules.etcd.access.survey.ClusterState;
 import dev.rappel.modules.etcd.access.survey.MemberAccessByHost;
 import dev.rappel.modules.etcd.access.survey.MemberConnector;
 import dev.rappel.modules.etcd.access.survey.MemberReport;
+import dev.rappel.modules.etcd.access.survey.SnapshotDownload;
 import dev.rappel.modules.etcd.member.discovery.BinaryVersionCache;
 import dev.rappel.modules.etcd.member.discovery.MemberDiscovery;
 import java.io.IOException;
@@ -137,10 +137,11 @@ public final class ClusterCapture {
 
     /** Streams a snapshot, including its trailing hash. */
     public void snapshot(OutputStream out, Duration timeout) throws Failure, InterruptedException, IOException {
-        try (EtcdClient rpc = MemberConnector.open(snapshotHost(), connections)) {
-            var _ = rpc.snapshot(Channels.newChannel(out)::write, timeout);
-        } catch (Failure failure) {
-            throw TimeLimitHelp.of(failure, timeout, "etcd_snapshot_timeout");
+        HostAccess source = snapshotHost();
+        try (EtcdClient rpc = MemberConnector.open(source, connections);
+                SnapshotDownload download = SnapshotDownload.open(
+                        source, connections, rpc, rpc.status().dbSize())) {
+            download.copyTo(Channels.newChannel(out)::write, timeout);
         }
     }
 
