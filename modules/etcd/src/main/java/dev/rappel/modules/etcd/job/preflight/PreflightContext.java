@@ -23,6 +23,7 @@ import dev.rappel.modules.etcd.format.version.MinorVersion;
 import dev.rappel.modules.etcd.member.discovery.Member;
 import dev.rappel.modules.etcd.member.discovery.MemberDiscovery;
 import dev.rappel.modules.etcd.member.discovery.PackagedBinary;
+import dev.rappel.modules.etcd.member.metrics.DatabaseUsage;
 import dev.rappel.modules.etcd.member.start.MemberStart;
 import dev.rappel.modules.etcd.member.start.StartCheck;
 import dev.rappel.modules.etcd.member.start.StartChecks;
@@ -39,18 +40,21 @@ import java.util.Optional;
  * @param authStatus whether authentication is on
  * @param pending whether a downgrade is enabled that no member reports
  * @param releases what the hosts are to install
+ * @param nearQuota the members that are; queried only if authentication is to stay on
  */
 record PreflightContext(
         List<HostReport> hosts,
         ClusterState cluster,
         AuthStatus authStatus,
         DowngradeStatus pending,
-        HostReleases releases) {
+        HostReleases releases,
+        List<DatabaseUsage> nearQuota) {
 
     private static final double NANOS = 1e9;
 
     PreflightContext {
         hosts = List.copyOf(hosts);
+        nearQuota = List.copyOf(nearQuota);
     }
 
     /** Inspects all hosts and members in parallel. */
@@ -81,7 +85,13 @@ record PreflightContext(
                 account == AuthStatus.ON && connections.of(host).user().isEmpty()
                         ? DowngradeStatus.UNKNOWN
                         : PendingDowngradeProbe.pending(host, connections, cluster);
-        return new PreflightContext(hosts, cluster, account, pending, HostReleases.of(host, hosts, call, releases));
+        List<DatabaseUsage> nearQuota = call.args().authentication().keepAuthentication()
+                ? DatabaseUsage.ofCluster(host, connections).stream()
+                        .filter(DatabaseUsage::isNearQuota)
+                        .toList()
+                : List.of();
+        return new PreflightContext(
+                hosts, cluster, account, pending, HostReleases.of(host, hosts, call, releases), nearQuota);
     }
 
     private static HostReport inspect(

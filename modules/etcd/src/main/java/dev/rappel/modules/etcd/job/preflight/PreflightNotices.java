@@ -25,6 +25,7 @@ import java.util.stream.Stream;
 /** Finds the hazards and notes of a version change. Has no side effects. */
 record PreflightNotices(PreflightContext context, PreflightArguments args) {
 
+    private static final NoteKind ALARM_WITH_AUTHENTICATION = new NoteKind("etcd-alarm-with-authentication");
     private static final NoteKind MISSING_CALL = new NoteKind("etcd-missing-call");
 
     Notices find() {
@@ -55,8 +56,33 @@ record PreflightNotices(PreflightContext context, PreflightArguments args) {
                     .acceptedBy(KeptAuthentication.VARIABLE)
                     .on(context.hosts().stream().map(HostReport::host).toList()));
         }
+        if (PreflightChecks.keepsAuthentication(context, args) && mixesPermissionChecks()) {
+            notices.addAll(underAlarm());
+        }
         notices.addAll(forClients(step));
         return Notices.of(notices);
+    }
+
+    private boolean mixesPermissionChecks() {
+        return Stream.concat(
+                        Stream.of(context.target(args.to())),
+                        context.hosts().stream().flatMap(host -> context.runs(host).stream()))
+                .anyMatch(EtcdVersions.CHECKS_PERMISSIONS_UNDER_ALARM::includes);
+    }
+
+    /** A rollback must go on, because it ends the mix of versions. */
+    private List<Notice> underAlarm() {
+        String risk =
+                "after a NOSPACE alarm, only the 3.4 members would apply a delete that is not permitted, and the data would diverge";
+        if (context.nearQuota().isEmpty() || args.back()) {
+            return List.of(
+                    ALARM_WITH_AUTHENTICATION.of("keep the databases below their quota during the roll: " + risk));
+        }
+        return context.nearQuota().stream()
+                .<Notice>map(usage -> ChangeHazards.AUTHENTICATION_NEAR_QUOTA
+                        .of(usage.describe() + "; " + risk)
+                        .on(usage.host()))
+                .toList();
     }
 
     private List<Hazard> patches(HostReport report, VersionStep step) {

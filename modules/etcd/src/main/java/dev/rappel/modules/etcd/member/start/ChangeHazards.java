@@ -83,7 +83,13 @@ public final class ChangeHazards implements HazardSource {
             "etcd-long-stall",
             HazardKind.Harm.OUTAGE,
             "The WAL could not be shortened, and enabling the downgrade would stall a member for longer than `etcd_max_stall`, or 5 s if that is not set",
-            "try again once the members have written a raft snapshot, or lower `snapshot-count` first");
+            "try again once the members have written a raft snapshot, or lower `snapshot-count` or `max-wals` first");
+
+    public static final HazardKind AUTHENTICATION_NEAR_QUOTA = new HazardKind(
+            "etcd-auth-near-quota",
+            HazardKind.Harm.DATA_LOSS,
+            "3.4 and 3.5.36 or later would be mixed with authentication on, and a database is near its quota. After a NOSPACE alarm, only 3.4 applies deletes that are not permitted",
+            "compact and defragment with `etcd-defrag.yml`, or raise `quota-backend-bytes`, first");
 
     @Override
     public List<HazardKind> hazards() {
@@ -99,6 +105,7 @@ public final class ChangeHazards implements HazardSource {
                 DISABLED_UNIT,
                 BYPASSED_SCRIPT,
                 FULL_QUOTA,
-                LONG_STALL);
+                LONG_STALL,
+                AUTHENTICATION_NEAR_QUOTA);
     }
 }

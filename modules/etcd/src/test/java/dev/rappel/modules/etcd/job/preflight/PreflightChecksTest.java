@@ -25,6 +25,7 @@ import dev.rappel.modules.etcd.member.discovery.HostProblem;
 import dev.rappel.modules.etcd.member.discovery.Member;
 import dev.rappel.modules.etcd.member.discovery.PackagedBinary;
 import dev.rappel.modules.etcd.member.discovery.StagingOptions;
+import dev.rappel.modules.etcd.member.metrics.DatabaseUsage;
 import dev.rappel.modules.etcd.member.passwords.KeptAuthentication;
 import dev.rappel.modules.etcd.member.start.StartCheck;
 import dev.rappel.modules.etcd.member.start.StartFindings;
@@ -44,6 +45,7 @@ final class PreflightChecksTest {
     private List<String> others = List.of();
     private Optional<String> fixed = Optional.empty();
     private boolean allowAll;
+    private final List<DatabaseUsage> nearQuota = new ArrayList<>();
     private boolean back;
     private DowngradeStatus pending = DowngradeStatus.OFF;
     private static final long MUCH = 10L << 30;
@@ -176,6 +178,23 @@ final class PreflightChecksTest {
         assertThat(hazards("3.6.14"))
                 .extracting(Hazard::acceptance)
                 .containsExactly(Optional.of("etcd_allow_learners"));
+    }
+
+    @Test
+    void authentication_does_not_stay_on_near_the_quota_where_the_versions_would_disagree_after_an_alarm() {
+        versions.replaceAll(_ -> "3.5.37");
+        account = AuthStatus.ON;
+        allowAll = true;
+        assertThat(hazards("3.4.45")).allMatch(Hazard::isAccepted);
+
+        nearQuota.add(new DatabaseUsage("h2", status(2), 1_100_000, 0));
+        List<Hazard> open = hazards("3.4.45").stream()
+                .filter(hazard -> !hazard.isAccepted())
+                .toList();
+        assertOpenUntilAccepted(open, "etcd-auth-near-quota");
+
+        versions.replaceAll(_ -> "3.5.35");
+        assertThat(hazards("3.4.45")).allMatch(Hazard::isAccepted);
     }
 
     @Test
@@ -323,7 +342,8 @@ final class PreflightChecksTest {
                 new ClusterState(members, Map.of()),
                 account,
                 pending,
-                new HostReleases(List.of(), Map.of(), Optional.empty(), List.of()));
+                new HostReleases(List.of(), Map.of(), Optional.empty(), List.of()),
+                List.of());
         assertThat(problems(situation, arguments("3.7.4", Optional.empty(), false)))
                 .isEmpty();
     }
@@ -354,7 +374,8 @@ final class PreflightChecksTest {
                         new ClusterState(unresponsive, Map.of()),
                         account,
                         pending,
-                        new HostReleases(List.of(), Map.of(), Optional.empty(), List.of())),
+                        new HostReleases(List.of(), Map.of(), Optional.empty(), List.of()),
+                        List.of()),
                 arguments("3.6.14", Optional.empty(), false));
         assertThat(found)
                 .singleElement()
@@ -498,7 +519,8 @@ final class PreflightChecksTest {
                         List.of(),
                         Map.of("h1", machine, "h2", machine, "h3", machine),
                         offered.flatMap(VersionNumber::parse),
-                        List.of()));
+                        List.of()),
+                nearQuota);
     }
 
     private String lowest() {
