@@ -35,6 +35,14 @@ public interface ServiceMember {
     }
 
     /**
+     * Returns a script that removes what killed runs may have left on a member's host. A run that has reserved the cluster
+     * executes it once on each of them, and ignores its failure.
+     */
+    default Optional<Script> leftoverRemoval() {
+        return Optional.empty();
+    }
+
+    /**
      * Whether a quorum of the member's cluster confirms that all of its members run on these hosts. That ends a dead
      * run's reservation for any other host. A service whose member list omits members that are merely down must return
      * false. Read-only.

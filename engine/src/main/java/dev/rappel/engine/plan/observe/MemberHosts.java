@@ -4,6 +4,7 @@ import dev.rappel.engine.host.Hosts;
 import dev.rappel.engine.host.RunAs;
 import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.module.Parallel;
+import dev.rappel.engine.module.Script;
 import dev.rappel.engine.module.ServiceCluster;
 import dev.rappel.engine.text.Failure;
 import java.time.Duration;
@@ -40,6 +41,25 @@ public record MemberHosts(ServiceCluster cluster, SequencedMap<String, Integer> 
         return hosts.observations()
                 .silences()
                 .insisting(() -> search(hosts, finder, member, cluster, known), found -> found.isMajority(_ -> true));
+    }
+
+    /** See {@link ServiceMember#leftoverRemoval}. */
+    public void removeLeftovers(Hosts hosts, AffectedMember member) throws InterruptedException {
+        Optional<Script> script = member.member().leftoverRemoval();
+        if (script.isEmpty()) {
+            return;
+        }
+        // A host without a member may be one that does not answer.
+        List<String> answering = members.keySet().stream()
+                .filter(host -> members.getOrDefault(host, 0) > 0)
+                .toList();
+        var _ = new Parallel(answering.size()).each(answering, host -> {
+            try {
+                return hosts.to(host, member.privileges()).run(script.get()).ok();
+            } catch (Failure leftForLaterRun) {
+                return false;
+            }
+        });
     }
 
     private static MemberHosts search(

@@ -81,6 +81,7 @@ public final class ClusterReservations {
         private final Map<String, Set<String>> holders = new HashMap<>();
 
         private volatile Optional<MemberHosts> found = Optional.empty();
+        private boolean isCleanedUp;
 
         Slot(String name, Reservation reservation, boolean repair) {
             this.repair = repair;
@@ -173,6 +174,10 @@ public final class ClusterReservations {
             }
             if (blocker.isEmpty()) {
                 reserved(place, slot, found);
+                if (!slot.isCleanedUp) {
+                    slot.isCleanedUp = true;
+                    found.removeLeftovers(hosts, member);
+                }
                 if (found.cluster().needsReservation() && !isExclusive(place, member)) {
                     log.progress(
                             place,

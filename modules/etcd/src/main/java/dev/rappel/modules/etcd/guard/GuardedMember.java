@@ -7,6 +7,7 @@ import dev.rappel.engine.module.GuardVerdict;
 import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.module.ModuleCall;
 import dev.rappel.engine.module.Parallel;
+import dev.rappel.engine.module.Script;
 import dev.rappel.engine.module.ServiceCluster;
 import dev.rappel.engine.module.ServiceMember;
 import dev.rappel.engine.text.Failure;
@@ -29,6 +30,7 @@ import dev.rappel.modules.etcd.access.survey.MemberConnector;
 import dev.rappel.modules.etcd.access.survey.MemberReason;
 import dev.rappel.modules.etcd.access.survey.MemberReport;
 import dev.rappel.modules.etcd.access.survey.QuorumRules;
+import dev.rappel.modules.etcd.change.leadership.ClientHold;
 import dev.rappel.modules.etcd.change.leadership.LeadershipTransfer;
 import dev.rappel.modules.etcd.change.restart.CrashLoopWatch;
 import dev.rappel.modules.etcd.cluster.diagnosis.SplitCheck;
@@ -248,6 +250,11 @@ record GuardedMember(
         Optional<ClusterLease> lease =
                 refusal.isEmpty() ? Optional.of(EtcdLease.of(host, connections, state)) : Optional.empty();
         return Optional.of(new ServiceCluster(state.listed().size(), names, lease));
+    }
+
+    @Override
+    public Optional<Script> leftoverRemoval() {
+        return Optional.of(ClientHold.leftoverRemoval());
     }
 
     @Override

@@ -10,14 +10,18 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.regex.Pattern;
 
 /**
  * Where a member accepts clients, as its host's packet filter sees that.
  *
  * @param listeners its sockets for clients; never one for peers
  * @param ownPorts the source ports of Rappel's connections to them
+ * @param knowsTypeof whether the host's {@code nft} can declare a set with {@code typeof}
  */
-public record ClientSockets(List<ListeningSocket> listeners, Set<Integer> ownPorts) {
+public record ClientSockets(List<ListeningSocket> listeners, Set<Integer> ownPorts, boolean knowsTypeof) {
+    private static final Pattern BEFORE_TYPEOF = Pattern.compile("\\bv0\\.([0-8]\\b|9\\.[0-3]\\b)");
+
     public ClientSockets {
         listeners = List.copyOf(listeners);
         ownPorts = Set.copyOf(ownPorts);
@@ -42,7 +46,7 @@ public record ClientSockets(List<ListeningSocket> listeners, Set<Integer> ownPor
                         running.pid())
                 .output(host));
         if (facts.first("nft").isEmpty()) {
-            throw unfit("nft is not installed on " + host.name());
+            throw unfit(host.name() + " lacks nft; install the package nftables");
         } else if (!facts.all("user").equals(List.of("0"))) {
             throw unfit("nft needs `become: true` on " + host.name());
         }
@@ -78,7 +82,7 @@ public record ClientSockets(List<ListeningSocket> listeners, Set<Integer> ownPor
                 ownPorts.add(ListeningSocket.parse(ends[0]).port());
             }
         }
-        return new ClientSockets(listeners, ownPorts);
+        return new ClientSockets(listeners, ownPorts, facts.all("nft").stream().noneMatch(BEFORE_TYPEOF.asPredicate()));
     }
 
     private static Failure unfit(String why) {

@@ -15,6 +15,7 @@ import dev.rappel.modules.etcd.access.survey.ClientSockets;
 import dev.rappel.modules.etcd.access.survey.ClusterState;
 import dev.rappel.modules.etcd.access.survey.MemberAccessByHost;
 import dev.rappel.modules.etcd.access.survey.MemberConnector;
+import dev.rappel.modules.etcd.access.survey.MemberReason;
 import dev.rappel.modules.etcd.access.survey.MemberReport;
 import dev.rappel.modules.etcd.cluster.impact.ImpactSettings;
 import java.time.Duration;
@@ -81,6 +82,11 @@ public final class ClientHold {
         this.host = host;
         this.connections = connections;
         this.cluster = cluster;
+    }
+
+    /** Returns the script that deletes what the hold of a killed run has left on a host. */
+    public static Script leftoverRemoval() {
+        return HoldTable.REMOVE_LEFTOVERS;
     }
 
     /** Returns why the clients of this cluster cannot be held, as far as that shows without a change. */
@@ -155,13 +161,23 @@ public final class ClientHold {
     private List<HostAccess> servingHosts() throws Failure {
         List<HostAccess> hosts = new ArrayList<>();
         List<String> missing = new ArrayList<>();
+        long silent = cluster.voters().stream()
+                .filter(voter -> cluster.byId(voter.id()).isEmpty())
+                .count();
+        long stopped = cluster.unresponsive().stream()
+                .filter(report -> report.reason() == MemberReason.NOT_RUNNING)
+                .count();
         for (ListedMember voter : cluster.voters()) {
             Optional<MemberReport.Answered> answer = cluster.byId(voter.id());
-            answer.flatMap(member -> ClusterState.hostOf(member, host))
-                    .ifPresentOrElse(
-                            hosts::add,
-                            () -> missing.add(cluster.voterName(voter)
-                                    + (answer.isPresent() ? " has no host in the play" : " does not answer")));
+            Optional<HostAccess> own = answer.flatMap(member -> ClusterState.hostOf(member, host));
+            if (own.isPresent()) {
+                hosts.add(own.get());
+            } else if (answer.isPresent()) {
+                missing.add(cluster.voterName(voter) + " has no host in the play");
+            } else if (stopped < silent) {
+                // One that is known to be stopped has no clients.
+                missing.add(cluster.voterName(voter) + " does not answer");
+            }
         }
         if (!missing.isEmpty()) {
             throw Failure.of(Failure.Kind.REFUSED, String.join(", ", missing));

@@ -1,5 +1,7 @@
 package dev.rappel.modules.etcd.change.leadership;
 
+import dev.rappel.engine.module.Script;
+import dev.rappel.modules.ScriptFactory;
 import dev.rappel.modules.etcd.access.rpc.MemberStatus;
 import dev.rappel.modules.etcd.access.survey.ClientSockets;
 import dev.rappel.modules.etcd.access.survey.ListeningSocket;
@@ -13,9 +15,13 @@ import java.util.stream.Stream;
 
 /**
  * The nftables table that holds back one member's clients. Its rules drop only packets to the ports in a set, which is
- * empty except for {@link ImpactSettings#MAX_HOLD} after {@link #hold}. A table that is left behind affects nothing.
+ * empty except for {@link ImpactSettings#MAX_HOLD} after {@link #hold}. A table that a killed run leaves behind drops
+ * nothing, and {@link #REMOVE_LEFTOVERS} deletes it.
  */
 record HoldTable(long member, ClientSockets sockets) {
+    static final Script REMOVE_LEFTOVERS =
+            ScriptFactory.reading(ScriptFactory.text(HoldTable.class, "remove-tables.sh"));
+
     private String name() {
         return "inet rappel_hold_" + MemberStatus.hex(member);
     }
@@ -31,8 +37,10 @@ record HoldTable(long member, ClientSockets sockets) {
         for (ListeningSocket listener : sockets.listeners()) {
             rules.add(destination(listener.address()) + "tcp dport " + listener.port() + " tcp dport @held drop");
         }
-        return "%s; table %s { set held { type inet_service; flags timeout; timeout %dms; }; chain input { type filter hook input priority -10; %s; }; }"
-                .formatted(delete(), name(), ImpactSettings.MAX_HOLD.toMillis(), String.join("; ", rules));
+        // From 1.1.2, nft stores metadata with a plain `type` on which older ones crash, such as kube-proxy's.
+        String type = sockets.knowsTypeof() ? "typeof tcp dport" : "type inet_service";
+        return "%s; table %s { set held { %s; flags timeout; timeout %dms; }; chain input { type filter hook input priority -10; %s; }; }"
+                .formatted(delete(), name(), type, ImpactSettings.MAX_HOLD.toMillis(), String.join("; ", rules));
     }
 
     /** Returns the command that starts the hold. Unlike {@code add}, it fails instead of renewing one. */

@@ -15,11 +15,17 @@ import dev.rappel.modules.ResultBuilder;
 import dev.rappel.modules.etcd.access.rpc.EtcdClient;
 import dev.rappel.modules.etcd.access.rpc.MemberStatus;
 import dev.rappel.modules.etcd.access.survey.ClusterQuery;
+import dev.rappel.modules.etcd.access.survey.ClusterState;
+import dev.rappel.modules.etcd.access.survey.ClusterSurvey;
 import dev.rappel.modules.etcd.access.survey.MemberAccessByHost;
 import dev.rappel.modules.etcd.access.survey.MemberConnector;
+import dev.rappel.modules.etcd.access.survey.MemberReport;
 import dev.rappel.modules.etcd.cluster.impact.ImpactSettings;
+import dev.rappel.modules.etcd.member.discovery.HostProblem;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /** Transfers leadership away from the member on a host. */
 public final class LeaderStepDownModule implements Module<LeaderStepDownArguments, LeaderStepDownModule.State> {
@@ -28,20 +34,25 @@ public final class LeaderStepDownModule implements Module<LeaderStepDownArgument
      *
      * @param leads whether the host's member is the leader
      * @param others the number of other voters
+     * @param obstacle why none of the hosts in {@code to} can lead
      */
-    public record State(boolean leads, int others) {}
+    public record State(boolean leads, int others, Optional<HostProblem> obstacle) {
+        State(boolean leads, int others) {
+            this(leads, others, Optional.empty());
+        }
+    }
 
     public static final ModuleSpec<LeaderStepDownArguments> SPEC = ModuleSpec.of(
                     "etcd.leader", LeaderStepDownArguments.class, """
                     Ensures that this host's member is not the leader. If it is, \
                     leadership is transferred to the most up-to-date voter, preferring \
                     one that already runs the target version. A cluster's only voter is \
-                    left alone. With the variable `etcd_hold_clients`, the clients' \
-                    packets are held back for that moment.\
+                    left alone. The clients' packets are held back for that moment, unless \
+                    the variable `etcd_hold_clients` is false.\
                     """, """
                     - name: Transfer leadership
                       etcd.leader:
-                        to_version: 3.6.14
+                        to_version: 3.6.18
                       become: true
                     """)
             .results(Outputs.text("handed_to", "The host of the new leader; empty if nothing was done."));
@@ -58,6 +69,9 @@ public final class LeaderStepDownModule implements Module<LeaderStepDownArgument
             if (!status.isLeader()) {
                 return new State(false, 0);
             }
+            if (!call.args().to().isEmpty()) {
+                return observeCandidates(host, call);
+            }
             try (EtcdClient rpc = MemberConnector.open(host, call.args().access())) {
                 return new State(true, (int) rpc.members().stream()
                         .filter(m -> !m.learner() && m.id() != status.id())
@@ -66,13 +80,41 @@ public final class LeaderStepDownModule implements Module<LeaderStepDownArgument
         });
     }
 
+    private static State observeCandidates(HostAccess leader, ModuleCall<LeaderStepDownArguments> call)
+            throws Failure, InterruptedException {
+        List<String> to = call.args().to();
+        if (to.contains(leader.name())) {
+            return new State(true, 0);
+        }
+        ClusterState cluster = ClusterSurvey.of(leader, MemberAccessByHost.of(call, LeaderStepDownArguments::access));
+        if (LeadershipTransfer.candidates(cluster, leader.name()).anyMatch(member -> to.contains(member.host()))) {
+            return new State(true, to.size());
+        }
+        String healthy = LeadershipTransfer.candidates(cluster, leader.name())
+                .map(MemberReport::host)
+                .collect(Collectors.joining(", "));
+        return new State(
+                true,
+                0,
+                Optional.of(new HostProblem(
+                        "none of " + String.join(", ", to) + " runs a healthy voter of this cluster",
+                        healthy.isEmpty()
+                                ? "start the other members first"
+                                : "start one of them, or name one of these in `to`: " + healthy)));
+    }
+
     @Override
     public Change<State> diff(State state, ModuleCall<LeaderStepDownArguments> call) {
+        if (state.obstacle.isPresent()) {
+            return new Change.Blocked<>(
+                    state.obstacle.get().what(), state.obstacle.get().help(), Change.Lifted.BY_ACTS);
+        }
         if (!state.leads || state.others == 0) {
             return new Change.None<>();
         }
         return new Change.Some<>(
-                List.of(LeadershipTransfer.act(call.args().toVersion())),
+                List.of(LeadershipTransfer.act(
+                        call.args().toVersion(), call.args().to())),
                 new State(false, state.others),
                 Set.of("handed_to"));
     }
@@ -84,7 +126,7 @@ public final class LeaderStepDownModule implements Module<LeaderStepDownArgument
                         MemberAccessByHost.of(call, LeaderStepDownArguments::access),
                         call.args().toVersion(),
                         ImpactSettings.of(call))
-                .from(host)
+                .from(host, call.args().to())
                 .map(successor ->
                         new ResultBuilder().put("handed_to", successor).fields())
                 .orElseGet(ModuleCall::nothing);

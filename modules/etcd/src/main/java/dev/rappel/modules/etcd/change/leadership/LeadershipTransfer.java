@@ -26,6 +26,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Transfers leadership from a member to the most suitable voter.
@@ -48,10 +49,14 @@ public record LeadershipTransfer(
 
     /** Returns the action that represents a leadership transfer in the plan and in the run's journal. */
     public static Act act(Optional<VersionNumber> wanted) {
+        return act(wanted, List.of());
+    }
+
+    static Act act(Optional<VersionNumber> wanted, List<String> to) {
         return NoticeableStep.TRANSFER_LEADERSHIP.mark(Act.quiet(
                         Act.Kind.CHANGE,
                         SUBJECT,
-                        "transfer to another voter"
+                        "transfer to " + (to.isEmpty() ? "another voter" : String.join(" or ", to))
                                 + wanted.map(v -> ", preferably one already on " + v)
                                         .orElse(""))
                 .withEffects(List.of(Approval.FOLLOWS_ROLE)));
@@ -69,6 +74,11 @@ public record LeadershipTransfer(
      * @return the host of the new leader; empty if this member was no longer the leader
      */
     public Optional<String> from(HostAccess host) throws Failure, InterruptedException {
+        return from(host, List.of());
+    }
+
+    /** @param to the hosts that may take over; empty for any */
+    Optional<String> from(HostAccess host, List<String> to) throws Failure, InterruptedException {
         for (int attempt = 1; attempt <= MAX_ATTEMPTS; attempt++) {
             ClusterState state = ClusterSurvey.of(host, connections);
             Optional<MemberReport.Answered> leader =
@@ -78,9 +88,13 @@ public record LeadershipTransfer(
                 return Optional.empty();
             }
             MemberReport.Answered successor = chooseSuccessor(
-                            state, host.name(), wanted, host::isPending, nearlyFull(host, state)::contains)
+                            candidates(state, host.name()).filter(member -> to.isEmpty() || to.contains(member.host())),
+                            settings.leaderHosts(),
+                            wanted,
+                            host::isPending,
+                            nearlyFull(host, state)::contains)
                     .orElseThrow(() -> Failure.of(Failure.Kind.REFUSED, "leadership stays on " + host.name())
-                            .why("no other voter is healthy")
+                            .why("no other voter " + (to.isEmpty() ? "" : "in `to` ") + "is healthy")
                             .help("start the other members first"));
             host.reportProgress("transferring leadership to " + successor.host());
             try (EtcdClient rpc = MemberConnector.open(host, connections)) {
@@ -216,26 +230,30 @@ public record LeadershipTransfer(
                 denied.reason(), denied.why(), denied.help(), denied.seen(), Optional.of(act(wanted)));
     }
 
-    /**
-     * Chooses the next leader among the healthy voters without corrupt data, preferring one with free disk
-     * space, then the wanted version, then a host that is not pending, and then the highest applied index.
-     */
-    static Optional<MemberReport.Answered> chooseSuccessor(
-            ClusterState state,
-            String leader,
-            Optional<VersionNumber> wanted,
-            Predicate<String> pending,
-            Predicate<String> nearlyFull) {
-        Comparator<MemberReport.Answered> best = Comparator.comparing(
-                        (MemberReport.Answered a) -> !nearlyFull.test(a.host()))
-                .thenComparing(
-                        a -> wanted.filter(w -> isOf(a.status().version(), w)).isPresent());
+    /** Returns the members that can take over: the other healthy voters without corrupt data. */
+    static Stream<MemberReport.Answered> candidates(ClusterState state, String leader) {
         return state.answered().stream()
                 .filter(a ->
                         !a.host().equals(leader) && a.isHealthy() && !a.status().learner())
-                .filter(a -> !state.alarms().contains(new MemberAlarm(a.status().id(), MemberAlarm.CORRUPT)))
-                .max(best.thenComparing(a -> !pending.test(a.host()))
-                        .thenComparingLong(a -> a.status().raftApplied()));
+                .filter(a -> !state.alarms().contains(new MemberAlarm(a.status().id(), MemberAlarm.CORRUPT)));
+    }
+
+    /**
+     * Chooses the next leader, preferring one with free disk space, then a preferred host, then the wanted version, then a
+     * host that is not pending, and then the highest applied index.
+     */
+    static Optional<MemberReport.Answered> chooseSuccessor(
+            Stream<MemberReport.Answered> candidates,
+            List<String> preferred,
+            Optional<VersionNumber> wanted,
+            Predicate<String> pending,
+            Predicate<String> nearlyFull) {
+        return candidates.max(Comparator.comparing((MemberReport.Answered a) -> !nearlyFull.test(a.host()))
+                .thenComparing(a -> preferred.contains(a.host()))
+                .thenComparing(
+                        a -> wanted.filter(w -> isOf(a.status().version(), w)).isPresent())
+                .thenComparing(a -> !pending.test(a.host()))
+                .thenComparingLong(a -> a.status().raftApplied()));
     }
 
     private static boolean isOf(String running, VersionNumber wanted) {

@@ -2,10 +2,10 @@
 # Reports the TCP sockets of a member, and those through which Rappel reaches it. $1 the member's process
 #   listening LOCAL REMOTE  a listening socket of the member, with addresses as in /proc/net/tcp
 #   own LOCAL REMOTE        a connection that comes through SSH, or from a Rappel on this host
-#   nft PATH, user ID
+#   nft VERSION, user ID
 need grep ls id sed
 echo "user $(id -u)"
-if nft=$(command -v nft); then echo "nft $nft"; fi
+if command -v nft >/dev/null; then echo "nft $(nft --version)"; fi
 
 # sshd opens a forwarded connection itself. Where forwarding is off, Rappel's relay in bash does. Either may belong to
 # another SSH connection than this script, if sshd limits the sessions of each.

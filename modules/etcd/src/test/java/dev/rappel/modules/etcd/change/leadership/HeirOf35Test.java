@@ -26,7 +26,12 @@ final class HeirOf35Test {
     void prefers_a_successor_that_will_not_be_interrupted() {
         ClusterState state = Trace34.at(Moment.SECOND_DONE).cluster();
         for (String pending : List.of("h1", "h2")) {
-            assertThat(LeadershipTransfer.chooseSuccessor(state, "h3", Optional.empty(), pending::equals, _ -> false)
+            assertThat(LeadershipTransfer.chooseSuccessor(
+                                    LeadershipTransfer.candidates(state, "h3"),
+                                    List.of(),
+                                    Optional.empty(),
+                                    pending::equals,
+                                    _ -> false)
                             .orElseThrow()
                             .host())
                     .isNotEqualTo(pending);
@@ -60,7 +65,11 @@ final class HeirOf35Test {
 
     private static String heir(ClusterState state, Set<String> nearlyFull) {
         return LeadershipTransfer.chooseSuccessor(
-                        state, "h3", VersionNumber.parse("3.4.45"), _ -> false, nearlyFull::contains)
+                        LeadershipTransfer.candidates(state, "h3"),
+                        List.of(),
+                        VersionNumber.parse("3.4.45"),
+                        _ -> false,
+                        nearlyFull::contains)
                 .orElseThrow()
                 .host();
     }

@@ -11,6 +11,7 @@ import dev.rappel.modules.etcd.AcceptingHost;
 import dev.rappel.modules.etcd.access.survey.MemberAccess;
 import dev.rappel.modules.etcd.cluster.impact.ImpactSettings;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
@@ -18,7 +19,7 @@ final class WalShorteningTest {
     private final Failure tooFar = Failure.of(Failure.Kind.FAILED, "the next raft snapshot is too far away");
 
     private void goOn(HostAccess host, Optional<Duration> maxStall, long stallSeconds) throws Failure {
-        new WalShortening(host, MemberAccess.DEFAULTS, new ImpactSettings(maxStall, true, false))
+        new WalShortening(host, MemberAccess.DEFAULTS, new ImpactSettings(maxStall, true, false, List.of()))
                 .goOnDespite(tooFar, Duration.ofSeconds(stallSeconds));
     }
 
