@@ -25,7 +25,7 @@
     etcd_backup_keep_weekly: 0
     etcd_backup_remote: "" # REMOTE:PATH of rclone: also copy the snapshot there, and prune there
     etcd_backup_prune_remote: true # false: delete nothing on the remote, such as a locked bucket
-    etcd_backup_compare: true # false: do not compare the members' data first, for which large ones each send a copy
+    etcd_backup_compare: true # false: do not compare the members' data first
     etcd_backup_test_restore: false # true: also restore the snapshot into a temporary directory on the follower's host
   tasks:
     - name: Take a snapshot

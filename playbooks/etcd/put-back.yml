@@ -153,6 +153,7 @@
     - name: Compare the members' data
       etcd.compare:
         optional: true # a rollback must work on a degraded cluster
+        values: false
       when: etcd.answers && (etcd.version.minor == version(etcd_from).minor || before.fresh == false)
 
     - name: Restore the previous configuration
@@ -219,4 +220,5 @@
         members: "{{health.ids}}"
         revision: "{{health.revision}}"
         keys: "{{health.keys}}"
+        values: false
       run_once: true

@@ -4,7 +4,6 @@ import static dev.rappel.e2e.etcd.Operator.exec;
 import static dev.rappel.e2e.etcd.Operator.plan;
 import static dev.rappel.e2e.etcd.Operator.remedy;
 import static dev.rappel.e2e.etcd.Operator.run;
-import static dev.rappel.testkit.ExitCodes.FAILED;
 import static dev.rappel.testkit.ExitCodes.REFUSED;
 import static dev.rappel.testkit.ExitCodes.ROLLED_BACK;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -19,6 +18,7 @@ import dev.rappel.lab.load.LoadClient;
 import dev.rappel.lab.load.LoadReport;
 import dev.rappel.testkit.LabTest;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.concurrent.FutureTask;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -31,10 +31,6 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @Tag("versions")
 final class ClientImpactIT {
     private static final Path DOWN = Command.PLAYBOOKS.resolve(TestRoll.DOWN);
-    private static final String HOLD = "etcd_hold_clients=true";
-
-    /** Below the time for hashing the smallest database that is worth a copy. */
-    private static final String NO_STALL = "etcd_max_stall=1ms";
 
     private static TestSite site;
 
@@ -85,9 +81,9 @@ final class ClientImpactIT {
         LoadReport report;
         try (LoadClient clients = LoadClient.start(roll.load("load/").perSecond(50))) {
             assertThat(plan(roll, DOWN, "-e", "etcd_shorten_wal=false"))
-                    .contains("above etcd_max_stall (1s)", HOLD)
+                    .contains("above etcd_max_stall (1s)", "packets are held back")
                     .doesNotContain("raft snapshots");
-            output = run(roll, 0, DOWN, "-e", HOLD, "-e", NO_STALL);
+            output = run(roll, 0, DOWN);
             report = clients.stop();
         }
         roll.assertAllOn(TestSite.NEW.toString());
@@ -95,8 +91,7 @@ final class ClientImpactIT {
         assertThat(output)
                 .contains(
                         "~ raft snapshots", "raft snapshots written on etcd1, etcd2, etcd3", "slowest answers: etcd1");
-        assertThat(output.split("compared by copies", -1)).hasSize(3);
-        assertThat(hashCount(roll)).isZero();
+
         assertThat(output).doesNotContain("clients were not held");
         // On an overloaded machine the kernel may end the hold first, and the run must then say so.
         assertThat(output)
@@ -128,34 +123,7 @@ final class ClientImpactIT {
 
     @Test
     @Tag("slow")
-    void a_damaged_value_is_not_passed_by_copies_and_only_etcd_blames_its_member() throws Exception {
-        TestRoll roll = site.cluster(ClusterSpec.of(3, TestSite.NEW));
-        exec(roll, "etcd1", "etcdctl put balance value-GOOD");
-        write(roll, 20);
-        exec(roll, "etcd1", "etcdctl del large3; etcdctl compact 10 --physical");
-        exec(roll, "etcd2", "etcdctl defrag --endpoints http://127.0.0.1:2379");
-        Path compare = task(roll, "etcd", "etcd.compare: {}, run_once: true");
-        assertThat(run(roll, 0, compare, "-e", NO_STALL)).contains("identical data", "compared by copies");
-        Path verify = roll.written(
-                "verify.yml",
-                "- {hosts: etcd, become: true, tasks: [{etcd.verify: {version: '%s'}, run_once: true}]}"
-                        .formatted(TestSite.NEW));
-        assertThat(plan(roll, verify)).contains("data identical on all members");
-        assertThat(hashCount(roll)).isZero();
-
-        exec(roll, "etcd3", """
-            systemctl stop etcd
-            LC_ALL=C sed -i s/value-GOOD/value-EVIL/g /var/lib/etcd/member/snap/db
-            systemctl start etcd
-            etcdctl get balance --command-timeout 30s | grep -q value-EVIL""");
-        assertThat(run(roll, REFUSED, compare, "-e", NO_STALL)).contains("etcd3: its data differs");
-        assertThat(hashCount(roll)).isPositive();
-        assertThat(run(roll, FAILED, verify)).contains("etcd3: its data differs");
-    }
-
-    @Test
-    @Tag("slow")
-    void a_database_that_its_host_keeps_evicting_is_compared_by_copies() throws Exception {
+    void a_database_that_its_host_keeps_evicting_is_compared_without_a_stall() throws Exception {
         TestRoll roll = site.cluster(ClusterSpec.of(3, TestSite.NEW));
         write(roll, 100);
         Path compare = task(roll, "etcd", "etcd.compare: {}, run_once: true");
@@ -169,15 +137,13 @@ final class ClientImpactIT {
             systemd-run --collect -u evictor sh -c \\
                 'while :; do dd if=/var/lib/etcd/member/snap/db iflag=nocache count=0 status=none; done'""");
         try {
-            assertThat(run(roll, 0, compare, "-e", limit)).contains("identical data", "compared by copies");
+            assertThat(run(roll, 0, compare, "-e", limit)).contains("identical data");
             assertThat(hashCount(roll)).isZero();
         } finally {
             exec(roll, "etcd2", "systemctl stop evictor");
         }
 
-        assertThat(run(roll, 0, compare, "-e", limit))
-                .contains("identical data")
-                .doesNotContain("copies", "warning");
+        assertThat(run(roll, 0, compare, "-e", limit)).contains("identical data");
         assertThat(hashCount(roll)).isOne();
     }
 
@@ -218,46 +184,108 @@ final class ClientImpactIT {
 
     @Test
     @Tag("slow")
-    void health_says_how_it_has_compared_the_data() throws Exception {
-        TestRoll roll = site.cluster(ClusterSpec.of(3, TestSite.NEW));
-        write(roll, 20);
-        Path health = Command.PLAYBOOKS.resolve("etcd-health.yml");
-        assertThat(run(roll, 0, health)).doesNotContain("identical data");
-        assertThat(run(roll, 0, health, "-e", "etcd_compare_hashes=true", "-e", NO_STALL))
-                .contains("identical data on etcd1, etcd2, etcd3", "compared by copies");
-    }
-
-    @Test
-    @Tag("slow")
-    void near_the_quota_stored_hashes_serve_only_while_every_member_has_them() throws Exception {
-        TestRoll roll = site.cluster(ClusterSpec.of(3, TestSite.NEW));
-        write(roll, 20);
-        for (String host : roll.hosts()) {
-            exec(roll, host, """
-                etcdctl defrag --endpoints http://127.0.0.1:2379
-                mkdir -p /etc/systemd/system/etcd.service.d
-                printf '[Service]\\nEnvironment=ETCD_QUOTA_BACKEND_BYTES=21500000\\n' >/etc/systemd/system/etcd.service.d/zz-test.conf
-                systemctl daemon-reload
-                systemctl restart etcd""");
-        }
-        exec(roll, "etcd1", "etcdctl compact 10 --physical");
-        Path compare = task(roll, "etcd", "etcd.compare: {}, run_once: true");
-        assertThat(run(roll, 0, compare, "-e", NO_STALL))
-                .contains("too close to its quota", "no difference found", "revisions 11 to 21 were not compared")
-                .doesNotContain("identical data");
-        assertThat(hashCount(roll)).isZero();
-
-        exec(roll, "etcd3", "systemctl restart etcd");
-        assertThat(run(roll, 0, compare, "-e", NO_STALL))
-                .contains("identical data", "the members hash their data themselves");
-        assertThat(hashCount(roll)).isOne();
-
+    void writes_that_an_alarm_refuses_are_counted() throws Exception {
+        TestRoll roll = site.cluster(ClusterSpec.of(3, TestSite.NEW).flag("quota-backend-bytes", "2500000"));
+        write(roll, 1);
         Path overflow = task(
                 roll,
                 "etcd",
                 "etcd.availability: {}, run_once: true}, {run_once: true, shell: "
                         + "'for n in 1 2 3; do /usr/local/bin/etcdctl put more </tmp/value || :; done'");
         assertThat(run(roll, 0, overflow)).containsPattern("failed writes: [1-3], by");
+    }
+
+    @Test
+    @Tag("slow")
+    void leadership_moves_only_to_the_named_hosts() throws Exception {
+        TestRoll roll = site.cluster(ClusterSpec.of(3, TestSite.NEW));
+        roll.lead("etcd1");
+        assertThat(run(roll, REFUSED, task(roll, "etcd", "etcd.leader: {to: [etcd9]}")))
+                .contains("none of etcd9");
+
+        for (String to : List.of("etcd3", "etcd2")) {
+            Path transfer = task(roll, "etcd", "etcd.leader: {to: [" + to + "]}");
+            run(roll, 0, transfer);
+            assertThat(roll.leader()).isEqualTo(to);
+            assertThat(plan(roll, transfer)).doesNotContain("transfer to");
+        }
+
+        for (String preferred : List.of("etcd1", "etcd3")) {
+            String leader = "when: \"inventory_hostname == '" + roll.leader() + "'\"";
+            Path restart = task(roll, "etcd", "systemd: {name: etcd, state: restarted}, " + leader);
+            run(roll, 0, restart, "-e", "{etcd_leader_hosts: [" + preferred + "]}");
+            assertThat(roll.leader()).isEqualTo(preferred);
+        }
+    }
+
+    @Test
+    @Tag("slow")
+    void the_next_reservation_removes_a_leftover_table_from_every_host() throws Exception {
+        TestRoll roll = site.cluster(ClusterSpec.of(3, TestSite.NEW));
+        roll.lead("etcd1");
+        exec(roll, "etcd3", "/usr/sbin/nft 'add table inet rappel_hold_1; add table inet other'");
+        try {
+            run(roll, 0, task(roll, "etcd2", "systemd: {name: etcd, state: restarted}"));
+
+            assertThat(tables(roll, "etcd3")).contains("other").doesNotContain("rappel");
+        } finally {
+            exec(roll, "etcd3", "/usr/sbin/nft delete table inet other");
+        }
+    }
+
+    /** Has the member listen at the IPv6 loopback address too. */
+    private static void listenOnIpv6(TestRoll roll, String host) throws Exception {
+        exec(roll, host, """
+            echo 0 >/proc/sys/net/ipv6/conf/lo/disable_ipv6
+            sed -i -E 's,(--listen-client-urls[= ]),\\1http://[::1]:2379\\,,' /etc/systemd/system/etcd.service
+            systemctl daemon-reload && systemctl restart etcd
+            etcdctl --endpoints 'http://[::1]:2379' --command-timeout 30s get key""");
+    }
+
+    @Test
+    @Tag("slow")
+    void ipv6_clients_are_held_by_a_set_that_older_nft_programs_can_read() throws Exception {
+        TestRoll roll = site.cluster(ClusterSpec.of(3, TestSite.NEW));
+        listenOnIpv6(roll, "etcd2");
+        roll.lead("etcd1");
+        String probe = """
+            /usr/sbin/nft "$@" || exit
+            case $1 in create*)
+              curl -gs -m 0.1 'http://[::1]:2379/version' >/dev/null || /usr/sbin/nft list ruleset >/tmp/held ;;
+            esac""";
+
+        try (AutoCloseable _ = replaceNft(roll, "etcd2", probe)) {
+            run(roll, 0, task(roll, "etcd", "etcd.leader: {to: [etcd3]}"));
+            assertThat(exec(roll, "etcd2", "cat /tmp/held")).contains("typeof tcp dport", "ip6 daddr ::1");
+        }
+        exec(roll, "etcd2", "etcdctl --endpoints 'http://[::1]:2379' put after transfer");
+    }
+
+    @Test
+    @Tag("slow")
+    void a_stopping_member_does_not_wait_for_its_watches() throws Exception {
+        TestRoll roll = site.cluster(ClusterSpec.of(3, TestSite.NEW));
+        listenOnIpv6(roll, "etcd2");
+        roll.lead("etcd1");
+        exec(roll, "etcd2", """
+            systemd-run --collect -u watch4 etcdctl --endpoints http://127.0.0.1:2379 watch key
+            systemd-run --collect -u watch6 etcdctl --endpoints 'http://[::1]:2379' watch key
+            until curl -s http://127.0.0.1:2379/metrics | grep -qx 'etcd_debugging_mvcc_watcher_total 2'; do sleep 0.1; done
+            printf '#!/bin/sh\\n/usr/bin/ss "$@" | tee -a "/tmp/ss$1"\\n' >/usr/local/sbin/ss && chmod +x /usr/local/sbin/ss""");
+        try {
+            run(roll, 0, task(roll, "etcd", "etcd.start: {always: true}, when: \"inventory_hostname == 'etcd2'\""));
+
+            // ss prints the connections that it has closed.
+            assertThat(exec(roll, "etcd2", "cat /tmp/ss-tK"))
+                    .contains("127.0.0.1:2379", "[::1]:2379")
+                    .doesNotContain(":2380");
+            exec(
+                    roll,
+                    "etcd2",
+                    "etcdctl put key later; until [ \"$(journalctl -u 'watch?' | grep -c later)\" = 2 ]; do sleep 0.2; done");
+        } finally {
+            exec(roll, "etcd2", "systemctl stop watch4 watch6; rm -f /usr/local/sbin/ss /tmp/ss-*");
+        }
     }
 
     @Test
@@ -270,13 +298,13 @@ final class ClientImpactIT {
                 task(roll, "etcd", "systemd: {name: etcd, state: restarted}, when: \"inventory_hostname == 'etcd1'\"");
         try (AutoCloseable _ = replaceNft(
                 roll, "etcd3", "case $1 in create*) echo no sets >&2; exit 1 ;; esac; exec /usr/sbin/nft \"$@\"")) {
-            assertThat(run(roll, 0, restart, "-e", HOLD)).contains("clients were not held: nft failed on etcd3");
+            assertThat(run(roll, 0, restart)).contains("clients were not held: nft failed on etcd3");
         }
         assertThat(roll.leader()).isNotEqualTo("etcd1");
         for (String host : roll.hosts()) {
             assertThat(tables(roll, host)).doesNotContain("rappel");
         }
-        assertThat(run(roll, 0, task(roll, roll.leader(), "etcd.availability: {}}, {etcd.leader: {}"), "-e", HOLD))
+        assertThat(run(roll, 0, task(roll, roll.leader(), "etcd.availability: {}}, {etcd.leader: {}")))
                 .contains(
                         "clients cannot be held",
                         "etcd1 has no host in the play",
@@ -299,7 +327,7 @@ final class ClientImpactIT {
               exec sleep 30 ;;
             esac""";
         try (AutoCloseable _ = replaceNft(roll, "etcd2", cut)) {
-            FutureTask<LocalCommand.Result> run = roll.begin(transfer, "-e", HOLD);
+            FutureTask<LocalCommand.Result> run = roll.begin(transfer);
             roll.until(
                     run, () -> roll.host("etcd2").exec("test -e /tmp/answered").ok());
             ProcessHandle.current()
@@ -337,7 +365,7 @@ final class ClientImpactIT {
           esac""";
 
         try (AutoCloseable _ = replaceNft(roll, "etcd2", cut)) {
-            assertThat(run(roll, 0, transfer, "-e", HOLD)).contains("leadership etcd1 →", "note: ");
+            assertThat(run(roll, 0, transfer)).contains("leadership etcd1 →", "note: ");
             exec(roll, "etcd2", "test -e /tmp/held && test -e /tmp/answered");
         }
 

@@ -18,6 +18,7 @@ import dev.rappel.modules.etcd.cluster.impact.HashCost;
 import dev.rappel.modules.etcd.cluster.impact.ImpactSettings;
 import dev.rappel.modules.etcd.cluster.impact.NoticeableStep;
 import dev.rappel.modules.etcd.cluster.impact.PlannedWork;
+import dev.rappel.modules.etcd.member.discovery.PlannedMemberStart;
 import java.util.Collections;
 import java.util.EnumSet;
 import java.util.HashSet;
@@ -44,6 +45,7 @@ final class ClientForecasts {
         Set<NoticeableStep> steps = EnumSet.noneOf(NoticeableStep.class);
         Set<String> restarted = new HashSet<>();
         Set<PlannedWork.Interruption> interruptions = EnumSet.of(PlannedWork.Interruption.RESTART);
+        boolean closesConnections = true;
         for (PlannedAct planned : acts) {
             planned.act().effects(NoticeableStep.class).forEach(steps::add);
             if (planned.interrupted().isEmpty() || !planned.act().disrupts()) {
@@ -57,11 +59,16 @@ final class ClientForecasts {
             }
             if (!planned.act().effects().contains(NoticeableStep.DEFRAGMENT)) {
                 restarted.add(planned.host());
+                closesConnections &= planned.act()
+                                .effects(PlannedMemberStart.class)
+                                .findAny()
+                                .isPresent()
+                        && !planned.act().reboots();
                 interruptions.add(interruption(planned.act()));
             }
         }
         boolean onlyHashes = restarted.isEmpty()
-                && EnumSet.of(NoticeableStep.HASH, NoticeableStep.CHANGE_VERSION)
+                && EnumSet.of(NoticeableStep.HASH, NoticeableStep.DECIDE_BY_HASH, NoticeableStep.CHANGE_VERSION)
                         .containsAll(steps);
         if (onlyHashes && (!steps.contains(NoticeableStep.HASH) || HashCost.isNegligible(cluster.answered()))) {
             return Optional.empty();
@@ -73,7 +80,8 @@ final class ClientForecasts {
         ClusterFacts facts = ClusterFacts.read(host, connections, cluster);
         ClientForecast forecast = new ForecastText(
                         facts,
-                        new PlannedWork(steps, restarted, Collections.max(interruptions), holdObstacle),
+                        new PlannedWork(
+                                steps, restarted, Collections.max(interruptions), holdObstacle, closesConnections),
                         settings)
                 .forecast("etcd cluster "
                         + MemberStatus.hex(

@@ -302,6 +302,11 @@ public final class EtcdClient implements AutoCloseable {
         return new LeaseCalls(connection);
     }
 
+    /** @param member the ID of the member that must answer */
+    public DataCalls data(long member) {
+        return new DataCalls(connection, member);
+    }
+
     /** Lists the alarms of all members. */
     public List<MemberAlarm> alarms() throws Failure, InterruptedException {
         AlarmRequest request = AlarmRequest.newBuilder()

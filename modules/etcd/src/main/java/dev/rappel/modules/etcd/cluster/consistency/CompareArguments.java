@@ -16,5 +16,11 @@ public record CompareArguments(
         @ExampleValue("true")
         boolean optional,
 
+        @Doc(
+                "Whether to compare the values of a large database too, as far as that stalls nothing. A rollback does not wait for that.")
+        @DefaultValue("true")
+        @ExampleValue("false")
+        boolean values,
+
         @FlattenedRecord HashTimeout hash,
         @FlattenedRecord MemberAccess access) {}

@@ -18,6 +18,7 @@ import dev.rappel.modules.etcd.access.survey.ClusterProblem;
 import dev.rappel.modules.etcd.access.survey.ClusterState;
 import dev.rappel.modules.etcd.access.survey.ClusterSurvey;
 import dev.rappel.modules.etcd.access.survey.MemberAccessByHost;
+import dev.rappel.modules.etcd.cluster.impact.ComparisonPurpose;
 import dev.rappel.modules.etcd.member.discovery.HostProblem;
 import dev.rappel.modules.etcd.member.start.ChangeHazards;
 import java.util.List;
@@ -46,7 +47,7 @@ public final class CompareModule implements ReadOnlyModule<CompareArguments, Com
     public static final ModuleSpec<CompareArguments> SPEC =
             ModuleSpec.of("etcd.compare", CompareArguments.class, """
         Checks that the voters that answer hold the same data. The plan compares their revisions. \
-        The run also compares their hashes, once: later tasks reuse the result, so the task can stand \
+        The run also compares their keys, and their values where that stalls nothing. It does so once: later tasks reuse the result, so the task can stand \
         before each restart of a roll. A difference blocks, and names the members that a majority contradicts.\
         """, """
         - name: Compare the members' data
@@ -99,9 +100,9 @@ public final class CompareModule implements ReadOnlyModule<CompareArguments, Com
     public Value.MapValue act(HostAccess host, ModuleCall<CompareArguments> call, Act act)
             throws Failure, InterruptedException {
         DataComparison comparison = new DataComparator(host, MemberAccessByHost.of(call, CompareArguments::access))
-                .hashesOncePerRun(
-                        HashSettings.of(call, call.args().hash().hashTimeout()),
-                        DataComparator.Coverage.UP_TO_COMPACTION);
+                .compareOncePerRun(new ComparisonRequest(
+                        call.args().values() ? ComparisonPurpose.BEFORE_CHANGE : ComparisonPurpose.ROLLBACK,
+                        HashSettings.of(call, call.args().hash().hashTimeout())));
         judge(
                 host,
                 comparison,

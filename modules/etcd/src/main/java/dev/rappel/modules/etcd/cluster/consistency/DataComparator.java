@@ -2,30 +2,38 @@ package dev.rappel.modules.etcd.cluster.consistency;
 
 import dev.rappel.engine.module.Act;
 import dev.rappel.engine.module.HostAccess;
+import dev.rappel.engine.module.NoteKind;
 import dev.rappel.engine.module.Parallel;
 import dev.rappel.engine.text.Failure;
-import dev.rappel.modules.Countdown;
 import dev.rappel.modules.etcd.access.rpc.EtcdClient;
 import dev.rappel.modules.etcd.access.rpc.MemberAlarm;
 import dev.rappel.modules.etcd.access.rpc.MemberStatus;
+import dev.rappel.modules.etcd.access.rpc.MetricSamples;
 import dev.rappel.modules.etcd.access.survey.ClusterHealthCheck;
 import dev.rappel.modules.etcd.access.survey.ClusterProblem;
 import dev.rappel.modules.etcd.access.survey.ClusterState;
 import dev.rappel.modules.etcd.access.survey.ClusterSurvey;
 import dev.rappel.modules.etcd.access.survey.MemberAccessByHost;
 import dev.rappel.modules.etcd.access.survey.MemberReport;
+import dev.rappel.modules.etcd.cluster.impact.ComparisonPurpose;
+import dev.rappel.modules.etcd.cluster.impact.ComparisonWay;
+import dev.rappel.modules.etcd.cluster.impact.ForecastText;
+import dev.rappel.modules.etcd.cluster.impact.HashCost;
+import dev.rappel.modules.etcd.cluster.impact.ImpactSettings;
 import dev.rappel.modules.etcd.cluster.impact.NoticeableStep;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedMap;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * Compares the data of the members that serve reads: by their revisions, which costs a few status calls, or also by
- * their hashes, which stalls each member in turn unless {@link GentleHashes} can avoid that.
+ * Compares the data of the members that serve reads: by their revisions, which costs a few status calls, or also in
+ * the {@link ComparisonWay}s that suit the purpose.
  *
  * @param host the host that the task runs on
  */
@@ -33,26 +41,9 @@ public record DataComparator(HostAccess host, MemberAccessByHost connections) {
     /** Enough for {@link RevisionReadings#CONFIRMATIONS} under load, where a follower applies a few readings late. */
     private static final int MAX_READINGS = 8;
 
-    /** How long to keep retrying while compactions prevent the comparison. */
-    private static final Duration COMPACTION_TIMEOUT = Duration.ofMinutes(1);
-
-    /**
-     * Kubernetes compacts every five minutes, and hashing several gigabytes takes up much of that interval. A retry
-     * that starts right after one compaction can finish before the next.
-     */
-    private static final int MIN_ATTEMPTS = 3;
-
-    private static final Duration RETRY_INTERVAL = Duration.ofSeconds(1);
+    private static final NoteKind STALLS = new NoteKind("etcd-hash-stalls");
 
     private static final Duration REVISIONS_LIFETIME = Duration.ofSeconds(3);
-
-    /** What a comparison by hash must cover. */
-    public enum Coverage {
-        /** For a decision that cannot be taken back, such as a removal. */
-        ALL_REVISIONS,
-        /** It may end at the last compaction if that alone avoids a stall. The caller must print its note. */
-        UP_TO_COMPACTION
-    }
 
     /**
      * Compares revisions. This finds missing and extra writes, but not a damaged value. Tasks that share the state of the
@@ -106,33 +97,45 @@ public record DataComparator(HostAccess host, MemberAccessByHost connections) {
         return differences.isEmpty() ? ClusterHealthCheck.alarms(cluster, MemberAlarm::isCorrupt) : differences;
     }
 
-    /** Compares revisions and hashes, also of the members that have no host in the play. Learners serve no hashes. */
+    /** Compares all values for a {@link ComparisonPurpose#DECISION}. */
     public DataComparison hashes(HashSettings settings) throws Failure, InterruptedException {
-        return hashes(settings, Coverage.ALL_REVISIONS);
+        return compare(new ComparisonRequest(ComparisonPurpose.DECISION, settings));
     }
 
-    public DataComparison hashes(HashSettings settings, Coverage coverage) throws Failure, InterruptedException {
+    /** Compares the voters, including those that have no host in the play. Learners serve no hashes. */
+    public DataComparison compare(ComparisonRequest request) throws Failure, InterruptedException {
         ClusterState cluster = ClusterSurvey.ofAllMembers(host, connections);
-        return latest(cluster).get(_ -> false, () -> hashes(cluster, settings, coverage));
+        return latest(cluster).get(_ -> false, request.purpose(), () -> compare(cluster, request));
     }
 
-    /** Like {@link #hashes}, but reuses a comparison of this run, unless members that differed have been removed. */
-    public DataComparison hashesOncePerRun(HashSettings settings) throws Failure, InterruptedException {
-        return hashesOncePerRun(settings, Coverage.ALL_REVISIONS);
-    }
-
-    public DataComparison hashesOncePerRun(HashSettings settings, Coverage coverage)
-            throws Failure, InterruptedException {
+    /** Like {@link #compare}, but reuses a comparison of this run, unless members that differed have been removed. */
+    public DataComparison compareOncePerRun(ComparisonRequest request) throws Failure, InterruptedException {
         ClusterState cluster = ClusterSurvey.ofAllMembers(host, connections);
         return latest(cluster)
-                .get(earlier -> isReusable(earlier, cluster, coverage), () -> hashes(cluster, settings, coverage));
+                .get(
+                        earlier -> !earlier.isDiverged()
+                                || earlier.cluster().voters().equals(cluster.voters()),
+                        request.purpose(),
+                        () -> compare(cluster, request));
     }
 
-    private static boolean isReusable(DataComparison earlier, ClusterState cluster, Coverage coverage) {
-        if (earlier.partial() && coverage == Coverage.ALL_REVISIONS) {
-            return false;
+    /** Compares what a health check can without a stall or a wait. What prevents that is left out, and is no problem. */
+    public DataComparison compareQuickly(ClusterState cluster, HashSettings settings) throws InterruptedException {
+        DataComparison result = compare(cluster, new ComparisonRequest(ComparisonPurpose.HEALTH, settings));
+        if (result.isDiverged() || result.obstacles().isEmpty()) {
+            return result;
         }
-        return !earlier.isDiverged() || earlier.cluster().voters().equals(cluster.voters());
+        String detail = "keys and values were not compared: " + ClusterProblem.seen(result.obstacles());
+        return new DataComparison(
+                cluster,
+                readRevisions(cluster).groups(),
+                List.of(),
+                new Coverage(Coverage.Level.REVISIONS, detail, Set.of()));
+    }
+
+    /** Returns the IDs of the members whose values a peer has confirmed in this run. */
+    public Set<Long> confirmed(ClusterState cluster) throws InterruptedException {
+        return latest(cluster).confirmed();
     }
 
     private LatestComparison latest(ClusterState cluster) {
@@ -143,8 +146,7 @@ public record DataComparator(HostAccess host, MemberAccessByHost connections) {
         return host.runScoped(id, LatestComparison.class, LatestComparison::new);
     }
 
-    private DataComparison hashes(ClusterState cluster, HashSettings settings, Coverage coverage)
-            throws InterruptedException {
+    private DataComparison compare(ClusterState cluster, ComparisonRequest request) throws InterruptedException {
         DataComparison byRevision = readRevisions(cluster);
         if (byRevision.majority().isEmpty() && byRevision.isDiverged()) {
             return byRevision;
@@ -157,46 +159,77 @@ public record DataComparator(HostAccess host, MemberAccessByHost connections) {
                 .flatMap(group -> group.voters().stream())
                 .toList();
         // With a proven difference, a member's fate is at stake, and only etcd's own hashes decide that.
-        GentleHashes.Result gentle = byRevision.isDiverged()
-                ? GentleHashes.Result.inconclusive("")
-                : new GentleHashes(host, connections, cluster, settings)
-                        .compare(voters, coverage == Coverage.UP_TO_COMPACTION);
-        if (gentle.agreement().isPresent()) {
-            return new DataComparison(
-                    cluster, List.of(gentle.agreement().get()), List.of(), gentle.note(), gentle.partial());
+        Optional<DataComparison> gentle =
+                byRevision.isDiverged() ? Optional.empty() : withoutStall(cluster, voters, request);
+        if (gentle.isPresent()) {
+            return gentle.get();
         }
-        DataComparison byHash = hashWithRetries(new HashRound(host, connections, cluster, settings.timeout()), voters);
-        return byHash.groups().isEmpty() && byRevision.isDiverged()
-                ? new DataComparison(cluster, byRevision.groups(), byHash.obstacles())
-                : new DataComparison(
-                        cluster,
-                        Stream.concat(byHash.groups().stream(), setApart.stream())
-                                .toList(),
-                        byHash.obstacles(),
-                        gentle.note(),
-                        false);
+        DataComparison byHash =
+                new HashRound(host, connections, cluster, request.settings().timeout()).run(voters, !request.isQuick());
+        List<DataComparison.Group> groups = byHash.groups().isEmpty() && byRevision.isDiverged()
+                ? byRevision.groups()
+                : Stream.concat(byHash.groups().stream(), setApart.stream()).toList();
+        return new DataComparison(cluster, groups, byHash.obstacles());
     }
 
-    private DataComparison hashWithRetries(HashRound round, List<MemberReport.Answered> voters)
+    /** Returns empty if etcd's own hash is the way, or must decide. */
+    private Optional<DataComparison> withoutStall(
+            ClusterState cluster, List<MemberReport.Answered> members, ComparisonRequest request)
             throws InterruptedException {
-        host.reportProgress("comparing the data of the members");
-
-        Countdown countdown = new Countdown(host, COMPACTION_TIMEOUT);
-        for (int attempt = 1; attempt <= MIN_ATTEMPTS || !countdown.isOver(); attempt++) {
-            Optional<DataComparison> comparison = round.run(voters);
-            if (comparison.isPresent()) {
-                return comparison.get();
-            }
-            host.reportProgress("the data was compacted during the comparison: comparing it again");
-            host.pause(RETRY_INTERVAL);
+        ImpactSettings impact = request.settings().impact();
+        if (members.isEmpty()
+                || (HashCost.isNegligible(members) && impact.maxStall().isEmpty())) {
+            return Optional.empty();
         }
-        return new DataComparison(
-                round.cluster(),
-                List.of(),
-                List.of(new ClusterProblem(
-                        "the cluster",
-                        "the members are not compacted to the same revision",
-                        "run again after the next compaction has finished")));
+        try (Voters voters = Voters.connect(host, connections, cluster, members)) {
+            List<HashCost> costs = voters.ask(voter -> cost(voter, request));
+            List<ComparisonWay> ways = ComparisonWay.choose(request.purpose(), costs, impact.negligibleStall());
+            if (ways.getFirst() == ComparisonWay.HASH_KV) {
+                return Optional.empty();
+            }
+            if (ways.getFirst() == ComparisonWay.WHOLE_HASH && !request.isQuick()) {
+                var _ = voters.ask(voter -> prefetch(voter, request));
+            }
+            Optional<DataComparison> agreement = new GentleComparison(
+                            host, cluster, voters, request, costs.getFirst().bytesPerRevision())
+                    .run(ways);
+            if (agreement.isEmpty()) {
+                host.reportNote(
+                        STALLS.of("only etcd's own hash can settle the comparison, and it stalls each member for about "
+                                + ForecastText.seconds(HashCost.longestStall(costs))));
+            }
+            return agreement;
+        } catch (Failure failure) {
+            if (request.purpose() == ComparisonPurpose.DECISION) {
+                return Optional.empty(); // That way also tells which member fails.
+            }
+            ClusterProblem obstacle = new ClusterProblem("the cluster", failure.getMessage(), failure.help());
+            return Optional.of(new DataComparison(cluster, List.of(), List.of(obstacle)));
+        }
+    }
+
+    /** Only reading a database shows whether its host keeps it cached, so a plan cannot know that part of the cost. */
+    private HashCost cost(Voters.Voter voter, ComparisonRequest request) throws InterruptedException {
+        MetricSamples metrics;
+        try {
+            metrics = voter.metrics();
+        } catch (Failure unreadable) {
+            metrics = new MetricSamples(Map.of());
+        }
+        HashCost cached = HashCost.of(voter.member().status(), metrics);
+        return HashCost.isWithin(List.of(cached), request.settings().impact().negligibleStall())
+                ? cached.withUncached(prefetch(voter, request))
+                : cached;
+    }
+
+    private long prefetch(Voters.Voter voter, ComparisonRequest request) throws InterruptedException {
+        return DatabasePrefetch.run(
+                host, connections, voter.member(), request.settings().timeout());
+    }
+
+    /** Like {@link #check}, for a {@link ComparisonPurpose#DECISION}. */
+    public static Act decisiveCheck(String condition) {
+        return NoticeableStep.DECIDE_BY_HASH.mark(check(condition));
     }
 
     /** Returns the act that stands for a comparison by hash, which a plan does not perform. */

@@ -18,19 +18,25 @@ import java.util.stream.Stream;
  *
  * @param groups the compared members, divided by their data, largest group first. Several groups prove a difference
  * @param obstacles why members that answer could not be compared
- * @param note what the operator should know about how they were compared; may be empty
- * @param partial whether the hashes end at the last compaction, before the groups' revision
  */
 public record DataComparison(
-        ClusterState cluster, List<Group> groups, List<ClusterProblem> obstacles, String note, boolean partial) {
+        ClusterState cluster, List<Group> groups, List<ClusterProblem> obstacles, Coverage coverage) {
+    /** Creates a comparison of revisions, or of the hashes that the groups have. */
     public DataComparison(ClusterState cluster, List<Group> groups, List<ClusterProblem> obstacles) {
-        this(cluster, groups, obstacles, "", false);
+        this(cluster, groups, obstacles, coverageOf(groups));
+    }
+
+    private static Coverage coverageOf(List<Group> groups) {
+        if (groups.isEmpty() || groups.getFirst().hash().isEmpty()) {
+            return Coverage.REVISIONS;
+        }
+        return Coverage.ofValues(groups.size() == 1 ? groups.getFirst().members() : List.of(), "");
     }
 
     /**
      * Members between which no difference was found.
      *
-     * @param hash the hash of their data up to {@code revision}; empty if only revisions were compared
+     * @param hash the hash of their data up to {@code revision}; empty unless hashes have covered all of it
      */
     public record Group(List<MemberReport.Answered> members, long revision, OptionalInt hash) {
         public Group {
@@ -179,12 +185,12 @@ public record DataComparison(
 
     /** Says no more about a comparison without differences than it has covered. */
     public String verdict() {
-        return partial ? "no difference found" : "identical data";
+        return coverage.level().verdict();
     }
 
-    /** Returns the note as the continuation of a message. */
+    /** Returns how the data was compared, and what was left out, as the continuation of a message. */
     public String noteSuffix() {
-        return note.isEmpty() ? "" : "; " + note;
+        return coverage.detail().isEmpty() ? "" : "; " + coverage.detail();
     }
 
     /** Returns a failure whose reason says whether a difference is proven. */

@@ -3,6 +3,8 @@ package dev.rappel.modules.etcd.cluster.consistency;
 import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.module.Parallel;
 import dev.rappel.engine.text.Failure;
+import dev.rappel.modules.Countdown;
+import dev.rappel.modules.etcd.access.rpc.DataCalls;
 import dev.rappel.modules.etcd.access.rpc.DataHash;
 import dev.rappel.modules.etcd.access.rpc.EtcdClient;
 import dev.rappel.modules.etcd.access.rpc.EtcdError;
@@ -26,7 +28,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 
 /**
- * One attempt to hash the data of some voters at a common revision. A member applies no writes while it hashes, which
+ * Has etcd hash the data of some voters at a common revision. A member applies no writes while it hashes, which
  * takes seconds for a few gigabytes, so they hash one at a time, leader last.
  *
  * @param timeout how long each member may take
@@ -39,8 +41,64 @@ record HashRound(HostAccess host, MemberAccessByHost connections, ClusterState c
      */
     private static final long NEWEST = 0;
 
-    /** Returns the comparison; empty if a compaction or a write has made the hashes incomparable. */
-    Optional<DataComparison> run(List<MemberReport.Answered> voters) throws InterruptedException {
+    /** How long to keep trying while compactions prevent the comparison. */
+    private static final Duration COMPACTION_TIMEOUT = Duration.ofMinutes(1);
+
+    /**
+     * Kubernetes compacts every five minutes, and hashing several gigabytes takes up much of that interval. A retry
+     * that starts right after one compaction can finish before the next.
+     */
+    private static final int MIN_ATTEMPTS = 3;
+
+    private static final Duration RETRY_INTERVAL = Duration.ofMillis(300);
+
+    /** @param compacted the revision to which all hashed members are compacted; not positive if they never were */
+    private record Attempt(DataComparison comparison, long compacted) {}
+
+    /**
+     * Hashes until the result is conclusive. If no key is left, the hash covers whatever a running compaction has not
+     * removed yet (server/storage/mvcc/hash.go). So a difference counts only if it is still there once that has ended.
+     *
+     * @param waits whether a compaction is worth waiting for
+     */
+    DataComparison run(List<MemberReport.Answered> voters, boolean waits) throws InterruptedException {
+        host.reportProgress("comparing the data of the members");
+        Countdown countdown = new Countdown(host, waits ? COMPACTION_TIMEOUT : Duration.ZERO);
+        long settled = 0;
+        for (int number = 1; number <= MIN_ATTEMPTS || !countdown.isOver(); number++) {
+            Optional<Attempt> attempt = attempt(voters);
+            if (attempt.isPresent()
+                    && (!attempt.get().comparison().isDiverged()
+                            || attempt.get().compacted() <= settled)) {
+                return attempt.get().comparison();
+            }
+            host.pause(RETRY_INTERVAL);
+            if (attempt.isEmpty()) {
+                host.reportProgress("the data was compacted during the comparison: comparing it again");
+            } else if (awaitCompactions(voters, countdown)) {
+                settled = attempt.get().compacted();
+            }
+        }
+        return new DataComparison(
+                cluster,
+                List.of(),
+                List.of(new ClusterProblem(
+                        "the cluster",
+                        "the members are compacting their data",
+                        "run again after the compaction has finished")));
+    }
+
+    private boolean awaitCompactions(List<MemberReport.Answered> members, Countdown countdown)
+            throws InterruptedException {
+        try (Voters voters = Voters.connect(host, connections, cluster, members)) {
+            return voters.awaitCompactions(countdown);
+        } catch (Failure noMetrics) {
+            return true; // Then only the repetition shows that the difference lasts.
+        }
+    }
+
+    /** Returns empty if a compaction or a write has made the hashes incomparable. */
+    private Optional<Attempt> attempt(List<MemberReport.Answered> voters) throws InterruptedException {
         List<ClusterProblem> obstacles = new ArrayList<>();
         SequencedMap<MemberReport.Answered, Long> revisions = new LinkedHashMap<>();
         Map<MemberReport.Answered, Failure> failures = new ConcurrentHashMap<>();
@@ -74,7 +132,8 @@ record HashRound(HostAccess host, MemberAccessByHost connections, ClusterState c
                 return Optional.empty();
             }
         }
-        return Optional.of(new DataComparison(cluster, groups(hashes, revision), obstacles));
+        long compacted = hashes.isEmpty() ? 0 : hashes.firstEntry().getValue().compactRevision();
+        return Optional.of(new Attempt(new DataComparison(cluster, groups(hashes, revision), obstacles), compacted));
     }
 
     private DataHash hash(MemberReport.Answered voter, long revision) throws Failure, InterruptedException {
@@ -82,16 +141,8 @@ record HashRound(HostAccess host, MemberAccessByHost connections, ClusterState c
             // Directly before the hash, because the host may evict the pages while another member hashes.
             long _ = DatabasePrefetch.run(host, connections, voter, timeout);
             DataHash hash = rpc.hash(revision, timeout);
-            requireSameMember(voter, hash.member());
+            DataCalls.requireSameMember(voter.status().id(), hash.member());
             return hash;
-        }
-    }
-
-    /** An advertised URL may lead to a load balancer, and so to any member. */
-    static void requireSameMember(MemberReport.Answered voter, long answering) throws Failure {
-        if (answering != voter.status().id()) {
-            throw Failure.of(Failure.Kind.FAILED, "another member answered at its address")
-                    .help("include its host in the play, and set etcd_endpoint to the address of its own member");
         }
     }
 

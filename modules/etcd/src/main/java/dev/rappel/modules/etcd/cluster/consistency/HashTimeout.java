@@ -8,9 +8,7 @@ import java.time.Duration;
 
 /** The argument of the modules that hash the members' data. */
 public record HashTimeout(
-        @Doc(
-                "How long each member may take to hash its data, or to send a copy if hashing would stall it for longer than"
-                        + " `etcd_max_stall`.")
+        @Doc("How long the comparison of the data may take.")
         @DefaultFromVariable("etcd_hash_timeout")
         @DefaultValue("10m")
         @ExampleValue("30m")

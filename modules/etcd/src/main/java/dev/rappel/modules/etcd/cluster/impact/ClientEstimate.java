@@ -17,7 +17,7 @@ import java.util.Set;
  * @param limit the longest acceptable stall
  * @param stalls the longest wait for an answer in each step that has one
  * @param unknown the steps for which facts are missing
- * @param copies whether the data is compared by copies, which stalls nothing
+ *
  * @param quotaReached how soon the clients' writes fill a member's quota, if that may happen during the run
  * @param duration how long the run may take
  */
@@ -26,13 +26,12 @@ public record ClientEstimate(
         Map<Cause, Duration> stalls,
         Set<Cause> unknown,
         List<Absence> absences,
-        boolean copies,
         Optional<Duration> quotaReached,
         Duration duration) {
     /** From enabling a downgrade until the leader lowers the cluster version, which starts the scan. */
     private static final Duration ENABLING_TIME = Duration.ofSeconds(5);
 
-    /** For the review of a plan and its run's checks, apart from the time for copies. */
+    /** For the review of a plan and its run's checks, apart from the time for its backup. */
     private static final Duration PREPARATION_TIME = Duration.ofMinutes(1);
 
     /** A client's TCP retransmits after 200 ms, and again after 400 more; a slow one takes longer. */
@@ -49,6 +48,9 @@ public record ClientEstimate(
 
     /** A stopping member waits for open streams this long, plus two election timeouts (server/embed/etcd.go, Close). */
     private static final Duration STREAM_TIMEOUT = Duration.ofSeconds(6);
+
+    /** Unless its host closes their connections, after about this time. */
+    private static final Duration DRAIN_TIME = Duration.ofSeconds(1);
 
     /** A member serves before it has applied the entries that it has missed. */
     private static final Duration CATCH_UP_PER_ENTRY = Duration.ofNanos(120_000);
@@ -101,9 +103,12 @@ public record ClientEstimate(
         Map<Cause, Duration> stalls = new EnumMap<>(Cause.class);
         Set<Cause> unknown = EnumSet.noneOf(Cause.class);
 
-        boolean compares = work.steps().contains(NoticeableStep.HASH);
-        boolean copies = compares && HashCost.prefersCopies(hashes, limit);
-        if (compares && !copies) {
+        ComparisonPurpose purpose = work.steps().contains(NoticeableStep.DECIDE_BY_HASH)
+                ? ComparisonPurpose.DECISION
+                : ComparisonPurpose.BEFORE_CHANGE;
+        if (work.steps().contains(NoticeableStep.HASH)
+                && ComparisonWay.choose(purpose, hashes, settings.negligibleStall())
+                        .contains(ComparisonWay.HASH_KV)) {
             stalls.put(Cause.HASH, HashCost.longestStall(hashes));
         }
         long largest = facts.members().stream()
@@ -111,7 +116,7 @@ public record ClientEstimate(
                 .max()
                 .orElse(0);
         // A roll begins with a backup.
-        Duration copying = perGigabyte(COPY_PER_GB, largest).multipliedBy(1 + (copies ? hashes.size() : 0));
+        Duration copying = perGigabyte(COPY_PER_GB, largest);
         if (work.steps().contains(NoticeableStep.ENABLE_DOWNGRADE)) {
             List<WalScan> scans = facts.members().stream()
                     .flatMap(member -> member.wal().stream())
@@ -137,7 +142,7 @@ public record ClientEstimate(
             if (!work.restarted().contains(member.host())) {
                 continue;
             }
-            Duration time = absence(facts, member);
+            Duration time = absence(facts, work, member);
             long missed = entriesIn(facts, time);
             absences.add(new Absence(member.host(), time, missed > kept));
             stalls.merge(
@@ -158,8 +163,7 @@ public record ClientEstimate(
         long transfers = absences.stream().filter(Absence::needsDatabase).count();
         Duration longestRun = run.plus(PREPARATION_TIME)
                 .plus(perGigabyte(COPY_PER_GB, largest).multipliedBy(transfers));
-        return new ClientEstimate(
-                limit, stalls, unknown, absences, copies, quotaReached(facts, longestRun), longestRun);
+        return new ClientEstimate(limit, stalls, unknown, absences, quotaReached(facts, longestRun), longestRun);
     }
 
     private static Optional<Duration> quotaReached(ClusterFacts facts, Duration run) {
@@ -189,19 +193,25 @@ public record ClientEstimate(
                 scans.stream().map(scan -> scan.grownBy(later, entryBytes)).toList());
         if (settings.shortenWal() && grown.compareTo(limit) > 0) {
             // The run measures again, and shortens a scan that has outgrown the limit.
-            return max(limit, WalScan.longestStall(scans));
+            return max(
+                    limit,
+                    WalScan.longestStall(scans.stream().map(WalScan::afterPurge).toList()));
         }
         return grown;
     }
 
-    private static Duration absence(ClusterFacts facts, ClusterFacts.Member member) {
+    private static Duration absence(ClusterFacts facts, PlannedWork work, ClusterFacts.Member member) {
         Duration time = RESTART_TIME.plus(perGigabyte(LOAD_PER_GB, member.databaseBytes()));
-        time = time.plus(member.wal().map(WalScan::stall).orElse(Duration.ZERO)); // a start replays the same entries
+        time = time.plus(member.wal().map(WalScan::replay).orElse(Duration.ZERO));
+        // The unit may do more before etcd starts, and a slow disk shows there too.
+        time = max(time, RESTART_TIME.plus(member.restart().lastStart()));
         if (member.isStaticPod()) {
             time = time.plus(KUBELET_DELAY);
         }
         // Streams follow their clients from member to member, so each may have some by its turn.
-        if (facts.streams() > 0) {
+        if (facts.streams() > 0 && work.closesConnections() && member.restart().canCloseConnections()) {
+            time = time.plus(DRAIN_TIME);
+        } else if (facts.streams() > 0) {
             time = time.plus(STREAM_TIMEOUT)
                     .plus(member.tuning().electionTimeout().multipliedBy(2));
         }

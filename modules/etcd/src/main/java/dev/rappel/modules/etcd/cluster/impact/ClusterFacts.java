@@ -11,7 +11,6 @@ import dev.rappel.modules.etcd.access.survey.ClusterState;
 import dev.rappel.modules.etcd.access.survey.ClusterSurvey;
 import dev.rappel.modules.etcd.access.survey.MemberAccessByHost;
 import dev.rappel.modules.etcd.access.survey.MemberConnector;
-import dev.rappel.modules.etcd.access.survey.MemberDisk;
 import dev.rappel.modules.etcd.access.survey.MemberReport;
 import java.time.Duration;
 import java.util.List;
@@ -56,7 +55,8 @@ public record ClusterFacts(
             HashCost hash,
             MemberTuning tuning,
             Optional<WalScan> wal,
-            boolean isStaticPod) {}
+            boolean isStaticPod,
+            RestartFacts restart) {}
 
     private record Reading(Member member, long streams, long watchers, boolean isOverloaded) {}
 
@@ -105,8 +105,7 @@ public record ClusterFacts(
         Optional<HostAccess> own = ClusterState.hostOf(member, host);
         if (own.isPresent()) {
             try {
-                wal = Optional.of(
-                        WalScan.read(own.get(), connections, member.status().raftApplied(), tuning));
+                wal = Optional.of(WalScan.read(own.get(), connections, member.status(), tuning));
             } catch (Failure unreadable) {
                 // The estimate says so where it matters.
             }
@@ -115,7 +114,7 @@ public record ClusterFacts(
                 metrics.whole("etcd_debugging_mvcc_watch_stream_total").orElse(0),
                 metrics.sum("grpc_server_started_total", STREAMING)
                         - metrics.sum("grpc_server_handled_total", STREAMING));
-        HashCost hash = hashCost(host, connections, member, metrics);
+        HashCost hash = HashCost.of(member.status(), metrics);
         boolean isOverloaded =
                 own.isPresent() && !HashCost.isNegligible(List.of(member)) && HostLoad.exceedsCpus(own.get());
         return new Reading(
@@ -128,13 +127,17 @@ public record ClusterFacts(
                         wal,
                         cluster.controlsOn(member.host())
                                 .filter(MemberControls::isStaticPod)
-                                .isPresent()),
+                                .isPresent(),
+                        own.isPresent()
+                                ? RestartFacts.read(
+                                        own.get(), connections.of(own.get()).unit())
+                                : RestartFacts.UNKNOWN),
                 streams,
                 metrics.whole("etcd_debugging_mvcc_watcher_total").orElse(0),
                 isOverloaded);
     }
 
-    public static MetricSamples metrics(
+    private static MetricSamples metrics(
             HostAccess host, MemberAccessByHost connections, ClusterState cluster, MemberReport.Answered member)
             throws Failure, InterruptedException {
         try (EtcdClient rpc = ClusterSurvey.connect(host, connections, cluster, member)) {
@@ -142,17 +145,8 @@ public record ClusterFacts(
         }
     }
 
-    public static HashCost hashCost(
-            HostAccess host, MemberAccessByHost connections, MemberReport.Answered member, MetricSamples metrics)
-            throws InterruptedException {
-        Optional<HostAccess> own =
-                ClusterState.hostOf(member, host).filter(_ -> !HashCost.isNegligible(List.of(member)));
-        return HashCost.of(
-                member.status(), metrics, own.isPresent() ? MemberDisk.of(own.get(), connections) : List.of());
-    }
-
     /** Returns a member's options, or the defaults if it is reached only at its client URL. */
-    public static MemberTuning tuning(HostAccess host, MemberAccessByHost connections, MemberReport.Answered member)
+    private static MemberTuning tuning(HostAccess host, MemberAccessByHost connections, MemberReport.Answered member)
             throws InterruptedException {
         Optional<HostAccess> own = ClusterState.hostOf(member, host);
         try {

@@ -61,13 +61,11 @@ public record ForecastText(ClusterFacts facts, PlannedWork work, ImpactSettings 
                 .map(cause -> name(cause) + " "
                         + (estimate.unknown().contains(cause) ? "unknown" : seconds(estimate.stall(cause))))
                 .collect(Collectors.toCollection(ArrayList::new));
-        if (estimate.copies()) {
-            parts.add("hashing none (copies are streamed to this machine)");
-        }
+
         if (parts.isEmpty()) {
             return Optional.empty();
         }
-        String line = "stalls, at most: " + String.join(", ", parts);
+        String line = "stalls, up to about: " + String.join(", ", parts);
         if (!facts.overloadedHosts().isEmpty()) {
             line += "; expect more on " + String.join(", ", facts.overloadedHosts())
                     + ", where the load exceeds the CPUs";
@@ -88,15 +86,22 @@ public record ForecastText(ClusterFacts facts, PlannedWork work, ImpactSettings 
 
     private String hint(Cause cause) {
         if (cause == Cause.HASH) {
-            return facts.members().stream()
-                    .filter(member -> !member.hash().hasSpaceToGrow())
-                    .map(ClusterFacts.Member::host)
-                    .collect(Collectors.joining(
-                            ", ",
-                            ", because the database is too close to its quota or a full disk to be copied on ",
-                            ""));
+            return ", if writes keep the gentler hash from settling the comparison";
         }
-        return cause == Cause.WAL_SCAN && !settings.shortenWal() ? ", because etcd_shorten_wal is off" : "";
+        if (cause != Cause.WAL_SCAN) {
+            return "";
+        } else if (!settings.shortenWal()) {
+            return ", because etcd_shorten_wal is off";
+        }
+        return facts.members().stream()
+                .flatMap(member -> member.wal().stream())
+                .map(WalScan::retained)
+                .filter(retained -> retained.bytes() > 0)
+                .findFirst()
+                .map(retained -> ", because etcd reads all WAL segments that it keeps ("
+                        + (retained.maxSegments() == 0 ? "with max-wals=0, all" : "up to " + retained.maxSegments())
+                        + ")")
+                .orElse("");
     }
 
     private Optional<String> absences(List<Absence> absences) {
@@ -145,7 +150,7 @@ public record ForecastText(ClusterFacts facts, PlannedWork work, ImpactSettings 
             return Optional.empty();
         }
         return Optional.of("the leadership transfer can fail a few of the " + Math.round(facts.entriesPerSecond())
-                + " writes a second; -e etcd_hold_clients=true delays them instead");
+                + " writes a second, because etcd_hold_clients is off");
     }
 
     /** Formats an upper estimate, rounded up to a tenth of a second. */
@@ -176,7 +181,6 @@ public record ForecastText(ClusterFacts facts, PlannedWork work, ImpactSettings 
                                 .map(Absence::host)
                                 .toList())
                 .put("overloaded_hosts", facts.overloadedHosts())
-                .put("hashes_copies", estimate.copies())
                 .put("may_reach_quota", estimate.quotaReached().isPresent())
                 .put("writes_per_second", Math.round(facts.entriesPerSecond()))
                 .fields();

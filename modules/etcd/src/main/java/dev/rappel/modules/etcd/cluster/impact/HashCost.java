@@ -2,7 +2,6 @@ package dev.rappel.modules.etcd.cluster.impact;
 
 import dev.rappel.modules.etcd.access.rpc.MemberStatus;
 import dev.rappel.modules.etcd.access.rpc.MetricSamples;
-import dev.rappel.modules.etcd.access.survey.MemberDisk;
 import dev.rappel.modules.etcd.access.survey.MemberReport;
 import dev.rappel.modules.etcd.member.metrics.DatabaseUsage;
 import java.time.Duration;
@@ -10,15 +9,12 @@ import java.util.Comparator;
 import java.util.List;
 
 /**
- * What comparing a member's data costs. While etcd hashes, the member applies no writes (server/storage/mvcc/kvstore.go,
- * hashByRev). Sending a snapshot stalls nothing, but the member cannot reuse free pages meanwhile, so its database grows.
+ * What etcd's own hash costs a member, which applies no writes meanwhile (server/storage/mvcc/kvstore.go, hashByRev).
  *
  * @param revisions how many key revisions the database holds
- * @param hasSpaceToGrow whether both its quota and its disk leave ample space for that growth
- * @param maxBytes the size at which copying must stop
  * @param uncachedBytes how much of the database its host does not keep in the page cache
  */
-public record HashCost(long bytesInUse, long revisions, boolean hasSpaceToGrow, long maxBytes, long uncachedBytes) {
+public record HashCost(long bytesInUse, long revisions, long uncachedBytes) {
     private static final double NANOS_PER_BYTE = 0.6;
     private static final long NANOS_PER_REVISION = 1_500;
 
@@ -38,17 +34,12 @@ public record HashCost(long bytesInUse, long revisions, boolean hasSpaceToGrow, 
         return members.stream().allMatch(member -> member.status().dbInUse() < NEGLIGIBLE_BYTES);
     }
 
-    /** @param disks those of the member that could be read */
-    public static HashCost of(MemberStatus status, MetricSamples metrics, List<MemberDisk> disks) {
+    public static HashCost of(MemberStatus status, MetricSamples metrics) {
         long keys = metrics.whole("etcd_debugging_mvcc_keys_total").orElse(0);
         long compacted = DatabaseUsage.compactedRevision(metrics);
         // A restore may have raised the revision by far more than the database can hold.
         long revisions = Math.min(keys + Math.max(0, status.revision() - compacted), status.dbInUse() / 64);
-        // The clients' own writes also count, for the minutes that the copies take.
-        long headroom = quota(metrics) - status.dbSize();
-        boolean belowQuota = headroom > status.dbInUse() / 3;
-        boolean diskHasSpace = disks.stream().noneMatch(disk -> disk.isNearlyFull(status.dbSize()));
-        return new HashCost(status.dbInUse(), revisions, belowQuota && diskHasSpace, status.dbSize() + headroom / 2, 0);
+        return new HashCost(status.dbInUse(), revisions, 0);
     }
 
     /** Returns a member's quota. Space is never assumed to be unlimited, so etcd's default stands in for an unknown one. */
@@ -57,7 +48,7 @@ public record HashCost(long bytesInUse, long revisions, boolean hasSpaceToGrow, 
     }
 
     public HashCost withUncached(long bytes) {
-        return new HashCost(bytesInUse, revisions, hasSpaceToGrow, maxBytes, Math.min(bytes, bytesInUse));
+        return new HashCost(bytesInUse, revisions, Math.min(bytes, bytesInUse));
     }
 
     /** Returns an upper estimate of the time for which etcd's own hash stalls the member. */
@@ -68,7 +59,7 @@ public record HashCost(long bytesInUse, long revisions, boolean hasSpaceToGrow, 
         return Duration.ofNanos(hashing + uncachedBytes * NANOS_PER_UNCACHED_BYTE);
     }
 
-    long bytesPerRevision() {
+    public long bytesPerRevision() {
         return bytesInUse / Math.max(1, revisions);
     }
 
@@ -81,10 +72,5 @@ public record HashCost(long bytesInUse, long revisions, boolean hasSpaceToGrow, 
 
     public static boolean isWithin(List<HashCost> members, Duration limit) {
         return longestStall(members).compareTo(limit) <= 0;
-    }
-
-    /** Whether the members are compared by copies of their data. */
-    public static boolean prefersCopies(List<HashCost> members, Duration limit) {
-        return !isWithin(members, limit) && members.stream().allMatch(HashCost::hasSpaceToGrow);
     }
 }

@@ -21,11 +21,12 @@ import java.util.Optional;
  * @param snapshotCount it writes a raft snapshot once it has applied more entries than this since the last one
  * @param catchUpEntries how many entries it keeps for a follower that is behind
  * @param checksPeersAtStart whether it has its peers hash their data when it starts
+ * @param maxWals how many WAL segments it keeps; 0 for all
  */
 public record MemberTuning(
-        Duration electionTimeout, long snapshotCount, long catchUpEntries, boolean checksPeersAtStart) {
+        Duration electionTimeout, long snapshotCount, long catchUpEntries, boolean checksPeersAtStart, long maxWals) {
     /** Those of 3.6 and later. Older versions have another snapshot count, but never scan their WAL while they serve. */
-    static final MemberTuning DEFAULTS = new MemberTuning(Duration.ofSeconds(1), 10_000, 5_000, false);
+    static final MemberTuning DEFAULTS = new MemberTuning(Duration.ofSeconds(1), 10_000, 5_000, false, 5);
 
     static MemberTuning of(Map<String, String> options) {
         boolean gated = CommaSeparated.split(List.of(options.getOrDefault("feature-gates", ""))).stream()
@@ -39,7 +40,10 @@ public record MemberTuning(
                 positive(options, "snapshot-catchup-entries")
                         .or(() -> positive(options, "experimental-snapshot-catchup-entries"))
                         .orElse(DEFAULTS.catchUpEntries),
-                gated || EtcdOptions.isOn(options.getOrDefault("experimental-initial-corrupt-check", "false")));
+                gated || EtcdOptions.isOn(options.getOrDefault("experimental-initial-corrupt-check", "false")),
+                "0".equals(options.get("max-wals"))
+                        ? 0
+                        : positive(options, "max-wals").orElse(DEFAULTS.maxWals));
     }
 
     /** Reads the options of the member on a host. */

@@ -11,6 +11,10 @@ public enum NoticeableStep implements Effect {
     CHANGE_VERSION,
 
     HASH,
+
+    /** Accompanies {@link #HASH} if all values must be compared, whatever the stall. */
+    DECIDE_BY_HASH,
+
     DEFRAGMENT,
     ENABLE_DOWNGRADE,
     TRANSFER_LEADERSHIP;

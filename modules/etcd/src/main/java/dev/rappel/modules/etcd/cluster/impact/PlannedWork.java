@@ -9,9 +9,14 @@ import java.util.Set;
  * @param restarted the hosts whose members stop and start again
  * @param interruption what keeps some of them down for longer than their own restart
  * @param holdObstacle why the clients cannot be held during a transfer, although the settings ask for that
+ * @param closesConnections whether etcd's own modules stop the members, and so close their clients' connections
  */
 public record PlannedWork(
-        Set<NoticeableStep> steps, Set<String> restarted, Interruption interruption, Optional<String> holdObstacle) {
+        Set<NoticeableStep> steps,
+        Set<String> restarted,
+        Interruption interruption,
+        Optional<String> holdObstacle,
+        boolean closesConnections) {
     /** From the shortest to the longest. */
     public enum Interruption {
         RESTART,

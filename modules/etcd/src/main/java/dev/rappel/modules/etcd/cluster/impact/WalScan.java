@@ -2,11 +2,14 @@ package dev.rappel.modules.etcd.cluster.impact;
 
 import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.text.Failure;
+import dev.rappel.engine.value.VersionNumber;
 import dev.rappel.modules.KeywordLines;
 import dev.rappel.modules.SafetyQuery;
 import dev.rappel.modules.ScriptFactory;
+import dev.rappel.modules.etcd.access.rpc.MemberStatus;
 import dev.rappel.modules.etcd.access.survey.MemberAccessByHost;
 import dev.rappel.modules.etcd.access.survey.MemberConnector;
+import dev.rappel.modules.etcd.format.version.EtcdVersions;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.Comparator;
@@ -21,8 +24,9 @@ import java.util.regex.Pattern;
  * @param snapshotIndex the log index of that snapshot; 0 if there is none
  * @param bytes the size of those segments, of which the last is preallocated
  * @param entries how many entries follow the snapshot
+ * @param retained what it reads before that
  */
-public record WalScan(long snapshotIndex, long bytes, long entries, long snapshotCount) {
+public record WalScan(long snapshotIndex, long bytes, long entries, long snapshotCount, RetainedWal retained) {
     /** The costs are upper estimates: about twice those of one member, because a follower may start its scan only after the leader's. */
     private static final long NANOS_PER_BYTE = 10;
 
@@ -30,7 +34,7 @@ public record WalScan(long snapshotIndex, long bytes, long entries, long snapsho
     /** A smaller gain is within the error of the estimate, and not worth the load of appending. */
     private static final Duration MIN_GAIN = Duration.ofMillis(250);
 
-    private static final long SEGMENT_BYTES = 64_000_000;
+    static final long SEGMENT_BYTES = 64_000_000;
     private static final long ENTRIES_PER_SEGMENT = 500_000;
 
     /** Decoding an empty entry takes as long as this many bytes of a large one, also if it precedes the snapshot. */
@@ -39,8 +43,12 @@ public record WalScan(long snapshotIndex, long bytes, long entries, long snapsho
     private static final Pattern SNAPSHOT = Pattern.compile("[0-7][0-9a-f]{15}");
     private static final Pattern SEGMENT = Pattern.compile("(\\d{1,18}) [0-9a-f]{16}-([0-7][0-9a-f]{15})\\.wal");
 
-    /** @param applied the member's applied index */
-    public static WalScan read(HostAccess host, MemberAccessByHost connections, long applied, MemberTuning tuning)
+    public WalScan(long snapshotIndex, long bytes, long entries, long snapshotCount) {
+        this(snapshotIndex, bytes, entries, snapshotCount, RetainedWal.NONE);
+    }
+
+    public static WalScan read(
+            HostAccess host, MemberAccessByHost connections, MemberStatus status, MemberTuning tuning)
             throws Failure, InterruptedException {
         String listing = SafetyQuery.of(
                         "the WAL of etcd",
@@ -48,10 +56,10 @@ public record WalScan(long snapshotIndex, long bytes, long entries, long snapsho
                         MemberConnector.dataDir(host, connections),
                         MemberConnector.walDir(host, connections))
                 .output(host);
-        return parse(listing, applied, tuning.snapshotCount());
+        return parse(listing, status, tuning);
     }
 
-    static WalScan parse(String listing, long applied, long snapshotCount) {
+    static WalScan parse(String listing, MemberStatus status, MemberTuning tuning) {
         KeywordLines lines = KeywordLines.parse(listing);
         long snapshot = lines.all("snapshot").stream()
                 .filter(SNAPSHOT.asMatchPredicate())
@@ -59,25 +67,58 @@ public record WalScan(long snapshotIndex, long bytes, long entries, long snapsho
                 .max()
                 .orElse(0);
         long bytes = 0;
+        long full = 0;
+        long last = 0;
         for (String line : lines.all("segment")) {
             Matcher segment = SEGMENT.matcher(line);
             if (segment.matches()) {
                 // A segment is named after its first entry, so this one makes all earlier ones unnecessary.
                 boolean startsBeforeSnapshot = Long.parseLong(segment.group(2), 16) <= snapshot;
-                bytes = (startsBeforeSnapshot ? 0 : bytes) + Long.parseLong(segment.group(1));
+                full += last;
+                last = Long.parseLong(segment.group(1));
+                bytes = (startsBeforeSnapshot ? 0 : bytes) + last;
             }
         }
-        return new WalScan(snapshot, bytes, Math.max(0, applied - snapshot), snapshotCount);
+        boolean readsAll = VersionNumber.parse(status.version())
+                .filter(EtcdVersions.SCANS_WHOLE_WAL::includes)
+                .isPresent();
+        return new WalScan(
+                snapshot,
+                bytes,
+                Math.max(0, status.raftApplied() - snapshot),
+                tuning.snapshotCount(),
+                readsAll ? new RetainedWal(full, tuning.maxWals()) : RetainedWal.NONE);
     }
 
     public Duration stall() {
+        return replay().plus(retained.stall());
+    }
+
+    /** Returns the time for the entries since the snapshot, which a start reads too. */
+    Duration replay() {
         return Duration.ofNanos(bytes * NANOS_PER_BYTE + entries * NANOS_PER_ENTRY);
     }
 
     /** Whether the scan exceeds the limit, and by more than the one segment that no snapshot can save. */
     public boolean needsSnapshot(Duration limit) {
-        Duration avoidable = stall().minusNanos(SEGMENT_BYTES * NANOS_PER_BYTE);
+        Duration avoidable = replay().minusNanos(SEGMENT_BYTES * NANOS_PER_BYTE);
         return stall().compareTo(limit) > 0 && avoidable.compareTo(MIN_GAIN) >= 0;
+    }
+
+    /** Whether the scan exceeds the limit, and etcd is about to delete some of its segments. */
+    public boolean needsPurge(Duration limit) {
+        return stall().compareTo(limit) > 0 && !afterPurge().equals(this);
+    }
+
+    public WalScan afterPurge() {
+        return new WalScan(snapshotIndex, bytes, entries, snapshotCount, retained.afterPurge(bytes - SEGMENT_BYTES));
+    }
+
+    /** Whether the segments that etcd keeps for good take the scan beyond the limit. */
+    public boolean retainsTooMuch(Duration limit) {
+        Duration kept = retained.afterPurge(0).stall();
+        return kept.compareTo(MIN_GAIN) >= 0
+                && kept.plusNanos(SEGMENT_BYTES * NANOS_PER_BYTE).compareTo(limit) > 0;
     }
 
     /** Whether so many empty entries leave the member too far from its last snapshot. */
@@ -98,20 +139,23 @@ public record WalScan(long snapshotIndex, long bytes, long entries, long snapsho
     WalScan afterEmptyEntries(long count) {
         long beyond = count - entriesUntilSnapshot();
         if (beyond < 0) {
-            return new WalScan(snapshotIndex, bytes + count * EMPTY_ENTRY_BYTES, entries + count, snapshotCount);
+            return new WalScan(
+                    snapshotIndex, bytes + count * EMPTY_ENTRY_BYTES, entries + count, snapshotCount, retained);
         }
         long remaining = beyond % (snapshotCount + 1);
         return new WalScan(
-                snapshotIndex + entries + count - remaining,
-                SEGMENT_BYTES + Math.min(count, ENTRIES_PER_SEGMENT) * EMPTY_ENTRY_BYTES,
-                remaining,
-                snapshotCount);
+                        snapshotIndex + entries + count - remaining,
+                        SEGMENT_BYTES + Math.min(count, ENTRIES_PER_SEGMENT) * EMPTY_ENTRY_BYTES,
+                        remaining,
+                        snapshotCount,
+                        retained)
+                .afterPurge();
     }
 
     /** Returns the longest scan on the way to so many more entries of this size. A snapshot ends the growth. */
     WalScan grownBy(long count, long entryBytes) {
         long added = Math.min(count, Math.max(0, snapshotCount - entries));
-        return new WalScan(snapshotIndex, bytes + added * entryBytes, entries + added, snapshotCount);
+        return new WalScan(snapshotIndex, bytes + added * entryBytes, entries + added, snapshotCount, retained);
     }
 
     public static Duration longestStall(Collection<WalScan> members) {

@@ -75,7 +75,7 @@ public final class HealthSpecs {
                     """, """
                     - name: Verify that the cluster is at 3.6
                       etcd.verify:
-                        version: 3.6.14
+                        version: 3.6.18
                         timeout: 60s
                       become: true
                       run_once: true

@@ -10,6 +10,7 @@ import dev.rappel.modules.etcd.access.survey.MemberAccess;
 import dev.rappel.modules.etcd.cluster.consistency.HashTimeout;
 import dev.rappel.modules.etcd.cluster.diagnosis.DiagnosisSettings;
 import java.time.Duration;
+import java.util.Optional;
 
 /** Arguments of {@code etcd.status}. */
 public record StatusArguments(
@@ -19,11 +20,12 @@ public record StatusArguments(
         @ExampleValue("90d")
         Duration certificateWarning,
 
-        @Doc("Also compare the voters' data by hash, which finds damaged values but reads each whole database.")
+        @Doc(
+                "Whether to compare all values, even if that stalls the members, or only the revisions. By default, what can be"
+                        + " compared without a stall and within two seconds is.")
         @DefaultFromVariable("etcd_compare_hashes")
-        @DefaultValue("false")
         @ExampleValue("true")
-        boolean hashes,
+        Optional<Boolean> hashes,
 
         @Doc("Always check for users with an empty password. By default that is done only if a"
                 + " member runs 3.4, or rejects the login.")

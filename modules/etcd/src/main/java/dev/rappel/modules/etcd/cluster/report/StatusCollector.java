@@ -35,7 +35,6 @@ import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -79,15 +78,9 @@ record StatusCollector(HostAccess host, MemberAccessByHost connections, MemberDi
                 .unchecked()
                 .forEach((name, failure) ->
                         files.computeIfPresent(name, (_, known) -> withUnchecked(known, name, failure)));
-        DataComparator data = new DataComparator(host, connections);
         ClusterExaminer examiner = new ClusterExaminer(host, connections, discovery, excludedHosts, args.diagnosis());
-        // Hash only once: in the run, unless other problems end a health check at its plan.
-        ClusterEvidence evidence = examiner.examine(
-                check,
-                passwords.problems(),
-                unhealthy -> args.hashes() && (!host.isPlanning() || unhealthy)
-                        ? data.hashes(new HashSettings(args.hash().hashTimeout(), impact))
-                        : data.revisions(cluster));
+        ClusterEvidence evidence =
+                examiner.examine(check, passwords.problems(), unhealthy -> compare(cluster, args, impact, unhealthy));
         return new StatusReport(
                 Instant.now(),
                 cluster,
@@ -100,13 +93,23 @@ record StatusCollector(HostAccess host, MemberAccessByHost connections, MemberDi
                 keys,
                 check.split().isEmpty()
                         && PendingDowngradeProbe.pending(host, connections, cluster) == DowngradeStatus.ON,
-                agreement(evidence.comparison()));
+                evidence.comparison());
     }
 
-    private static Optional<String> agreement(DataComparison comparison) {
-        boolean hashed =
-                comparison.groups().stream().anyMatch(group -> group.hash().isPresent());
-        return hashed && !comparison.isDiverged() ? Optional.of(comparison.summary()) : Optional.empty();
+    /** Compares only once: in the run, unless other problems end a health check at its plan. */
+    private DataComparison compare(ClusterState cluster, StatusArguments args, ImpactSettings impact, boolean unhealthy)
+            throws Failure, InterruptedException {
+        DataComparator data = new DataComparator(host, connections);
+        HashSettings settings = new HashSettings(args.hash().hashTimeout(), impact);
+        if (args.hashes().orElse(false) && (!host.isPlanning() || unhealthy)) {
+            return data.hashes(settings);
+        }
+        // A cluster that has other problems is spared the load.
+        boolean isQuick = args.hashes().isEmpty()
+                && !host.isPlanning()
+                && !unhealthy
+                && cluster.voters().size() > 1;
+        return isQuick ? data.compareQuickly(cluster, settings) : data.revisions(cluster);
     }
 
     /**

@@ -6,6 +6,8 @@ import dev.rappel.modules.etcd.access.rpc.MemberStatus;
 import dev.rappel.modules.etcd.access.survey.ClusterProblem;
 import dev.rappel.modules.etcd.access.survey.ClusterState;
 import dev.rappel.modules.etcd.access.survey.MemberReport;
+import dev.rappel.modules.etcd.cluster.consistency.Coverage;
+import dev.rappel.modules.etcd.cluster.consistency.DataComparison;
 import dev.rappel.modules.etcd.cluster.diagnosis.ClusterCondition;
 import dev.rappel.modules.etcd.cluster.diagnosis.Diagnosis;
 import dev.rappel.modules.etcd.member.metrics.DatabaseUsage;
@@ -22,7 +24,7 @@ import java.util.stream.Stream;
  * @param problems why it is unhealthy; empty if it is healthy
  * @param keys empty if they could not be counted
  * @param hiddenDowngrade whether a downgrade is enabled that no member reports, as with 3.5
- * @param agreement what a comparison of hashes has covered, if one was made and found no difference
+ *
  */
 record StatusReport(
         Instant observed,
@@ -33,12 +35,25 @@ record StatusReport(
         Diagnosis diagnosis,
         OptionalLong keys,
         boolean hiddenDowngrade,
-        Optional<String> agreement) {
+        DataComparison comparison) {
 
     StatusReport {
         listed = List.copyOf(listed);
         members = List.copyOf(members);
         problems = List.copyOf(problems);
+    }
+
+    /** Says what the comparison has covered and left out, if there were voters to compare and none differs. */
+    Optional<String> agreement() {
+        if (comparison.isDiverged()
+                || !comparison.whyInconclusive().isEmpty()
+                || cluster.voters().size() < 2) {
+            return Optional.empty();
+        }
+        return Optional.of(
+                comparison.coverage().equals(Coverage.REVISIONS)
+                        ? "keys and values were not compared"
+                        : comparison.summary());
     }
 
     ClusterCondition condition() {

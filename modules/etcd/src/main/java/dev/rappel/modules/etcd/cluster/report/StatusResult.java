@@ -13,6 +13,7 @@ import dev.rappel.modules.etcd.member.metrics.DatabaseUsage;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Function;
@@ -35,6 +36,8 @@ final class StatusResult {
             Outputs.text("leader", "The name of the leader; empty if there is none."),
             Outputs.texts("versions", "The versions that the members run, oldest first."),
             Outputs.integer("healthy_members", "How many members have a leader and serve reads."),
+            Outputs.text(
+                    "compared", "How much of the voters' data was compared: `values`, `keys` or only `revisions`."),
             new DeclaredOutput("keys", ValueType.Simple.ANY, "The number of keys; null if unknown."),
             new DeclaredOutput(
                     "quota_percent",
@@ -80,6 +83,7 @@ final class StatusResult {
                         "versions",
                         status.versions().stream().map(VersionNumber::written).toList())
                 .put("healthy_members", status.healthyMembers())
+                .put("compared", status.comparison().coverage().level().name().toLowerCase(Locale.ROOT))
                 .put("keys", number(status.keys()))
                 .put(
                         "quota_percent",

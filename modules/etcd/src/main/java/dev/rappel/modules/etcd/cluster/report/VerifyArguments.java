@@ -12,11 +12,11 @@ import java.util.Optional;
 
 /** Arguments of {@code etcd.verify}. */
 public record VerifyArguments(
-        @Doc("The version that every member must run: a full version or a minor version.") @ExampleValue("3.6.14")
+        @Doc("The version that every member must run: a full version or a minor version.") @ExampleValue("3.6.18")
         VersionNumber version,
 
         @Doc("The earlier revision, as returned by etcd.health. Every write increases it, so a lower revision means"
-                + " lost writes.")
+                + " lost writes. Of a large database, the values written since are compared.")
         @DefaultValue("0")
         @ExampleValue("48211")
         long revision,
@@ -35,8 +35,12 @@ public record VerifyArguments(
         Duration timeout,
 
         @Doc(
-                "How long each member may take to hash its data, or to send a copy if hashing would stall it for longer than"
-                        + " `etcd_max_stall`.")
+                "Whether to compare the values of a large database too, as far as that stalls nothing. A rollback does not wait for that.")
+        @DefaultValue("true")
+        @ExampleValue("false")
+        boolean values,
+
+        @Doc("How long the comparison of the data may take.")
         @DefaultFromVariable("etcd_hash_timeout")
         @DefaultValue("10m")
         @ExampleValue("30m")

@@ -20,9 +20,11 @@ import dev.rappel.modules.etcd.access.survey.ClusterState;
 import dev.rappel.modules.etcd.access.survey.MemberAccessByHost;
 import dev.rappel.modules.etcd.access.survey.MemberConnector;
 import dev.rappel.modules.etcd.access.survey.Poller;
+import dev.rappel.modules.etcd.cluster.consistency.ComparisonRequest;
 import dev.rappel.modules.etcd.cluster.consistency.DataComparator;
 import dev.rappel.modules.etcd.cluster.consistency.DataComparison;
 import dev.rappel.modules.etcd.cluster.consistency.HashSettings;
+import dev.rappel.modules.etcd.cluster.impact.ComparisonPurpose;
 import dev.rappel.modules.etcd.cluster.impact.HashCost;
 import dev.rappel.modules.etcd.cluster.impact.NoticeableStep;
 import dev.rappel.modules.etcd.member.peer.PeerConnections;
@@ -77,7 +79,7 @@ public final class VerifyModule implements ReadOnlyModule<VerifyArguments, Verif
         if (HashCost.isNegligible(cluster.answered())) {
             return inspect(host, call, cluster);
         }
-        // A plan observes too, and must neither stall the members nor copy their data.
+        // A plan observes too, and must neither stall the members nor read all their keys.
         return new State(
                 List.of(new ClusterProblem("the cluster", "its data has not been compared yet", "")),
                 0,
@@ -99,7 +101,8 @@ public final class VerifyModule implements ReadOnlyModule<VerifyArguments, Verif
         }
         // Hashing is expensive, so it runs only after all cheap checks pass.
         DataComparison data = new DataComparator(host, connections)
-                .hashes(HashSettings.of(call, args.hashTimeout()), DataComparator.Coverage.UP_TO_COMPACTION);
+                .compare(new ComparisonRequest(
+                        purpose(args), HashSettings.of(call, args.hashTimeout()), args.revision()));
         data.requireNoDifference(Failure.Kind.FAILED);
         if (!data.whyInconclusive().isEmpty()) {
             return new State(data.whyInconclusive(), 0);
@@ -123,6 +126,14 @@ public final class VerifyModule implements ReadOnlyModule<VerifyArguments, Verif
                         revision,
                         data.noteSuffix()));
         return new State(List.of(), keys);
+    }
+
+    private static ComparisonPurpose purpose(VerifyArguments args) {
+        if (!args.values()) {
+            return ComparisonPurpose.ROLLBACK;
+        }
+        // Without the earlier revision, all values are new to it.
+        return args.revision() > 0 ? ComparisonPurpose.AFTER_CHANGE : ComparisonPurpose.BEFORE_CHANGE;
     }
 
     /** Fails if the revision is lower than before, which means that writes were lost. */

@@ -25,17 +25,20 @@ import dev.rappel.modules.etcd.member.start.ChangeHazards;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
  * Gets the members to write a raft snapshot right before a downgrade is enabled, so that their {@link WalScan} is short.
  *
- * <p>It appends entries that change nothing until {@code snapshot-count} is reached. That needs no restart, and can be
+ * <p>It appends entries that change nothing until {@code snapshot-count} is reached, and waits for etcd to purge the
+ * segments beyond {@code max-wals}. That needs no restart, and can be
  * interrupted at any point.
  */
 record WalShortening(HostAccess host, MemberAccessByHost connections, ImpactSettings settings) {
@@ -46,10 +49,27 @@ record WalShortening(HostAccess host, MemberAccessByHost connections, ImpactSett
 
     private static final Duration POLL_INTERVAL = Duration.ofMillis(50);
 
+    /** etcd purges every 30 s. */
+    private static final Duration PURGE_TIMEOUT = Duration.ofSeconds(35);
+
+    private static final Duration PURGE_POLL_INTERVAL = Duration.ofSeconds(1);
+
     /** @param entries how many to append; 0 if none is needed, or none helps */
     private record Need(Map<String, WalScan> scans, Duration limit, long entries) {
-        boolean exists() {
+        boolean needsSnapshot() {
             return scans.values().stream().anyMatch(scan -> scan.needsSnapshot(limit));
+        }
+
+        boolean needsPurge() {
+            return scans.values().stream().anyMatch(scan -> scan.needsPurge(limit));
+        }
+
+        List<String> retainingTooMuch(Duration tolerated) {
+            return scans.entrySet().stream()
+                    .filter(scan -> scan.getValue().retainsTooMuch(tolerated))
+                    .map(Map.Entry::getKey)
+                    .sorted()
+                    .toList();
         }
 
         /** Fails if a scan is too long even after these entries. */
@@ -81,16 +101,28 @@ record WalShortening(HostAccess host, MemberAccessByHost connections, ImpactSett
         } catch (Failure unreadable) {
             return Optional.of(act("if the WAL is long; it could not be measured: " + unreadable.getMessage()));
         }
-        if (!need.exists()) {
+        if (!need.needsSnapshot()
+                && !need.needsPurge()
+                && need.retainingTooMuch(tolerated()).isEmpty()) {
             return Optional.empty();
         }
         WalScan longest = Collections.max(need.scans().values(), Comparator.comparing(WalScan::stall));
         String risk = "a member could stall for %s on %s of WAL"
                 .formatted(ForecastText.seconds(longest.stall()), QuantityText.size(longest.bytes()));
+        if (!need.needsSnapshot()) {
+            return Optional.of(act("none is needed, but etcd reads all WAL segments; a member could stall for "
+                    + ForecastText.seconds(longest.stall())
+                    + (need.needsPurge() ? " until it has purged the oldest" : "")));
+        }
         String description = need.entries() == 0
                 ? "needed, but probably too many log entries away; " + risk
                 : String.format(Locale.ROOT, "forced by up to %,d empty log entries, or %s", need.entries(), risk);
         return Optional.of(act(description));
+    }
+
+    /** Returns the longest stall that is no hazard. */
+    private Duration tolerated() {
+        return settings.maxStall().orElse(HARMFUL_STALL);
     }
 
     private static Act act(String description) {
@@ -105,7 +137,7 @@ record WalShortening(HostAccess host, MemberAccessByHost connections, ImpactSett
         List<Measured> members = Parallel.all(hosts, each -> {
             MemberStatus status = cluster.on(each.name()).orElseThrow().status();
             MemberTuning tuning = MemberTuning.read(each, connections, status);
-            return new Measured(each.name(), tuning, WalScan.read(each, connections, status.raftApplied(), tuning));
+            return new Measured(each.name(), tuning, WalScan.read(each, connections, status, tuning));
         });
         Map<String, WalScan> scans = members.stream().collect(Collectors.toMap(Measured::host, Measured::scan));
         Duration limit = settings.limit(members.stream().map(Measured::tuning).toList());
@@ -166,9 +198,44 @@ record WalShortening(HostAccess host, MemberAccessByHost connections, ImpactSett
         Countdown countdown = new Countdown(host, timeout);
         ClusterState cluster = ClusterQuery.at(host, connections);
         Need need = measure(cluster);
-        if (!need.exists()) {
-            return "no raft snapshot is needed any more";
-        } else if (need.entries() == 0 || settings.maxStall().isPresent()) {
+        List<String> retaining = need.retainingTooMuch(tolerated());
+        if (!retaining.isEmpty()) {
+            throw Failure.of(
+                            Failure.Kind.FAILED,
+                            String.join(", ", retaining) + " would read all WAL segments that etcd keeps")
+                    .why("no raft snapshot shortens that, but a lower `max-wals` does");
+        }
+        String outcome = need.needsSnapshot() ? forceSnapshots(cluster, need, countdown) : "no raft snapshot is needed";
+        awaitPurge(cluster, need.needsSnapshot() ? measureAgain(cluster) : need);
+        return outcome;
+    }
+
+    private Need measureAgain(ClusterState cluster) throws Failure, InterruptedException {
+        host.expireObservations();
+        return measure(cluster);
+    }
+
+    private void awaitPurge(ClusterState cluster, Need first) throws Failure, InterruptedException {
+        Countdown countdown = new Countdown(host, PURGE_TIMEOUT);
+        // The members purge at different times, and those that were first go on writing meanwhile.
+        Set<String> waiting = new HashSet<>(first.scans().keySet());
+        for (Need need = first; !countdown.isOver(); need = measureAgain(cluster)) {
+            need.scans().forEach((name, scan) -> {
+                if (!scan.needsPurge(first.limit())) {
+                    waiting.remove(name);
+                }
+            });
+            if (waiting.isEmpty()) {
+                return;
+            }
+            host.reportProgress("waiting for etcd to purge its oldest WAL segments " + countdown);
+            host.pause(PURGE_POLL_INTERVAL);
+        }
+    }
+
+    private String forceSnapshots(ClusterState cluster, Need need, Countdown countdown)
+            throws Failure, InterruptedException {
+        if (need.entries() == 0 || settings.maxStall().isPresent()) {
             need.requireAttainable(); // otherwise a shorter stall is still worth having
         }
         List<HostAccess> due = host.partitionHosts().stream()

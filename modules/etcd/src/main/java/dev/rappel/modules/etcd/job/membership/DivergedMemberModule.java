@@ -111,7 +111,8 @@ public final class DivergedMemberModule implements ResultlessModule<RemovalArgum
             return new Change.None<>();
         }
         List<Act> acts = new ArrayList<>();
-        acts.add(DataComparator.check("a majority of the voters agree, and each voter to be removed differs from them")
+        acts.add(DataComparator.decisiveCheck(
+                        "a majority of the voters agree, and each voter to be removed differs from them")
                 .withEffects(List.of(new RemovalCandidates(state.members))));
         for (ListedMember member : state.members) {
             acts.add(Act.quiet(

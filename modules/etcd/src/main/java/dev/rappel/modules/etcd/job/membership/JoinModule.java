@@ -28,9 +28,11 @@ import dev.rappel.modules.etcd.access.survey.Majority;
 import dev.rappel.modules.etcd.access.survey.MemberAccessByHost;
 import dev.rappel.modules.etcd.access.survey.MemberReport;
 import dev.rappel.modules.etcd.change.restart.MemberRestartModule;
+import dev.rappel.modules.etcd.cluster.consistency.ComparisonRequest;
 import dev.rappel.modules.etcd.cluster.consistency.DataComparator;
 import dev.rappel.modules.etcd.cluster.consistency.HashSettings;
 import dev.rappel.modules.etcd.cluster.diagnosis.SplitCheck;
+import dev.rappel.modules.etcd.cluster.impact.ComparisonPurpose;
 import dev.rappel.modules.etcd.member.discovery.Member;
 import dev.rappel.modules.etcd.member.discovery.MemberDiscovery;
 import dev.rappel.modules.etcd.member.discovery.MemberTimeouts;
@@ -254,7 +256,9 @@ public record JoinModule(MemberDiscovery discovery, MemberRestartModule start)
             throws Failure, InterruptedException {
         if (act.kind() == Act.Kind.CHECK) {
             new DataComparator(host, connections(call))
-                    .hashesOncePerRun(HashSettings.of(call, call.args().hash().hashTimeout()))
+                    .compareOncePerRun(new ComparisonRequest(
+                            ComparisonPurpose.BEFORE_CHANGE,
+                            HashSettings.of(call, call.args().hash().hashTimeout())))
                     .requireAgreement(Failure.Kind.REFUSED);
             return ModuleCall.nothing();
         }

@@ -26,8 +26,10 @@ import dev.rappel.modules.etcd.access.survey.MemberAccessByHost;
 import dev.rappel.modules.etcd.access.survey.MemberReport;
 import dev.rappel.modules.etcd.change.leadership.LeadershipTransfer;
 import dev.rappel.modules.etcd.change.restart.RestartGuard;
+import dev.rappel.modules.etcd.cluster.consistency.ComparisonRequest;
 import dev.rappel.modules.etcd.cluster.consistency.DataComparator;
 import dev.rappel.modules.etcd.cluster.consistency.HashSettings;
+import dev.rappel.modules.etcd.cluster.impact.ComparisonPurpose;
 import dev.rappel.modules.etcd.cluster.impact.ImpactSettings;
 import dev.rappel.modules.etcd.member.discovery.HostProblem;
 import dev.rappel.modules.etcd.member.discovery.LimitedJob;
@@ -190,8 +192,9 @@ public record LeaveModule(MemberDiscovery discovery) implements ResultlessModule
                 && Majority.needsBoth(voters)
                 && divergence.isEmpty()
                 && DivergenceRules.dissents(
-                        comparator.hashesOncePerRun(
-                                HashSettings.of(call, call.args().hash().hashTimeout())),
+                        comparator.compareOncePerRun(new ComparisonRequest(
+                                ComparisonPurpose.DECISION,
+                                HashSettings.of(call, call.args().hash().hashTimeout()))),
                         serving.get());
         return new State(
                 serving, voters, Optional.of(member), DataDirectories.of(member).held(host), divergence, dissents);
@@ -244,7 +247,7 @@ public record LeaveModule(MemberDiscovery discovery) implements ResultlessModule
                         "add a new host to the inventory group etcd, so that a new member joins first");
             }
             if (votes) {
-                acts.add(DataComparator.check(
+                acts.add(DataComparator.decisiveCheck(
                                 state.dissents
                                         ? "this member differs from the majority"
                                         : "identical on the voters, or this member differs from the majority")
@@ -337,8 +340,9 @@ public record LeaveModule(MemberDiscovery discovery) implements ResultlessModule
         if (act.kind() == Act.Kind.CHECK) {
             DivergenceRules.requireSafeLeave(
                     new DataComparator(host, connections)
-                            .hashesOncePerRun(
-                                    HashSettings.of(call, call.args().hash().hashTimeout())),
+                            .compareOncePerRun(new ComparisonRequest(
+                                    ComparisonPurpose.DECISION,
+                                    HashSettings.of(call, call.args().hash().hashTimeout()))),
                     RemovalCandidates.of(act).members());
         } else if (LeadershipTransfer.is(act)) {
             var _ = new LeadershipTransfer(connections, Optional.empty(), ImpactSettings.of(call)).from(host);

@@ -123,7 +123,7 @@ public final class LostMemberModule implements ResultlessModule<RemovalArguments
             return removal;
         }
         List<Act> acts = new ArrayList<>(some.acts());
-        acts.addFirst(DataComparator.check("a majority of the voters agree"));
+        acts.addFirst(DataComparator.decisiveCheck("a majority of the voters agree"));
         return new Change.Some<>(acts, some.promised(), some.unknown());
     }
 

@@ -10,15 +10,18 @@ import dev.rappel.engine.module.Variables;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.modules.etcd.access.rpc.EtcdClient;
 import dev.rappel.modules.etcd.access.rpc.MemberStatus;
-import dev.rappel.modules.etcd.access.rpc.TimeLimitHelp;
+import dev.rappel.modules.etcd.access.rpc.RpcReason;
 import dev.rappel.modules.etcd.access.survey.ClusterQuery;
 import dev.rappel.modules.etcd.access.survey.ClusterState;
 import dev.rappel.modules.etcd.access.survey.MemberAccessByHost;
 import dev.rappel.modules.etcd.access.survey.MemberConnector;
 import dev.rappel.modules.etcd.access.survey.MemberReport;
+import dev.rappel.modules.etcd.access.survey.SnapshotDownload;
+import dev.rappel.modules.etcd.cluster.consistency.ComparisonRequest;
 import dev.rappel.modules.etcd.cluster.consistency.DataComparator;
 import dev.rappel.modules.etcd.cluster.consistency.HashSettings;
 import dev.rappel.modules.etcd.cluster.diagnosis.SplitCheck;
+import dev.rappel.modules.etcd.cluster.impact.ComparisonPurpose;
 import dev.rappel.modules.etcd.cluster.impact.ImpactSettings;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
@@ -144,11 +147,13 @@ final class SnapshotJob {
         SnapshotResult result = shared.take(source.clusterId(), request, starting -> {
             if (args.compare()) {
                 new DataComparator(host, connections)
-                        .hashesOncePerRun(new HashSettings(args.hashTimeout(), variables.read(ImpactSettings.class)))
+                        .compareOncePerRun(new ComparisonRequest(
+                                ComparisonPurpose.BEFORE_CHANGE,
+                                new HashSettings(args.hashTimeout(), variables.read(ImpactSettings.class))))
                         .requireAgreement(Failure.Kind.FAILED);
             }
             starting.run();
-            return take(source, testRestore);
+            return takeFromAnyMember(cluster, source, testRestore);
         });
         host.reportOutcome(result.describe());
         cluster.unresponsive().forEach(down -> host.reportNote(MEMBER_DOWN.of(down.host() + " did not answer")));
@@ -168,6 +173,29 @@ final class SnapshotJob {
     private Source source(ClusterState cluster) throws Failure, InterruptedException {
         MemberReport.Answered member = SnapshotSource.choose(cluster, host.name(), args.preferFollower());
         return new Source(member, SnapshotHost.of(host, connections, cluster, member.host()));
+    }
+
+    /** Starts again, on the next member, if a stream gives way to a defragmentation or loses its link. */
+    private SnapshotResult takeFromAnyMember(ClusterState cluster, Source first, TestRestore testRestore)
+            throws Failure, InterruptedException {
+        List<MemberReport.Answered> members = SnapshotSource.inOrder(
+                cluster, host.name(), args.preferFollower(), new DataComparator(host, connections).confirmed(cluster));
+        // A scheduled defragmentation visits the members in turn, and may meet the snapshot on each.
+        int attempts = members.size() + 1;
+        for (int attempt = 0; ; attempt++) {
+            MemberReport.Answered member = members.get(attempt % members.size());
+            try {
+                return take(new Source(member, first.hosts), testRestore);
+            } catch (Failure failure) {
+                boolean isInterrupted = failure.is(SnapshotDownload.Reason.DEFRAGMENTATION)
+                        || failure.is(RpcReason.CONNECTION_CLOSED)
+                        || failure.kind() == Failure.Kind.UNREACHABLE;
+                if (!isInterrupted || attempt + 1 == attempts) {
+                    throw failure;
+                }
+                host.reportProgress("starting the snapshot again, because " + failure.what());
+            }
+        }
     }
 
     private SnapshotResult take(Source source, TestRestore testRestore) throws Failure, InterruptedException {
@@ -274,12 +302,14 @@ final class SnapshotJob {
         // Another cluster with this ID may upload the same revision in the same second, from another directory.
         Optional<String> tag = remote.map(_ -> source.host().tag());
         try (EtcdClient rpc = MemberConnector.open(member, connections);
+                SnapshotDownload stream = SnapshotDownload.open(
+                        member, connections, rpc, source.member.status().dbSize());
                 Parallel.Pending<String> version = Parallel.start(rpc::clusterVersion);
                 Parallel.Pending<SourceNotices> notices = Parallel.start(
                         () -> SourceNotices.of(member, connections, source.member.status(), rpc.endpoint()))) {
             // The snapshot contains every write that completed before this read.
-            long revision = rpc.linearizableRead(EtcdClient.CALL_TIMEOUT);
-            MemberStatus status = rpc.status();
+            long revision = stream.rpc().linearizableRead(EtcdClient.CALL_TIMEOUT);
+            MemberStatus status = stream.rpc().status();
             if (!MemberStatus.hex(status.cluster()).equals(cluster)) {
                 throw Failure.of(
                                 Failure.Kind.FAILED,
@@ -289,7 +319,7 @@ final class SnapshotJob {
             String clusterVersion = version.get();
             Instant now = Instant.now().truncatedTo(ChronoUnit.SECONDS);
             try (SnapshotClaim claim = SnapshotClaim.acquire(directory, cluster, now, revision, tag)) {
-                SnapshotFile content = receive(rpc, claim);
+                SnapshotFile content = receive(stream, claim);
                 StoredSnapshot stored = new StoredSnapshot(
                         claim.file(),
                         name,
@@ -310,21 +340,17 @@ final class SnapshotJob {
         }
     }
 
-    private SnapshotFile receive(EtcdClient rpc, SnapshotClaim claim)
+    private SnapshotFile receive(SnapshotDownload stream, SnapshotClaim claim)
             throws Failure, InterruptedException, IOException {
         try (FileChannel channel = claim.createPartialFile()) {
             SnapshotDigest digest = new SnapshotDigest();
             SyncingOutput out = new SyncingOutput(channel);
-            try {
-                rpc.snapshot(
-                        bytes -> {
-                            digest.update(bytes.duplicate());
-                            out.write(bytes);
-                        },
-                        args.timeout());
-            } catch (Failure failure) {
-                throw TimeLimitHelp.of(failure, args.timeout(), "etcd_snapshot_timeout");
-            }
+            stream.copyTo(
+                    bytes -> {
+                        digest.update(bytes.duplicate());
+                        out.write(bytes);
+                    },
+                    args.timeout());
             channel.force(true);
             return SnapshotFile.verified(claim.partialFile(), digest);
         }

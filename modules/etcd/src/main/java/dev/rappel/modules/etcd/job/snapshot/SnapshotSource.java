@@ -43,12 +43,28 @@ final class SnapshotSource {
                             ""))
                     .toList()));
         }
-        return cluster.answered().stream()
+        return inOrder(cluster, host, preferFollower, Set.of()).stream()
+                .findFirst()
+                .orElseThrow(() -> noneServes(cluster));
+    }
+
+    /**
+     * Returns the voters that can be the source, best first.
+     *
+     * @param confirmed the IDs of the members whose values a peer has confirmed. If one of them can, no other will do
+     */
+    static List<MemberReport.Answered> inOrder(
+            ClusterState cluster, String host, boolean preferFollower, Set<Long> confirmed) {
+        List<MemberReport.Answered> serving = cluster.answered().stream()
                 .filter(member -> member.isHealthy() && !member.status().learner())
-                .min(Comparator.comparing((MemberReport.Answered member) ->
+                .sorted(Comparator.comparing((MemberReport.Answered member) ->
                                 preferFollower && member.status().isLeader())
                         .thenComparing(member -> !member.host().equals(host)))
-                .orElseThrow(() -> noneServes(cluster));
+                .toList();
+        List<MemberReport.Answered> trusted = serving.stream()
+                .filter(member -> confirmed.contains(member.status().id()))
+                .toList();
+        return trusted.isEmpty() ? serving : trusted;
     }
 
     static Failure severalClusters(String why) {

@@ -2,11 +2,18 @@ package dev.rappel.modules.etcd.cluster.impact;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.rappel.modules.etcd.StatusBuilder;
+import dev.rappel.modules.etcd.access.rpc.MemberStatus;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.SplittableRandom;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 final class WalScanTest {
     private static final Duration SECOND = Duration.ofSeconds(1);
@@ -20,7 +27,7 @@ final class WalScanTest {
             segment 1 0000000000000000-0000000000000000.wal
             segment 20 0000000000000001-0000000000000100.wal
             segment 300 0000000000000002-0000000000000121.wal
-            """, 0x130, 10_000);
+            """, status("3.7.1", 0x130), MemberTuning.DEFAULTS);
         assertThat(scan).isEqualTo(new WalScan(0x120, 320, 0x10, 10_000));
     }
 
@@ -29,8 +36,41 @@ final class WalScanTest {
         WalScan scan = WalScan.parse("""
             segment 1 0000000000000000-0000000000000000.wal
             segment 20 0000000000000001-0000000000000100.wal
-            """, 300, 10_000);
+            """, status("3.7.1", 300), MemberTuning.DEFAULTS);
         assertThat(scan).isEqualTo(new WalScan(0, 21, 300, 10_000));
+    }
+
+    private static MemberStatus status(String version, long applied) {
+        return StatusBuilder.member(1).version(version).raftApplied(applied).build();
+    }
+
+    /** The last raft snapshot is in the last segment. */
+    private static WalScan ofSegments(String version, int count, String maxWals) {
+        String segments = IntStream.range(0, count)
+                .mapToObj(number -> "segment 64000000 %016x-%016x.wal\n".formatted(number, number * 100))
+                .collect(Collectors.joining());
+        return WalScan.parse(
+                "snapshot %016x\n".formatted(count * 100) + segments,
+                status(version, count * 100L),
+                MemberTuning.of(Map.of("max-wals", maxWals)));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "3.7.1,  5,  5, 640, false, false",
+        "3.6.18, 5,  5, 640, false, false",
+        "3.7.2,  5,  5, 1920, false, false",
+        "3.7.5,  8,  5, 2880, true, false",
+        "3.7.5,  20, 0, 6720, false, true"
+    })
+    void from_3_7_2_all_segments_count(
+            String version, int count, String maxWals, long millis, boolean waits, boolean harms) {
+        WalScan scan = ofSegments(version, count, maxWals);
+
+        assertThat(scan.stall()).hasMillis(millis);
+        assertThat(scan.needsSnapshot(SECOND)).isFalse();
+        assertThat(scan.needsPurge(SECOND)).isEqualTo(waits);
+        assertThat(scan.retainsTooMuch(Duration.ofSeconds(5))).isEqualTo(harms);
     }
 
     @Test

@@ -171,6 +171,7 @@ final class LivingClusterTest {
                 keys,
                 Optional.empty(),
                 Duration.ZERO,
+                true,
                 Duration.ZERO,
                 MemberAccess.DEFAULTS));
     }

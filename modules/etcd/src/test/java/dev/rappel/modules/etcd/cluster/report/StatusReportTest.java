@@ -134,7 +134,7 @@ final class StatusReportTest {
                         List.of())),
                 OptionalLong.of(12),
                 false,
-                Optional.empty());
+                new DataComparison(cluster, List.of(), List.of()));
     }
 
     private List<StatusWarning> warnings() {
