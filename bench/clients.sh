@@ -1,10 +1,10 @@
 #!/bin/sh
-# Measures what clients feel while three members with a large database and a long WAL are downgraded from 3.7.1 to 3.6.14, without
-# and with etcd_hold_clients, in turn and each on a new lab. Prints each run's failed requests, slowest answer, lost leases, watch
+# Measures what clients feel while three members with a large database and a long WAL are downgraded from 3.7.5 to 3.6.18, with
+# and without etcd_hold_clients, in turn and each on a new lab. Prints each run's failed requests, slowest answer, lost leases, watch
 # faults and duration, and the medians. Needs Python 3, and about 12 GB of disk at the default sizes.
 #
 #   bench/clients.sh
-#   RUNS=3 MODES='default hold'    the runs of each mode; `hold` passes -e etcd_hold_clients=true
+#   RUNS=3 MODES='default no-hold' the runs of each mode; `no-hold` passes -e etcd_hold_clients=false
 #   KEYS=200000                    keys of 2 to 6 KB: a database of about 1.2 GB
 #   UPDATES=75000                  further updates of those keys, all in the WAL since each member's last raft snapshot
 #   SNAPSHOT_COUNT=100000          etcd's snapshot-count. The load's writes count towards it, so leave room above UPDATES
@@ -16,7 +16,7 @@ bench=$(cd "$(dirname "$0")" && pwd)
 rappel=${RAPPEL:-$bench/../rappel}
 name=${LAB:-clients}
 inventory=${RAPPEL_CACHE:-$HOME/.cache/rappel}/lab/$name/inventory.yml
-modes=${MODES:-default hold}
+modes=${MODES:-default no-hold}
 snapshot_count=${SNAPSHOT_COUNT:-100000}
 updates=${UPDATES:-75000}
 warm_up=5
@@ -25,7 +25,7 @@ usage() { echo "$1" >&2; exit 64; }
 [ "$updates" -lt "$snapshot_count" ] || usage 'UPDATES must be below SNAPSHOT_COUNT'
 [ -z "${OUT:-}" ] || [ -z "$(ls -A "$OUT" 2>/dev/null)" ] || usage "$OUT is not empty"
 for mode in $modes; do
-    [ "$mode" = default ] || [ "$mode" = hold ] || usage "unknown mode $mode: use default or hold"
+    [ "$mode" = default ] || [ "$mode" = no-hold ] || usage "unknown mode $mode: use default or no-hold"
 done
 
 here=$(mktemp -d)
@@ -56,7 +56,7 @@ new_cluster() {
     lab_down
     rm -rf "$here/plan.json" "$here/backups"
     # The updates and the load would take the database close to the default quota of 2 GiB.
-    logged "$out/up.log" "$rappel" lab up --name "$name" --etcd 3.7.1 --to 3.6.14 \
+    logged "$out/up.log" "$rappel" lab up --name "$name" --etcd 3.7.5 --to 3.6.18 \
         --flag "snapshot-count=$snapshot_count" --flag quota-backend-bytes=8589934592
     python3 "$bench/clients-seed.py" "$name" "$inventory" "${KEYS:-200000}" "$updates" "$snapshot_count" >&2
 }
@@ -81,7 +81,7 @@ stop_load() {
 once() { # MODE NUMBER
     out=$results/$1/$2
     echo "$1, run $2" >&2
-    if [ "$1" = hold ]; then set -- -e etcd_hold_clients=true; else set --; fi
+    if [ "$1" = no-hold ]; then set -- -e etcd_hold_clients=false; else set --; fi
     mkdir -p "$out"
     new_cluster
     logged "$out/plan.log" "$rappel" plan etcd-downgrade-3.7-to-3.6 -i "$inventory" -e "etcd_backups=$here/backups" "$@" \

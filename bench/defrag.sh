@@ -24,7 +24,7 @@ with_rappel() { "$rappel" run --yes "$bench/../playbooks/etcd-defrag.yml" -i "$l
 for name in by_hand with_rappel; do
     TIMEFORMAT=%R
     "$rappel" lab down --name defrag >/dev/null 2>&1 || :
-    "$rappel" lab up --name defrag --members 3 --etcd 3.6.14 >/dev/null 2>&1
+    "$rappel" lab up --name defrag --members 3 --etcd 3.6.18 >/dev/null 2>&1
     fill
     "$rappel" lab load --name defrag --rate "${RATE:-300}" --for "${SECONDS_OF_LOAD:-60}s" --json >"$here/load.json" &
     sleep 5

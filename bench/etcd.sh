@@ -1,5 +1,5 @@
 #!/bin/bash
-# Downgrades three members without TLS from 3.7.1 to 3.6.14 under load, with a script and with rappel's saved plan, in turn. Prints
+# Downgrades three members without TLS from 3.7.5 to 3.6.18 under load, with a script and with rappel's saved plan, in turn. Prints
 # each run's time, CPU time and memory, the processes and threads started on the machine, the longest gap without an acknowledged
 # write, and the calls that failed. Needs GNU time.
 #
@@ -27,13 +27,13 @@ started() { sed -n 's/^processes //p' /proc/stat; }
 
 # Each host's last number follows from its place; a script that counts from 1 gets one that does too.
 by_hand() {
-    command=(sh "$bench/peers/downgrade.sh" "$lab" "$(unpacked 3.7.1)" "$(unpacked 3.6.14)" "$here")
+    command=(sh "$bench/peers/downgrade.sh" "$lab" "$(unpacked 3.7.5)" "$(unpacked 3.6.18)" "$here")
     [ -n "$script" ] || return 0
     local net
     net=$(sed -n 's/.*ansible_host: 172\.30\.\([0-9]*\)\..*/\1/p' "$lab/inventory.yml" | head -n 1)
     sed 's/172\.30\.$S\.$i/172.30.$S.$((i+9))/g; s/172\.30\.%s\.%s:2379," $S $i/172.30.%s.%s:2379," $S $((i+9))/; s/172\.30\.$S\.$L/172.30.$S.$((L+9))/g; s/172\.30\.$S\.$X/172.30.$S.$((X+9))/g; s/172\.30\.$S\.1:/172.30.$S.10:/g' \
         "$script" >"$here/by-hand.sh"
-    command=(env "KEY=$lab/id_ed25519" bash "$here/by-hand.sh" "$(unpacked 3.7.1)" "$(unpacked 3.6.14)" 3.6 "$net" 3)
+    command=(env "KEY=$lab/id_ed25519" bash "$here/by-hand.sh" "$(unpacked 3.7.5)" "$(unpacked 3.6.18)" 3.6 "$net" 3)
 }
 with_rappel() {
     "$1" plan etcd-downgrade-3.7-to-3.6 -i "$lab/inventory.yml" -e "etcd_backups=$here/backups" --out "$here/plan.json" >"$here/plan.log" 2>&1 ||
@@ -44,7 +44,7 @@ with_rappel() {
 # Each run needs its own: etcd stalls writes while it reads its whole WAL for the downgrade, so earlier load would count.
 new_cluster() {
     "$rappel" lab down --name yard >/dev/null 2>&1 || :
-    "$rappel" lab up --name yard --to 3.6.14 >"$here/up.log" 2>&1 || { cat "$here/up.log" >&2; exit 1; }
+    "$rappel" lab up --name yard --to 3.6.18 >"$here/up.log" 2>&1 || { cat "$here/up.log" >&2; exit 1; }
     seq "${VALUES:-0}" | docker exec -i rappel-yard-etcd1 \
         xargs -r -P 2 -I N sh -c 'head -c 1000000 /dev/urandom | etcdctl --command-timeout 1m put big/N' >/dev/null
     rm -rf "$here/plan.json" "$here/backups" "$here/snapshot.db"

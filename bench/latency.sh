@@ -14,7 +14,7 @@ distant() {
 downgrade_at() { # NAME MS RUN
     etcd=${lab%/*}/bench-etcd
     "$rappel" lab down --name bench-etcd >/dev/null 2>&1 || :
-    "$rappel" lab up --name bench-etcd --tls --to 3.6.14 >"$here/lab.log" 2>&1 || { cat "$here/lab.log"; exit 1; }
+    "$rappel" lab up --name bench-etcd --tls --to 3.6.18 >"$here/lab.log" 2>&1 || { cat "$here/lab.log"; exit 1; }
     measure staging "$rappel" run --yes "$work/stage.yml" -i "$etcd/inventory.yml"
     hosts_file=$(distant "$etcd" "$2")
     measure "$1-health-$2" "$rappel" run --yes etcd-health -i "$hosts_file"

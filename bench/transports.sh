@@ -15,7 +15,7 @@ for run in $(seq "$runs"); do
     for transport in sshj ssh; do
         # New hosts, so that each run uploads the binaries.
         quietly lab down --name transports
-        quietly lab up --name transports --tls --jump --to 3.6.14
+        quietly lab up --name transports --tls --jump --to 3.6.18
         # etcd looks for a downgrade every 4 s, so the runs begin at different moments of that period.
         sleep $((run % 4))
         start=$(date +%s.%N)

@@ -11,7 +11,7 @@ etcd:
     # ansible_become_password: !secret …        # or prompt for it: rappel -K
 
     # The official release archive to install: a local file or an HTTPS URL. Only version changes need it.
-    # etcd_archive: /srv/releases/etcd-v3.6.14-linux-amd64.tar.gz
+    # etcd_archive: /srv/releases/etcd-v3.6.18-linux-amd64.tar.gz
 
     # The snapshot directory, on the machine that runs rappel.
     # etcd_backups: /var/backups/etcd
@@ -31,7 +31,7 @@ etcd:
     # etcd_start_deadline: 15m                  # 3m, or the unit's timeouts if longer: each for stopping and starting
     # etcd_quorum_timeout: 2m                   # 20s: to wait for another member to become healthy
     # etcd_snapshot_timeout: 30m                # 10m: to take a snapshot
-    # etcd_hash_timeout: 30m                    # 10m: for a member to hash its data
+    # etcd_hash_timeout: 30m                    # 10m: to compare the members' data
     # etcd_free_space: 1.2                      # 2.5: free disk space, as a multiple of the database size
 
     # Change the version of learners too.

@@ -2,4 +2,4 @@
 - hosts: etcd
   become: true
   tasks:
-    - etcd.binary: {version: 3.6.14, archive: "{{etcd_archive}}", stage: true}
+    - etcd.binary: {version: 3.6.18, archive: "{{etcd_archive}}", stage: true}

@@ -70,7 +70,7 @@ import picocli.CommandLine.Spec;
         })
 @Examples("""
     # Try it on a local cluster
-    rappel lab up --to 3.6.14
+    rappel lab up --to 3.6.18
     rappel run etcd-health -i ~/.cache/rappel/lab/default/inventory.yml
     # Review a change, then apply exactly that
     rappel plan site.yml -i hosts.yml --out change.json

@@ -93,7 +93,7 @@ public final class FleetRun {
         if (shard.isPresent() && name.isEmpty()) {
             throw Failure.of(Failure.Kind.USAGE, "--shard requires --name")
                     .why("the shards of a run find each other by its name, in a shared RAPPEL_STATE")
-                    .help("give all shards the same new name, such as --name patch-3.6.17");
+                    .help("give all shards the same new name, such as --name patch-3.6.18");
         } else if (name.filter(NAME.asMatchPredicate().negate()).isPresent()) {
             throw Failure.of(
                     Failure.Kind.USAGE, "--name takes up to 100 letters, digits, dots, dashes and underscores");

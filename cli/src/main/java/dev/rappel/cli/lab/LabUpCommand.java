@@ -38,8 +38,8 @@ import picocli.CommandLine.Spec;
 @OptionGroup(Heading.LAB_CLUSTER)
 @Examples("""
     # A cluster to downgrade
-    rappel lab up --tls --to 3.6.14
-    rappel lab up --name staging --etcd 3.6.14 --members 5 --config env
+    rappel lab up --tls --to 3.6.18
+    rappel lab up --name staging --etcd 3.6.18 --members 5 --config env
     rappel lab up --hosts-only 2
     """)
 final class LabUpCommand implements Callable<Integer> {
@@ -58,8 +58,8 @@ final class LabUpCommand implements Callable<Integer> {
     @Option(
             names = "--etcd",
             paramLabel = "VERSION",
-            description = "etcd version (default: 3.7.1). See rappel lab releases.")
-    private String etcd = "3.7.1";
+            description = "etcd version (default: 3.7.5). See rappel lab releases.")
+    private String etcd = "3.7.5";
 
     @Option(
             names = "--to",

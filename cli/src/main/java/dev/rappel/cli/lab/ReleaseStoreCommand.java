@@ -26,7 +26,7 @@ import picocli.CommandLine.Spec;
         description = {
             "Fetches etcd releases into the store, and lists the stored releases with their origin.",
             "A release is taken from the store, then from the directory or mirror in RAPPEL_RELEASES, then from etcd's"
-                    + " official downloads, or else built from etcd's published Go modules (3.5.33, 3.5.36, 3.6.14,"
+                    + " official downloads, or else built from etcd's published Go modules (3.5.33, 3.5.36, 3.5.37, 3.6.14,"
                     + " 3.6.17, 3.6.18, 3.7.1, 3.7.4, 3.7.5)."
         })
 @Examples("""

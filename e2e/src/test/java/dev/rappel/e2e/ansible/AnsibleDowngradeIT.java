@@ -70,8 +70,8 @@ final class AnsibleDowngradeIT {
         if (to34) {
             StartLab.assume34IsAvailable();
         }
-        EtcdVersion version = to34 ? ReleaseStore.LAST_34 : new EtcdVersion(3, 6, 14);
-        TestRoll roll = clusterWithLargeId(to34 ? new EtcdVersion(3, 5, 33) : new EtcdVersion(3, 7, 1));
+        EtcdVersion version = to34 ? ReleaseStore.LAST_34 : new EtcdVersion(3, 6, 18);
+        TestRoll roll = clusterWithLargeId(to34 ? new EtcdVersion(3, 5, 37) : new EtcdVersion(3, 7, 5));
         String page = Files.readString(Command.PLAYBOOKS.resolveSibling("docs/guides/ansible-downgrade.md"));
         Path playbook = roll.written("downgrade.yml", page.split("```(yaml)?\n", -1)[1]);
         Path archive = ReleaseStore.ofThisUser()
@@ -98,9 +98,9 @@ final class AnsibleDowngradeIT {
 
     @Test
     void unpacking_an_older_minor_version_is_blocked_unless_the_downgrade_is_enabled() throws Exception {
-        TestRoll roll = site.cluster(ClusterSpec.of(3, new EtcdVersion(3, 7, 1)));
+        TestRoll roll = site.cluster(ClusterSpec.of(3, new EtcdVersion(3, 7, 5)));
         Path archive = ReleaseStore.ofThisUser()
-                .get(new EtcdVersion(3, 6, 14), ReleaseArch.current(), ProgressListener.NO_OP)
+                .get(new EtcdVersion(3, 6, 18), ReleaseArch.current(), ProgressListener.NO_OP)
                 .archive();
         Path playbook = roll.written("unpack.yml", """
                 - hosts: etcd
@@ -122,6 +122,6 @@ final class AnsibleDowngradeIT {
                         roll.inventory().toString()));
 
         assertThat(plan.status()).as(plan.out() + plan.err()).isEqualTo(4);
-        assertThat(plan.out()).contains("3.7.1 → 3.6.14", "the downgrade is not enabled");
+        assertThat(plan.out()).contains("3.7.5 → 3.6.18", "the downgrade is not enabled");
     }
 }

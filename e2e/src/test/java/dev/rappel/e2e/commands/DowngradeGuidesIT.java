@@ -48,13 +48,13 @@ final class DowngradeGuidesIT {
 
     @Test
     void the_guides_downgrade_from_37_to_36() throws Exception {
-        prepare("3.7.1", new EtcdVersion(3, 6, 14)).follow(upTo(BUNDLED, TO_34) + upTo(OWN, TO_34));
+        prepare("3.7.5", new EtcdVersion(3, 6, 18)).follow(upTo(BUNDLED, TO_34) + upTo(OWN, TO_34));
     }
 
     @Test
     void the_guides_downgrade_from_35_to_34() throws Exception {
         StartLab.assume34IsAvailable();
-        prepare("3.5.33", ReleaseStore.LAST_34).follow(from(BUNDLED, TO_34) + upTo(OWN, "\n## 2. ") + from(OWN, TO_34));
+        prepare("3.5.37", ReleaseStore.LAST_34).follow(from(BUNDLED, TO_34) + upTo(OWN, "\n## 2. ") + from(OWN, TO_34));
     }
 
     /** Starts the cluster, and provides the three files that the guides ask for. */

@@ -44,7 +44,7 @@ final class LabCommandIT {
     @BeforeAll
     static void up() throws Exception {
         run("lab", "down", "--name", LAB);
-        LocalCommand.Result up = run("lab", "up", "--name", LAB, "--tls", "--to", "3.6.14", "--traits", TRAITS);
+        LocalCommand.Result up = run("lab", "up", "--name", LAB, "--tls", "--to", "3.6.18", "--traits", TRAITS);
         System.out.println(up.err() + up.out());
         assertThat(up.status()).as(up.err()).isZero();
         shown = up.out();
@@ -82,11 +82,11 @@ final class LabCommandIT {
     @Test
     void up_shows_the_hosts_and_three_members() {
         assertThat(shown)
-                .startsWith("lab " + LAB + ": etcd 3.7.1, 3 members, mutual TLS (pkcs8 keys), configured by flags\n")
+                .startsWith("lab " + LAB + ": etcd 3.7.5, 3 members, mutual TLS (pkcs8 keys), configured by flags\n")
                 .contains("rappel lab ssh --name " + LAB + " etcd1")
                 .containsOnlyOnce("leader")
                 .containsPattern("Up in [0-9.]+ s");
-        assertThat(shown.lines().filter(line -> line.contains("https://") && line.contains("3.7.1")))
+        assertThat(shown.lines().filter(line -> line.contains("https://") && line.contains("3.7.5")))
                 .hasSize(3);
     }
 
@@ -95,7 +95,7 @@ final class LabCommandIT {
         String inventory = Files.readString(directory().resolve("inventory.yml"));
 
         assertThat(inventory)
-                .contains("etcd1:", "etcd2:", "etcd3:", "ansible_user: ops", "etcd_version: 3.7.1")
+                .contains("etcd1:", "etcd2:", "etcd3:", "ansible_user: ops", "etcd_version: 3.7.5")
                 .contains("ansible_ssh_common_args: -F " + directory().resolve("ssh_config"));
     }
 
@@ -131,7 +131,7 @@ final class LabCommandIT {
 
     @Test
     void releases_and_facts_are_shown() throws Exception {
-        assertThat(run("lab", "releases").out()).startsWith("store: ").contains("3.6.14");
+        assertThat(run("lab", "releases").out()).startsWith("store: ").contains("3.6.18");
         String inventory = directory().resolve("inventory.yml").toString();
         assertThat(run("facts", "etcd2", "-i", inventory).out())
                 .startsWith("etcd2\n")
@@ -261,7 +261,7 @@ final class LabCommandIT {
 
         assertThat(List.of(members, version, config, name)).allMatch(result -> result.status() == 64);
         assertThat(members.err()).contains("cannot create a cluster of 0 members");
-        assertThat(version.err()).contains("3.7").contains("3.7.1");
+        assertThat(version.err()).contains("3.7").contains("3.7.5");
         assertThat(config.err()).contains("'ini'").contains("wrapper");
         assertThat(leftOf(LabName.of("wrong"))).isEmpty();
     }

@@ -17,7 +17,7 @@ import java.util.List;
 public final class Playbook34 {
     public static final Path SHIPPED = Command.PLAYBOOKS.resolve("etcd-downgrade-3.5-to-3.4.yml");
     public static final Path BACK = Command.PLAYBOOKS.resolve("etcd-back-to-3.5.yml");
-    public static final EtcdVersion OLD = new EtcdVersion(3, 5, 33);
+    public static final EtcdVersion OLD = new EtcdVersion(3, 5, 37);
 
     /** The newest 3.4 that is always available. */
     public static final EtcdVersion TOO_OLD = new EtcdVersion(3, 4, 23);

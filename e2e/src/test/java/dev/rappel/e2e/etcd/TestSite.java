@@ -32,8 +32,11 @@ import java.util.stream.IntStream;
 
 /** Hosts shared by the tests of one class; each test creates its own cluster on them. */
 public final class TestSite {
-    public static final EtcdVersion OLD = new EtcdVersion(3, 7, 1);
-    public static final EtcdVersion NEW = new EtcdVersion(3, 6, 14);
+    public static final EtcdVersion OLD = new EtcdVersion(3, 7, 5);
+    public static final EtcdVersion NEW = new EtcdVersion(3, 6, 18);
+
+    /** For the tests of a patch, and of the crash on WAL entries of 3.5. */
+    public static final EtcdVersion EARLY_37 = new EtcdVersion(3, 7, 1);
 
     private static final CacheDirectory CACHE = CacheDirectory.ofThisUser();
 

@@ -29,7 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
 final class FleetIT {
     private static final String REJECT_NEW_BINARY = """
         mkdir -p /etc/systemd/system/etcd-c4.service.d
-        printf '[Service]\\nExecStartPre=/bin/sh -c "/opt/etcd-c4/etcd --version | grep -q 3.6.14"\\n' \\
+        printf '[Service]\\nExecStartPre=/bin/sh -c "/opt/etcd-c4/etcd --version | grep -q 3.6.17"\\n' \\
           > /etc/systemd/system/etcd-c4.service.d/pin.conf
         systemctl daemon-reload; systemctl restart etcd-c4
         """;
@@ -117,8 +117,8 @@ final class FleetIT {
             fleet.assertNoWriteLost();
 
             assertThat(rappel(UNREACHABLE, "run", "etcd-health", "-i", "fleet.yml", "--each", "etcd"))
-                    .containsPattern("c4 +healthy +3/3 +3.6.14 ")
-                    .containsPattern("c5 +healthy +3/3 +3.6.17 ")
+                    .containsPattern("c4 +healthy +3/3 +3.6.17 ")
+                    .containsPattern("c5 +healthy +3/3 +3.6.18 ")
                     .containsPattern("c6 +unreachable");
             rappel(0, "report", "--out", "report.html", "patch");
             assertThat(directory.resolve("report.html")).content().contains("etcd-patch on 6 clusters", "rolled back");

@@ -21,8 +21,8 @@ import java.util.stream.Collectors;
 
 /** Three-member etcd clusters that share the hosts of a lab, each with its own unit, binary and ports. */
 final class TestFleet implements AutoCloseable {
-    static final EtcdVersion FROM = new EtcdVersion(3, 6, 14);
-    static final EtcdVersion TO = new EtcdVersion(3, 6, 17);
+    static final EtcdVersion FROM = new EtcdVersion(3, 6, 17);
+    static final EtcdVersion TO = new EtcdVersion(3, 6, 18);
 
     private static final int RATE = 10;
     private static final String INSTALL = """

@@ -64,7 +64,7 @@ final class ControlPlaneIT {
         Duration plain;
         try (KubernetesClient client = site.client()) {
             exec(roll, "etcd1", """
-                image=registry.k8s.io/etcd:3.7.1-0 old=$(pgrep -x etcd)
+                image=registry.k8s.io/etcd:3.7.5-0 old=$(pgrep -x etcd)
                 pinned=registry.k8s.io/etcd@$(ctr -n k8s.io images ls name==$image | awk 'NR == 2 { print $3 }')
                 ctr -n k8s.io images tag $image $pinned
                 cd /etc/kubernetes/manifests
@@ -79,12 +79,12 @@ final class ControlPlaneIT {
         String archive = "-eetcd_image_archive="
                 + KubeadmEtcdHost.image(site.site().release(TestSite.NEW)).archive();
 
-        assertThat(run(roll, REFUSED, DOWNGRADE, target)).contains("cannot pull registry.k8s.io/etcd:3.6.14-0");
+        assertThat(run(roll, REFUSED, DOWNGRADE, target)).contains("cannot pull registry.k8s.io/etcd:3.6.18-0");
         assertThat(run(roll, REFUSED, DOWNGRADE, "-eetcd_target=3.6.17", archive))
                 .contains("does not contain");
         try (KubernetesClient client = site.client()) {
             assertThat(run(roll, 0, DOWNGRADE, target, archive)).contains("guard for Kubernetes", "API servers of");
-            roll.assertAllOn("3.6.14");
+            roll.assertAllOn("3.6.18");
             KubernetesClient.Report report = client.stop();
             System.out.printf(
                     "API server unready: %s with a plain rename, at most %s in the downgrade%n",
@@ -93,7 +93,7 @@ final class ControlPlaneIT {
         }
         try (KubernetesClient client = site.client()) {
             run(roll, 0, Command.PLAYBOOKS.resolve(TestRoll.CANCEL));
-            roll.assertAllOn("3.7.1");
+            roll.assertAllOn("3.7.5");
             client.stop().assertStayedAvailable();
         }
         assertThat(exec(roll, "etcd1", "cat " + MANIFESTS + "etcd.yaml")).isEqualTo(pinned);

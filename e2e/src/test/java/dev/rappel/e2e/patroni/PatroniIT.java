@@ -364,7 +364,7 @@ final class PatroniIT {
     @Test
     @Order(12)
     void an_upgrade_of_etcd_that_would_cut_patroni_off_is_blocked() throws Exception {
-        EtcdVersion old = new EtcdVersion(3, 5, 36);
+        EtcdVersion old = new EtcdVersion(3, 5, 37);
         patroni = TestPatroni.create(site, ClusterSpec.of(3, old));
         Path upgrade = Command.PLAYBOOKS.resolve("etcd-upgrade-3.5-to-3.6.yml");
         String archive = "etcd_archive=" + site.release(TestSite.NEW).archive();
@@ -379,8 +379,8 @@ final class PatroniIT {
             - hosts: etcd
               become: true
               tasks:
-                - patroni.supports_etcd: {from: 3.5.27, to: 3.5.36, authentication: true}
+                - patroni.supports_etcd: {from: 3.5.27, to: 3.5.37, authentication: true}
             """)))
-                .contains("Patroni 3.0.2 cannot authenticate with etcd 3.5.36");
+                .contains("Patroni 3.0.2 cannot authenticate with etcd 3.5.37");
     }
 }

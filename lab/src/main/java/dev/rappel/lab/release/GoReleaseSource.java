@@ -27,6 +27,7 @@ record GoReleaseSource(Duration deadline, GoBuildCache sharedCache) implements R
     static final List<EtcdVersion> PINNED = List.of(
             new EtcdVersion(3, 5, 33),
             new EtcdVersion(3, 5, 36),
+            new EtcdVersion(3, 5, 37),
             new EtcdVersion(3, 6, 14),
             new EtcdVersion(3, 6, 17),
             new EtcdVersion(3, 6, 18),

@@ -108,7 +108,7 @@ final class LabClusterIT {
         assertThat(again.spec()).isEqualTo(cluster.spec());
         assertThat(again.status().isHealthy()).isTrue();
         assertThat(again.vars().getFirst().vars())
-                .containsEntry("etcd_version", "3.7.1")
+                .containsEntry("etcd_version", "3.7.5")
                 .containsEntry("etcd_client_url", "https://" + lab.host(0).address() + ":2379");
         // From this machine, with what is in the folder.
         CertificateAuthority pki = again.pki().orElseThrow();
@@ -124,7 +124,7 @@ final class LabClusterIT {
                                 again.members().get(1).clientUrl() + "/version")
                         .run()
                         .out())
-                .contains("3.7.1");
+                .contains("3.7.5");
         again.wipe();
         assertThat(LabCluster.open(lab.directory(), lab.hosts(4))).isEmpty();
     }

@@ -36,7 +36,7 @@ final class LoadClientIT {
     Path directory;
 
     @ParameterizedTest
-    @ValueSource(strings = {"3.7.1", "3.5.33", "3.4"})
+    @ValueSource(strings = {"3.7.5", "3.5.37", "3.4"})
     void a_quiet_cluster_loses_nothing(String version) throws Exception {
         try (LocalEtcd etcd = cluster(version, 3);
                 LoadClient load = LoadClient.start(LoadSpec.of(etcd.endpoints()))) {
@@ -68,7 +68,7 @@ final class LoadClientIT {
 
     @Test
     void a_client_that_cannot_reach_one_endpoint_does_not_warm_up() throws Exception {
-        try (LocalEtcd etcd = cluster("3.7.1", 1);
+        try (LocalEtcd etcd = cluster("3.7.5", 1);
                 ServerSocket silent = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             URI unanswered = URI.create("http://127.0.0.1:" + silent.getLocalPort());
             try (LoadClient load =
@@ -87,7 +87,7 @@ final class LoadClientIT {
 
     @Test
     void a_deleted_key_and_an_old_value_are_found() throws Exception {
-        try (LocalEtcd etcd = cluster("3.7.1", 1);
+        try (LocalEtcd etcd = cluster("3.7.5", 1);
                 LoadClient load = LoadClient.start(
                         LoadSpec.of(etcd.endpoints()).threads(2, 1).leases(0))) {
             until(load, now -> now.writes() > 1000);
@@ -143,7 +143,7 @@ final class LoadClientIT {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"3.7.1", "3.5.33"})
+    @ValueSource(strings = {"3.7.5", "3.5.37"})
     void a_killed_leader_costs_calls_but_no_acknowledged_write(String version) throws Exception {
         try (LocalEtcd etcd = cluster(version, 3);
                 LoadClient load = LoadClient.start(
@@ -176,7 +176,7 @@ final class LoadClientIT {
 
     @Test
     void a_read_during_the_run_that_misses_an_acknowledged_write_fails_the_run() throws Exception {
-        try (LocalEtcd etcd = cluster("3.7.1", 1);
+        try (LocalEtcd etcd = cluster("3.7.5", 1);
                 LoadClient load = LoadClient.start(LoadSpec.of(etcd.endpoints()))) {
             until(load, now -> now.writes() > 500);
             assertThat(load.snapshot().wrongReads()).isZero();
@@ -199,7 +199,7 @@ final class LoadClientIT {
 
     @Test
     void a_member_that_hangs_does_not_stop_the_others() throws Exception {
-        try (LocalEtcd etcd = cluster("3.7.1", 3);
+        try (LocalEtcd etcd = cluster("3.7.5", 3);
                 LoadClient load = LoadClient.start(
                         LoadSpec.of(etcd.endpoints()).deadlines(Duration.ofSeconds(3), Duration.ofSeconds(30)))) {
             until(load, now -> now.writes() > 200);
@@ -227,7 +227,7 @@ final class LoadClientIT {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"3.7.1", "3.4"})
+    @ValueSource(strings = {"3.7.5", "3.4"})
     void a_watch_that_falls_behind_a_compaction_is_reported_and_resumes(String version) throws Exception {
         try (LocalEtcd etcd = cluster(version, 3);
                 LoadClient load = LoadClient.start(LoadSpec.of(etcd.endpoints()))) {
@@ -258,7 +258,7 @@ final class LoadClientIT {
 
     @Test
     void with_all_members_down_it_ends_in_time_and_says_that_nothing_is_proven() throws Exception {
-        try (LocalEtcd etcd = cluster("3.7.1", 3);
+        try (LocalEtcd etcd = cluster("3.7.5", 3);
                 LoadClient load = LoadClient.start(
                         LoadSpec.of(etcd.endpoints()).deadlines(Duration.ofSeconds(1), Duration.ofSeconds(3)))) {
             until(load, now -> now.writes() > 100);
@@ -283,7 +283,7 @@ final class LoadClientIT {
     @ValueSource(strings = {"RSA", "EC"})
     void mutual_tls_works_with_keys_of_the_older_forms(String algorithm) throws Exception {
         TestCertificates certificates = TestCertificates.make(directory, algorithm);
-        try (LocalEtcd etcd = LocalEtcd.start(Binaries.etcd("3.7.1"), directory, 1, Optional.of(certificates));
+        try (LocalEtcd etcd = LocalEtcd.start(Binaries.etcd("3.7.5"), directory, 1, Optional.of(certificates));
                 LoadClient load = LoadClient.start(LoadSpec.of(etcd.endpoints()).tls(certificates.client()))) {
             until(load, now -> now.writes() > 200);
             LoadReport report = load.stop();

@@ -26,17 +26,17 @@ final class ReleaseIT {
     @Test
     void this_users_store_has_an_etcd_that_runs() throws Exception {
         Release release =
-                ReleaseStore.ofThisUser().get(new EtcdVersion(3, 7, 1), ReleaseArch.current(), ProgressListener.NO_OP);
+                ReleaseStore.ofThisUser().get(new EtcdVersion(3, 7, 5), ReleaseArch.current(), ProgressListener.NO_OP);
 
-        assertThat(versionOf(release.etcd())).contains("etcd Version: 3.7.1");
+        assertThat(versionOf(release.etcd())).contains("etcd Version: 3.7.5");
         assertThat(LocalCommand.of(release.etcdctl().toString(), "version")
                         .expect()
                         .out())
-                .contains("etcdctl version: 3.7.1");
+                .contains("etcdctl version: 3.7.5");
         assertThat(LocalCommand.of(release.etcdutl().orElseThrow().toString(), "version")
                         .expect()
                         .out())
-                .contains("etcdutl version: 3.7.1");
+                .contains("etcdutl version: 3.7.5");
     }
 
     @Test

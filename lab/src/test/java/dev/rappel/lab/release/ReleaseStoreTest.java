@@ -46,14 +46,14 @@ final class ReleaseStoreTest {
                 .containsExactly(
                         "the store " + store.directory + ": not found",
                         "etcd's official downloads (127.0.0.1:1): 127.0.0.1:1 refused the connection",
-                        "a build from etcd's Go modules: only 3.5.33, 3.5.36, 3.6.14, 3.6.17, 3.6.18,"
+                        "a build from etcd's Go modules: only 3.5.33, 3.5.36, 3.5.37, 3.6.14, 3.6.17, 3.6.18,"
                                 + " 3.7.1, 3.7.4, 3.7.5 are pinned",
                         "Debian's packages: only 3.4.23 is available");
         assertThat(failure.help())
                 .isEqualTo("put etcd-v3.4.45-linux-amd64.tar.gz and its SHA256SUMS into "
                         + store.directory
                         + "/v3.4.45, or set RAPPEL_RELEASES to a directory or mirror that has both; versions"
-                        + " that need no archive: 3.4.23, 3.5.33, 3.5.36, 3.6.14, 3.6.17, 3.6.18, 3.7.1,"
+                        + " that need no archive: 3.4.23, 3.5.33, 3.5.36, 3.5.37, 3.6.14, 3.6.17, 3.6.18, 3.7.1,"
                         + " 3.7.4, 3.7.5");
     }
 

@@ -33,7 +33,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 final class TwinIT {
     private static final String LAB = LabName.of("twin");
-    private static final EtcdVersion VERSION = new EtcdVersion(3, 6, 14);
+    private static final EtcdVersion VERSION = new EtcdVersion(3, 6, 18);
     private static final Optional<EtcdLogin> LOGIN = Optional.of(UnusualCluster.ROOT);
 
     private final LabLifecycle labs = LabLifecycle.ofThisUser();

@@ -56,7 +56,7 @@ record Damage(String name, List<String> scripts, List<Integer> extents, Set<Trai
                     .needs("/var/lib/etcd/member/wal.*data-dir", ENVIRONMENT),
             of("wal-dir", "halt; set_option WAL_DIR /srv/typo").needs("/var/lib/etcd/member/wal.*wal-dir", ENVIRONMENT),
             atStart("binary", "rm /usr/local/bin/etcd").needs("install etcd 3.6", BINARY),
-            atStart("version", "install_release 3.5.33").needs("install etcd 3.6", BINARY),
+            atStart("version", "install_release 3.5.37").needs("install etcd 3.6", BINARY),
             atStart("options", "set_option HEARTBEAT_INTERVAL 9000").needs("(?i)heartbeat", ENVIRONMENT),
             atStart("unknown-flag", "drop_in ExecStart= 'ExecStart=/usr/local/bin/etcd --no-such-flag'")
                     .needs("no-such-flag", "remove_drop_in"),
@@ -150,17 +150,17 @@ record Damage(String name, List<String> scripts, List<Integer> extents, Set<Trai
             of(
                             "v2-data",
                             "ETCDCTL_API=2 etcdctl --endpoints https://127.0.0.1:2379 --ca-file $pki/ca.pem --cert-file $pki/server.pem --key-file $pki/server-key.pem set /k v",
-                            "halt; install_release 3.6.14; try_start")
+                            "halt; install_release 3.6.18; try_start")
                     .with(Trait.ON_3_5)
                     .needs("install etcd 3.5", BINARY),
             of(
                             "wal-entries",
-                            "halt; sed -i /ENABLE_V2/d /etc/etcd.env; install_release 3.6.14; start",
+                            "halt; sed -i /ENABLE_V2/d /etc/etcd.env; install_release 3.6.18; start",
                             "logs 'updated storage version'",
                             "halt; install_release 3.7.1; try_start")
                     .on(3)
                     .with(Trait.ON_3_5)
-                    .needs("install etcd 3.6", "install_release 3.6.14"),
+                    .needs("install etcd 3.6", "install_release 3.6.18"),
             of(
                             "access-control",
                             "enable_authentication; halt; install_release 3.4.45; set_option NEXT_CLUSTER_VERSION_COMPATIBLE true")

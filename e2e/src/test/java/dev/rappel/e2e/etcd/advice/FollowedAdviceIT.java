@@ -50,7 +50,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 final class FollowedAdviceIT {
     private static final int SAMPLE = 20;
     private static final String FUNCTIONS = ShellResource.text(FollowedAdviceIT.class, "damages.sh");
-    private static final EtcdVersion OLDER = new EtcdVersion(3, 5, 33);
+    private static final EtcdVersion OLDER = new EtcdVersion(3, 5, 37);
 
     private final TestSite site;
     private StartLab lab;

@@ -59,7 +59,7 @@ final class RefusalAdviceIT {
         String playbook = help(plan(REFUSED, "etcd-downgrade-3.6-to-3.5"), PLAYBOOK);
         String variable = help(plan(REFUSED, playbook), "-e (\\w+=)");
 
-        assertThat(plan(0, playbook, variable + archive)).contains("3.7.1 → 3.6.14");
+        assertThat(plan(0, playbook, variable + archive)).contains("3.7.5 → 3.6.18");
     }
 
     @Test

@@ -99,8 +99,7 @@ abstract class ContainedAdviceScenario {
                 "leader.yml",
                 "- {hosts: etcd, become: true, tasks: [{etcd.start: {always: true}, when: \"inventory_hostname == 'etcd2'\"}]}");
 
-        assertThat(Operator.run(roll, 0, restart, "-e", "etcd_hold_clients=true"))
-                .contains("clients held for");
+        assertThat(Operator.run(roll, 0, restart)).contains("clients held for");
     }
 
     @Test

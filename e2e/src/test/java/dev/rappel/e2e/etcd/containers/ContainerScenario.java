@@ -97,7 +97,7 @@ abstract class ContainerScenario {
         TestRoll bare = withoutVariables();
         Map<String, String> before = roll.processes();
 
-        assertThat(run(bare, 0, "etcd-health.yml")).contains("etcd1 3.7.1 follower", "etcd3 3.7.1 leader");
+        assertThat(run(bare, 0, "etcd-health.yml")).contains("etcd1 3.7.5 follower", "etcd3 3.7.5 leader");
         run(bare, 0, "etcd-backup.yml");
         try (Stream<Path> files = Files.list(roll.directory().resolve("backups"))) {
             assertThat(files.filter(file -> file.toString().endsWith(".db"))).hasSize(1);
@@ -131,7 +131,7 @@ abstract class ContainerScenario {
                 "(?m)^(?=.*act_started)(?=.*Restart the member)(?=.*\"etcd2\")",
                 Command.PLAYBOOKS.resolve(TestRoll.DOWN));
         String finished = roll.processes().get("etcd1");
-        assertThat(roll.versions()).containsEntry("etcd1", "3.6.14").containsEntry("etcd3", "3.7.1");
+        assertThat(roll.versions()).containsEntry("etcd1", "3.6.18").containsEntry("etcd3", "3.7.5");
         LocalCommand.Result resumed = roll.resume();
 
         assertThat(resumed.status()).as(resumed.out() + resumed.err()).isZero();
@@ -139,7 +139,7 @@ abstract class ContainerScenario {
         assertThat(roll.processes()).containsEntry("etcd1", finished);
         assertThat(onEachHost("cat " + imageFile))
                 .allSatisfy((host, text) ->
-                        assertThat(text).isEqualTo(before.get(host).replace(":v3.7.1", ":v3.6.14")));
+                        assertThat(text).isEqualTo(before.get(host).replace(":v3.7.5", ":v3.6.18")));
         assertThat(resumed.out()).contains("Kubespray");
         assertThat(run(roll, 0, TestRoll.DOWN)).contains("No changes").doesNotContain("Kubespray");
 
@@ -156,7 +156,7 @@ abstract class ContainerScenario {
 
         assertThat(run(roll, ROLLED_BACK, TestRoll.DOWN)).contains("address already in use");
 
-        assertThat(roll.versions()).isEqualTo(Map.of("etcd1", "3.6.14", "etcd2", "3.7.1", "etcd3", "3.7.1"));
+        assertThat(roll.versions()).isEqualTo(Map.of("etcd1", "3.6.18", "etcd2", "3.7.5", "etcd3", "3.7.5"));
         assertThat(roll.cluster().status().isHealthy()).isTrue();
         assertThat(onEachHost("cat " + imageFile)).containsEntry("etcd2", before.get("etcd2"));
 

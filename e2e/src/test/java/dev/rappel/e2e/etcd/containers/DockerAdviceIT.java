@@ -69,7 +69,7 @@ final class DockerAdviceIT extends ContainedAdviceScenario {
                                         "/usr/local/bin/etcd \\\\",
                                         "/usr/local/bin/etcd --max-wals=many \\\\"))))
                 .contains("etcd rejects its options", "many");
-        assertThat(Operator.plan(roll, roll.written("image.yml", play.formatted(SCRIPT, ":v3.7.1", ":v3.7.99"))))
+        assertThat(Operator.plan(roll, roll.written("image.yml", play.formatted(SCRIPT, ":v3.7.5", ":v3.7.99"))))
                 .contains(":v3.7.99 is not on the host");
     }
 }

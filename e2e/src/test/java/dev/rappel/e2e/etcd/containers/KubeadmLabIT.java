@@ -27,7 +27,7 @@ final class KubeadmLabIT {
         rappel.run(down); // leftovers of a killed run
         try {
             LocalCommand.Result up =
-                    rappel.run(List.of("lab", "up", "--name", LAB, "--config", "kubeadm", "--to", "3.6.14"));
+                    rappel.run(List.of("lab", "up", "--name", LAB, "--config", "kubeadm", "--to", "3.6.18"));
             assertThat(up.status()).as(up.err()).isZero();
             String inventory = LabLifecycle.ofThisUser().open(LAB).inventory().toString();
 
@@ -35,7 +35,7 @@ final class KubeadmLabIT {
                     "run", "--yes", Command.PLAYBOOKS.resolve(TestRoll.DOWN).toString(), "-i", inventory));
 
             assertThat(run.status()).as(run.out() + run.err()).isZero();
-            assertThat(run.out() + run.err()).contains("3 members healthy on 3.6.14");
+            assertThat(run.out() + run.err()).contains("3 members healthy on 3.6.18");
         } finally {
             rappel.run(down);
         }

@@ -131,7 +131,7 @@ final class PodAdviceIT extends ContainedAdviceScenario {
                   hostNetwork: true
                   containers:
                   - name: gateway
-                    image: registry.k8s.io/etcd:3.7.1-0
+                    image: registry.k8s.io/etcd:3.7.5-0
                     command: [etcd, gateway, start, "--endpoints=127.0.0.1:2379", "--listen-addr=127.0.0.1:23790"]
                 """);
         String play = "- {hosts: etcd1, become: true, tasks: [%s]}";

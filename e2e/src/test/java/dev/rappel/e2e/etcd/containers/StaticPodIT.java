@@ -91,14 +91,14 @@ final class StaticPodIT {
         LoadReport report;
         try (LoadClient clients = LoadClient.start(roll.load("pod/").perSecond(TestRoll.RATE))) {
             assertSucceeds(playbook("run", TestRoll.DOWN, to(TestSite.NEW, "-y")));
-            roll.assertAllOn("3.6.14");
+            roll.assertAllOn("3.6.18");
             assertThat(playbook("run", "etcd-health.yml").out())
-                    .containsPattern("etcd2 +3.6.14 +(leader|follower) .*d\n");
+                    .containsPattern("etcd2 +3.6.18 +(leader|follower) .*d\n");
             assertSucceeds(playbook("plan", TestRoll.DOWN, to(TestSite.NEW, "--detailed-exitcode")));
-            assertThat(host.exec("cat " + MANIFEST).out()).isEqualTo(before.replace("etcd:3.7.1-0", "etcd:3.6.14-0"));
+            assertThat(host.exec("cat " + MANIFEST).out()).isEqualTo(before.replace("etcd:3.7.5-0", "etcd:3.6.18-0"));
 
             assertSucceeds(playbook("run", TestRoll.CANCEL, "-y"));
-            roll.assertAllOn("3.7.1");
+            roll.assertAllOn("3.7.5");
             report = clients.stop();
         }
         assertThat(host.exec("cat " + MANIFEST).out()).isEqualTo(before);
@@ -220,7 +220,7 @@ final class StaticPodIT {
                                         "lineinfile: {path: MANIFEST, insertafter: '^    - etcd$', line: '    - --max-wals=many'}")))
                 .contains("etcd rejects its options");
         assertThat(Operator.run(
-                        roll, REFUSED, task("replace: {path: MANIFEST, regexp: ':3.7.1-0', replace: ':3.7.99-0'}")))
+                        roll, REFUSED, task("replace: {path: MANIFEST, regexp: ':3.7.5-0', replace: ':3.7.99-0'}")))
                 .contains(":3.7.99-0 is not on the host, and cannot be pulled");
     }
 
@@ -236,7 +236,7 @@ final class StaticPodIT {
                         ROLLED_BACK,
                         task("file: {src: /root/other.yaml, path: /etc/kubernetes/manifests/a.yaml, state: link}")))
                 .contains("a.yaml is not in effect");
-        roll.assertAllOn("3.7.1");
+        roll.assertAllOn("3.7.5");
     }
 
     @Test
@@ -303,7 +303,7 @@ final class StaticPodIT {
                 "-e",
                 "etcd_restore_while_serving=true");
 
-        roll.assertAllOn("3.7.1");
+        roll.assertAllOn("3.7.5");
         assertThat(roll.keys("key/")).isOne();
     }
 
@@ -343,7 +343,7 @@ final class StaticPodIT {
             assertSucceeds(playbook("run", TestRoll.DOWN, to(TestSite.NEW, "-y")));
             report = clients.stop();
         }
-        roll.assertAllOn("3.6.14");
+        roll.assertAllOn("3.6.18");
         assertThat(report.verdict()).as(report.text()).isEqualTo(LoadReport.Verdict.KEPT);
     }
 
@@ -362,7 +362,7 @@ final class StaticPodIT {
         LocalCommand.Result result = run.get();
         assertThat(first.exec("cat /proc/1/stat").out()).isNotEqualTo(boot);
         assertSucceeds(result);
-        roll.assertAllOn("3.6.14");
+        roll.assertAllOn("3.6.18");
     }
 
     /** A process with the API server's name makes the restart use the bridge. */

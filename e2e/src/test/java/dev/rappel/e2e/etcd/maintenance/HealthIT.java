@@ -91,7 +91,7 @@ final class HealthIT {
 
     @Test
     void members_outside_the_play_are_reported_with_tls_and_authentication() throws Exception {
-        TestRoll roll = site.cluster(ClusterSpec.of(3, new EtcdVersion(3, 5, 33))
+        TestRoll roll = site.cluster(ClusterSpec.of(3, new EtcdVersion(3, 5, 37))
                 .tls(TlsMode.mutual(KeyFormat.PKCS8))
                 .withLearner());
         for (String command :
@@ -219,7 +219,7 @@ final class HealthIT {
         HostFault noSsh = new HostFault.BreakSshd(HostFault.Sshd.STOPPED);
         HostFaults.inject(roll.host("etcd2"), noSsh);
         try {
-            assertThat(run(roll, UNREACHABLE, HEALTH)).containsPattern("etcd2 +3.6.14 +(leader|follower)");
+            assertThat(run(roll, UNREACHABLE, HEALTH)).containsPattern("etcd2 +3.6.18 +(leader|follower)");
         } finally {
             HostFaults.undo(roll.host("etcd2"), noSsh);
         }
@@ -266,13 +266,13 @@ final class HealthIT {
 
     @Test
     void mixed_versions_are_fixed_by_the_named_playbook() throws Exception {
-        TestRoll roll = site.cluster(ClusterSpec.of(3, TestSite.NEW));
-        Release newer = site.release(new EtcdVersion(3, 6, 17));
+        TestRoll roll = site.cluster(ClusterSpec.of(3, new EtcdVersion(3, 6, 17)));
+        Release newer = site.release(TestSite.NEW);
         roll.host("etcd1").put(newer.etcd(), "/usr/local/bin/etcd", "0755", "root:root");
         roll.host("etcd1").exec("systemctl restart etcd");
         Path releases = Files.createDirectory(roll.directory().resolve("releases"));
         Files.createSymbolicLink(releases.resolve(newer.archive().getFileName()), newer.archive());
         fix(roll, "mixed_versions", releases);
-        roll.assertAllOn("3.6.17");
+        roll.assertAllOn("3.6.18");
     }
 }

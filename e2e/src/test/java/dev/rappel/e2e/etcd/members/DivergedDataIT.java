@@ -146,7 +146,7 @@ final class DivergedDataIT {
     @Test
     void under_an_alarm_a_stopped_member_is_removed_only_if_the_others_agree() throws Exception {
         TestRoll roll = site.cluster(
-                ClusterSpec.of(3, new EtcdVersion(3, 5, 33)).flag("experimental-corrupt-check-time", "5s"));
+                ClusterSpec.of(3, new EtcdVersion(3, 5, 37)).flag("experimental-corrupt-check-time", "5s"));
         roll.lead("etcd1");
         damage(roll, "etcd3");
         awaitNewAlarm(roll);

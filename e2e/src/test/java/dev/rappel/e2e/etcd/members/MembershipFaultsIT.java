@@ -175,7 +175,7 @@ final class MembershipFaultsIT {
                 Command.PLAYBOOKS.resolve("etcd-downgrade-3.7-to-3.6.yml"),
                 "-e",
                 "etcd_archive=" + site.release(TestSite.NEW).archive());
-        assertThat(roll.versions().values()).contains("3.6.14", "3.7.1");
+        assertThat(roll.versions().values()).contains("3.6.18", "3.7.5");
         LabCluster.wipe(List.of(site.host("etcd2")));
 
         Path cancel = Command.PLAYBOOKS.resolve("etcd-downgrade-cancel.yml");
@@ -193,7 +193,7 @@ final class MembershipFaultsIT {
         assertThat(exec("etcd1", "/usr/local/bin/etcdctl endpoint status --cluster")
                         .lines())
                 .hasSize(3)
-                .allMatch(line -> line.contains("3.7.1"));
+                .allMatch(line -> line.contains("3.7.5"));
     }
 
     private static String run(TestRoll roll, int status, String... arguments) throws Exception {

@@ -101,8 +101,8 @@ final class PrintedRemediesIT {
 
     @Test
     void a_partial_downgrade_is_cancelled_before_upgrading_to_a_newer_patch() throws Exception {
-        EtcdVersion newer = new EtcdVersion(3, 7, 4);
-        TestRoll roll = site.cluster(ClusterSpec.of(3, TestSite.OLD));
+        EtcdVersion newer = TestSite.OLD;
+        TestRoll roll = site.cluster(ClusterSpec.of(3, TestSite.EARLY_37));
         Path releases = Files.createDirectory(roll.directory().resolve("releases"));
         for (EtcdVersion version : List.of(TestSite.NEW, newer)) {
             Path archive = site.release(version).archive();
@@ -110,7 +110,7 @@ final class PrintedRemediesIT {
         }
         String archives = "etcd_archives=" + releases;
         roll.killAt("\"act_ended\".*Restart the member", CHANGE_VERSION, "-e", archives, "-e", "etcd_target=3.6");
-        assertThat(roll.versions().values()).contains(TestSite.OLD.toString(), TestSite.NEW.toString());
+        assertThat(roll.versions().values()).contains(TestSite.EARLY_37.toString(), TestSite.NEW.toString());
 
         assertThat(succeeds(roll, CHANGE_VERSION, "-y", "-e", archives, "-e", "etcd_target=3.7"))
                 .contains("Cancel the downgrade");
@@ -122,7 +122,7 @@ final class PrintedRemediesIT {
         TestRoll roll = site.cluster(
                 ClusterSpec.of(3, Playbook34.TOO_OLD).flag("enable-v2", "true").flag("snapshot-count", "10"));
         Path releases = Files.createDirectory(roll.directory().resolve("releases"));
-        for (EtcdVersion version : List.of(new EtcdVersion(3, 5, 36), TestSite.NEW)) {
+        for (EtcdVersion version : List.of(new EtcdVersion(3, 5, 37), TestSite.NEW)) {
             Path archive = site.release(version).archive();
             Files.createSymbolicLink(releases.resolve(archive.getFileName()), archive);
         }
@@ -142,7 +142,7 @@ final class PrintedRemediesIT {
     @Test
     void clean_up_keeps_a_binary_that_is_named_like_a_backup_and_in_use() throws Exception {
         TestRoll roll = site.cluster(ClusterSpec.of(3, TestSite.NEW));
-        String link = "cd /usr/local/bin && cp etcd etcd.3.5.36 && mv etcd etcd.$1 && ln -s etcd.$1 etcd";
+        String link = "cd /usr/local/bin && cp etcd etcd.3.5.37 && mv etcd etcd.$1 && ln -s etcd.$1 etcd";
         assertThat(roll.host("etcd1").exec(link, TestSite.NEW.toString()).ok()).isTrue();
 
         succeeds(roll, Command.PLAYBOOKS.resolve("etcd-clean-up.yml"), "-y");

@@ -210,7 +210,7 @@ public final class BackupIT {
     @Test
     void v2_keys_fail_a_backup_once_it_is_saved_and_block_a_restore() throws Exception {
         TestRoll roll =
-                site.cluster(ClusterSpec.of(1, new EtcdVersion(3, 5, 33)).flag("enable-v2", "true"));
+                site.cluster(ClusterSpec.of(1, new EtcdVersion(3, 5, 37)).flag("enable-v2", "true"));
         Operator.run(roll, 0, BACKUP);
         String snapshot = "etcd_snapshot=" + RecoveryIT.snapshot(roll.directory());
         Operator.exec(roll, "etcd1", "ETCDCTL_API=2 etcdctl set /k v");

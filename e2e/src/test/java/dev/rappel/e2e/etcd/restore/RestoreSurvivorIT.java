@@ -212,7 +212,7 @@ final class RestoreSurvivorIT {
 
     @ParameterizedTest
     @Tag("slow")
-    @CsvSource({"3.4.45, ENV", "3.5.33, ENV", "3.6.14, ENV", "3.7.1, DOCKER", "3.7.1, PODMAN", "3.7.1, KUBEADM"})
+    @CsvSource({"3.4.45, ENV", "3.5.37, ENV", "3.6.18, ENV", "3.7.5, DOCKER", "3.7.5, PODMAN", "3.7.5, KUBEADM"})
     void every_version_and_kind_of_member_replays_its_wal(String version, ConfigStyle style) throws Exception {
         assumeTrue(
                 ReleaseStore.ofThisUser()

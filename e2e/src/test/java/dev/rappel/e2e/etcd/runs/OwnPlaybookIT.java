@@ -69,7 +69,7 @@ final class OwnPlaybookIT {
         Operator.run(roll, 0, roll.written("edits.yml", ROLL + """
       - copy: {dest: /etc/systemd/system/etcd.service.d/own.conf, content: "[Service]\\nEnvironment=ETCD_MAX_WALS=6\\n"}
       - etcd.options: {options: {max-wals: 7, compaction-batch-limit: 900}}
-      - etcd.config: {from: 3.6, to: 3.5.33}
+      - etcd.config: {from: 3.6, to: 3.5.37}
       - etcd.options: {options: {max-wals: 8}}
     """), "-l", "etcd1");
 

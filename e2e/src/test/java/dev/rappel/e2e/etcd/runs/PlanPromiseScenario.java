@@ -47,7 +47,7 @@ record PlanPromiseScenario(
         LOST_MAJORITY
     }
 
-    private static final List<EtcdVersion> VERSIONS = List.of(new EtcdVersion(3, 5, 33), TestSite.NEW, TestSite.OLD);
+    private static final List<EtcdVersion> VERSIONS = List.of(new EtcdVersion(3, 5, 37), TestSite.NEW, TestSite.OLD);
 
     static PlanPromiseScenario of(long seed) throws Failure {
         SplittableRandom random = new SplittableRandom(seed);

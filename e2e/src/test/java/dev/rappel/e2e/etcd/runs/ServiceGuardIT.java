@@ -118,7 +118,7 @@ final class ServiceGuardIT {
 
         assertThat(run(roll, 0, play(roll, "allow_outage: true", STOP))).contains("OUTAGE ALLOWED");
         run(roll, 0, play(roll, "name: Cold start", START));
-        roll.assertAllOn("3.7.1");
+        roll.assertAllOn("3.7.5");
     }
 
     @Test
@@ -327,7 +327,7 @@ final class ServiceGuardIT {
 
         run(roll, 0, play(roll, "name: Repair", RESTART));
 
-        roll.assertAllOn("3.7.1");
+        roll.assertAllOn("3.7.5");
     }
 
     @Test

@@ -51,7 +51,7 @@ final class ClusterUrlsIT {
     }
 
     static List<Arguments> clusters() {
-        EtcdVersion v35 = new EtcdVersion(3, 5, 36);
+        EtcdVersion v35 = new EtcdVersion(3, 5, 37);
         return Seed.sample(
                 3,
                 List.of(

@@ -74,7 +74,7 @@ final class BundledStartsIT {
     void the_preflight_reports_a_member_that_would_lose_its_data() throws Exception {
         StartLab lab = new StartLab(singleMember());
         lab.exec("mkdir -p /srv/empty; set_option DATA_DIR /srv/empty");
-        Play play = Play.of("etcd.preflight: {to: 3.7.4}");
+        Play play = Play.of("etcd.preflight: {to: 3.7.5}");
 
         String hazards = lab.assertBlocked(play).hazards("data-dir");
 

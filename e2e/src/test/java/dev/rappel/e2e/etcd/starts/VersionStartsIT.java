@@ -56,14 +56,14 @@ final class VersionStartsIT {
         Play play = Play.of("etcd.stop: {}", installTask(V3_6), RESTART);
         HarmfulStart start = new HarmfulStart("version", "a downgrade", "", play, "exits_with '3.7.0.* not supported'");
 
-        assertThat(cluster(1, V3_7).assertPrevented(start)).contains("3.7.1 → 3.6.14", "downgrade");
+        assertThat(cluster(1, V3_7).assertPrevented(start)).contains("3.7.5 → 3.6.18", "downgrade");
     }
 
     @Test
     void a_minor_version_cannot_be_skipped() throws Exception {
         // The raft snapshots keep 3.7 from reading the WAL entries of 3.5, which is another check's harm.
         StartLab lab = new StartLab(site.cluster(StartLab.spec(3, V3_5).flag("snapshot-count", "1")));
-        replaceBinary(lab, V3_7);
+        replaceBinary(lab, TestSite.EARLY_37);
         Play play = Play.of(RESTART).with("-l", "etcd1");
 
         String hazards = lab.assertBlocked(play).hazards("version");
@@ -72,7 +72,7 @@ final class VersionStartsIT {
         // 3.7 starts, but cannot read the entry with which a member of 3.5 announces itself.
         lab.exec("etcd2", "stop; start");
         lab.exec("exits_with 'invalid wire-format'");
-        assertThat(waived).contains("3.5.33 → 3.7.1");
+        assertThat(waived).contains("3.5.37 → 3.7.1");
     }
 
     @Test
@@ -103,7 +103,7 @@ final class VersionStartsIT {
         replaceBinary(lab, V3_6);
         lab.exec("stop; start");
         lab.roll().storageIs("3.6.0");
-        Play play = Play.of("etcd.config: {to: 3.7.1}", installTask(V3_7), "etcd.start: {}");
+        Play play = Play.of("etcd.config: {to: 3.7.1}", installTask(TestSite.EARLY_37), "etcd.start: {}");
 
         lab.assertPrevented(
                 new HarmfulStart("wal-entries", "no raft snapshot", "", play, "exits_with 'invalid wire-format'"));
@@ -130,7 +130,7 @@ final class VersionStartsIT {
     void an_old_patch_is_a_hazard_and_rappel_takes_the_snapshot_that_the_playbook_lacks() throws Exception {
         StartLab lab = cluster(1, V3_6);
         Path backups = lab.roll().directory().resolve("first");
-        Play play = Play.of(installTask(V3_7), RESTART).with("-e", "etcd_backups=" + backups);
+        Play play = Play.of(installTask(TestSite.EARLY_37), RESTART).with("-e", "etcd_backups=" + backups);
 
         assertThat(lab.assertBlocked(play).output())
                 .contains("3.7.4", "--accept etcd-old-patch", "Rappel saves a snapshot");
@@ -138,7 +138,7 @@ final class VersionStartsIT {
 
         lab.roll().assertAllOn("3.7.1");
         assertThat(snapshots(backups)).singleElement().satisfies(file -> {
-            assertThat(output).contains("3.6.14 → 3.7.1", "Snapshot before etcd 3.7: " + file);
+            assertThat(output).contains("3.6.18 → 3.7.1", "Snapshot before etcd 3.7: " + file);
             assertThat(Files.getPosixFilePermissions(file)).isEqualTo(PosixFilePermissions.fromString("rw-------"));
         });
     }
@@ -179,7 +179,7 @@ final class VersionStartsIT {
                 .doesNotContain("has gained content");
 
         assertThat(snapshots(backups)).hasSize(2);
-        lab.roll().assertAllOn("3.7.1");
+        lab.roll().assertAllOn("3.7.5");
     }
 
     private static List<Path> snapshots(Path directory) throws IOException {
@@ -202,7 +202,7 @@ final class VersionStartsIT {
 
         lab.run(play.handler(RESTART).with("-e", "release=" + V3_6)).expect(0);
 
-        lab.roll().assertAllOn("3.6.14");
+        lab.roll().assertAllOn("3.6.18");
         lab.execOnAll("serves kept");
     }
 }

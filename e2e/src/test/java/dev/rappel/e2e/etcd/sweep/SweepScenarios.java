@@ -46,11 +46,10 @@ import java.util.stream.Stream;
 final class SweepScenarios {
     private static final EtcdVersion V3_4_23 = Playbook34.TOO_OLD;
     private static final EtcdVersion V3_4_45 = ReleaseStore.LAST_34;
-    private static final EtcdVersion V3_5_36 = new EtcdVersion(3, 5, 36);
-    private static final EtcdVersion V3_6_14 = TestSite.NEW;
+    private static final EtcdVersion V3_5 = Playbook34.OLD;
+    private static final EtcdVersion V3_6 = TestSite.NEW;
 
-    private static final EtcdVersion V3_7_1 = TestSite.OLD;
-    private static final EtcdVersion V3_7_4 = new EtcdVersion(3, 7, 4);
+    private static final EtcdVersion V3_7 = TestSite.OLD;
 
     private static final String DOWN_TO_3_6 = "etcd-downgrade-3.7-to-3.6";
     private static final String DOWN_TO_3_5 = "etcd-downgrade-3.6-to-3.5";
@@ -70,21 +69,21 @@ final class SweepScenarios {
             SweepScenario.of("etcd-renew-certificates/drop-old-ca", SweepScenarios::dropOldCa));
 
     static final List<SweepScenario> VERSIONS = List.of(
-            SweepScenario.of(DOWN_TO_3_6, step(V3_7_1, V3_6_14), ROLLS_BACK, RESTORES_BINARY)
+            SweepScenario.of(DOWN_TO_3_6, step(V3_7, V3_6), ROLLS_BACK, RESTORES_BINARY)
                     .withRaces(FINISH),
-            SweepScenario.of("downgrade-step-by-step", step(V3_7_1, V3_6_14), ROLLS_BACK, RESTORES_BINARY),
-            SweepScenario.of("etcd-downgrade-cancel", back(DOWN_TO_3_6, V3_7_1, V3_6_14)),
+            SweepScenario.of("downgrade-step-by-step", step(V3_7, V3_6), ROLLS_BACK, RESTORES_BINARY),
+            SweepScenario.of("etcd-downgrade-cancel", back(DOWN_TO_3_6, V3_7, V3_6)),
             SweepScenario.of("etcd-change-version", SweepScenarios::twoMinorsDown, ROLLS_BACK)
                     .withRaces(FINISH),
-            SweepScenario.of(DOWN_TO_3_5, step(V3_6_14, V3_5_36), ROLLS_BACK).withRaces(FINISH),
-            SweepScenario.of("etcd-back-to-3.6", back(DOWN_TO_3_5, V3_6_14, V3_5_36)),
-            SweepScenario.of(DOWN_TO_3_4, step(V3_5_36, V3_4_45), ROLLS_BACK, NEEDS_LAST_34),
-            SweepScenario.of("etcd-back-to-3.5", back(DOWN_TO_3_4, V3_5_36, V3_4_45), NEEDS_LAST_34),
-            SweepScenario.of("etcd-upgrade-3.6-to-3.7", step(V3_6_14, V3_7_4), ROLLS_BACK),
-            SweepScenario.of("etcd-upgrade-3.5-to-3.6", step(V3_5_36, V3_6_14), ROLLS_BACK),
+            SweepScenario.of(DOWN_TO_3_5, step(V3_6, V3_5), ROLLS_BACK).withRaces(FINISH),
+            SweepScenario.of("etcd-back-to-3.6", back(DOWN_TO_3_5, V3_6, V3_5)),
+            SweepScenario.of(DOWN_TO_3_4, step(V3_5, V3_4_45), ROLLS_BACK, NEEDS_LAST_34),
+            SweepScenario.of("etcd-back-to-3.5", back(DOWN_TO_3_4, V3_5, V3_4_45), NEEDS_LAST_34),
+            SweepScenario.of("etcd-upgrade-3.6-to-3.7", step(V3_6, V3_7), ROLLS_BACK),
+            SweepScenario.of("etcd-upgrade-3.5-to-3.6", step(V3_5, V3_6), ROLLS_BACK),
             // There is no safe rollback to a 3.4 this old.
-            SweepScenario.of("etcd-upgrade-3.4-to-3.5", step(V3_4_23, V3_5_36, "etcd_any_patch=true")),
-            SweepScenario.of("etcd-patch", step(V3_7_1, V3_7_4), ROLLS_BACK));
+            SweepScenario.of("etcd-upgrade-3.4-to-3.5", step(V3_4_23, V3_5, "etcd_any_patch=true")),
+            SweepScenario.of("etcd-patch", step(TestSite.EARLY_37, V3_7), ROLLS_BACK));
 
     static final List<SweepScenario> MAINTENANCE = List.of(
             SweepScenario.of("etcd-reboot-hosts", SweepScenarios::reboot),
@@ -116,20 +115,20 @@ final class SweepScenarios {
     /** The configuration has a feature gate that 3.6 rejects, so the downgrade edits it and keeps the original. */
     private static Stage translatedDowngrade(TestSite site) throws Exception {
         TestRoll roll = site.cluster(
-                ClusterSpec.of(3, V3_7_1).style(ConfigStyle.FILE).flag("feature-gates", "FastLeaseKeepAlive=false"));
+                ClusterSpec.of(3, V3_7).style(ConfigStyle.FILE).flag("feature-gates", "FastLeaseKeepAlive=false"));
         exec(roll, roll.hosts(), "sha256sum /etc/etcd/etcd.conf.yml >/root/original.sha256");
-        return Stage.of(roll, () -> roll.assertAllOn(V3_6_14.toString()), archive(site, V3_6_14))
+        return Stage.of(roll, () -> roll.assertAllOn(V3_6.toString()), archive(site, V3_6))
                 .withRollback(
                         () -> {
-                            roll.assertAllOn(V3_7_1.toString());
+                            roll.assertAllOn(V3_7.toString());
                             exec(roll, roll.hosts(), "sha256sum --check /root/original.sha256");
                         },
-                        Map.of("OLD_ARCHIVE", site.release(V3_7_1).archive().toString()));
+                        Map.of("OLD_ARCHIVE", site.release(V3_7).archive().toString()));
     }
 
     private static Stage cancelTranslatedDowngrade(TestSite site) throws Exception {
         Stage downgrade = translatedDowngrade(site);
-        run(downgrade.roll(), DOWN_TO_3_6, archive(site, V3_6_14));
+        run(downgrade.roll(), DOWN_TO_3_6, archive(site, V3_6));
         return Stage.of(downgrade.roll(), downgrade.rolledBack());
     }
 
@@ -154,23 +153,23 @@ final class SweepScenarios {
     }
 
     private static Stage twoMinorsDown(TestSite site) throws Exception {
-        TestRoll roll = site.cluster(ClusterSpec.of(3, V3_7_4));
+        TestRoll roll = site.cluster(ClusterSpec.of(3, V3_7));
         Path releases = Files.createDirectory(roll.directory().resolve("releases"));
-        for (EtcdVersion version : List.of(V3_5_36, V3_6_14, V3_7_4)) {
+        for (EtcdVersion version : List.of(V3_5, V3_6, V3_7)) {
             Path archive = site.release(version).archive();
             Files.createSymbolicLink(releases.resolve(archive.getFileName()), archive);
         }
         return Stage.of(
                         roll,
-                        () -> roll.assertAllOn(V3_5_36.toString()),
-                        "etcd_target=" + V3_5_36,
+                        () -> roll.assertAllOn(V3_5.toString()),
+                        "etcd_target=" + V3_5,
                         "etcd_archives=" + releases)
                 .withRollback(
                         () -> {
                             // The rollback returns to the version that the last run started from; a continued run may
                             // start from 3.6.
                             String version = roll.versions().get("etcd1");
-                            assertThat(version).isIn(V3_7_4.toString(), V3_6_14.toString());
+                            assertThat(version).isIn(V3_7.toString(), V3_6.toString());
                             roll.assertAllOn(version);
                         },
                         Map.of());
@@ -192,7 +191,7 @@ final class SweepScenarios {
     }
 
     private static Stage restoreSurvivor(TestSite site) throws Exception {
-        TestRoll roll = site.cluster(ClusterSpec.of(3, V3_7_1).style(ConfigStyle.ENV));
+        TestRoll roll = site.cluster(ClusterSpec.of(3, V3_7).style(ConfigStyle.ENV));
         exec(roll, List.of("etcd1"), RecoveryIT.DELAY_COMMITS);
         exec(roll, List.of("etcd1"), "etcdctl put k 'only in the WAL'");
         exec(roll, List.of("etcd2", "etcd3"), RecoveryIT.DESTROY);
@@ -314,7 +313,7 @@ final class SweepScenarios {
 
     private static Stage defrag(TestSite site) throws Exception {
         TestRoll roll =
-                site.cluster(ClusterSpec.of(3, V3_6_14).flag("quota-backend-bytes", Integer.toString(DefragIT.QUOTA)));
+                site.cluster(ClusterSpec.of(3, V3_6).flag("quota-backend-bytes", Integer.toString(DefragIT.QUOTA)));
         succeeds(roll.host("etcd1")
                 .exec(DefragIT.FILL, roll.cluster().members().getFirst().clientUrl()));
         return Stage.of(roll, () -> {
@@ -365,9 +364,9 @@ final class SweepScenarios {
     }
 
     private static Stage cleanUp(TestSite site) throws Exception {
-        TestRoll roll = site.cluster(ClusterSpec.of(3, V3_7_1));
-        run(roll, DOWN_TO_3_6, archive(site, V3_6_14));
-        return Stage.of(roll, () -> exec(roll, roll.hosts(), "test ! -e /usr/local/bin/etcd." + V3_7_1));
+        TestRoll roll = site.cluster(ClusterSpec.of(3, V3_7));
+        run(roll, DOWN_TO_3_6, archive(site, V3_6));
+        return Stage.of(roll, () -> exec(roll, roll.hosts(), "test ! -e /usr/local/bin/etcd." + V3_7));
     }
 
     /** The job ends with its two newest snapshots, both intact, and without a partial file. */
@@ -405,7 +404,7 @@ final class SweepScenarios {
     }
 
     private static Stage changeMaxConnections(TestSite site, int value) throws Exception {
-        TestPatroni patroni = TestPatroni.create(site, ClusterSpec.of(3, V3_6_14));
+        TestPatroni patroni = TestPatroni.create(site, ClusterSpec.of(3, V3_6));
         patroni.changeParameters("\"max_connections\": " + value);
         return Stage.of(patroni.roll(), () -> {
             assertThat(patroni.sqlEverywhere("show max_connections")).containsOnly(Integer.toString(value));
@@ -414,17 +413,17 @@ final class SweepScenarios {
     }
 
     private static Stage patroniHealth(TestSite site) throws Exception {
-        TestPatroni patroni = TestPatroni.create(site, ClusterSpec.of(3, V3_6_14));
+        TestPatroni patroni = TestPatroni.create(site, ClusterSpec.of(3, V3_6));
         List<String> before = patroni.startTimes();
         return Stage.of(patroni.roll(), () -> assertThat(patroni.startTimes()).isEqualTo(before));
     }
 
     private static TestRoll plain(TestSite site) throws Exception {
-        return site.cluster(ClusterSpec.of(3, V3_6_14));
+        return site.cluster(ClusterSpec.of(3, V3_6));
     }
 
     private static TestRoll withTls(TestSite site) throws Exception {
-        return site.cluster(ClusterSpec.of(3, V3_6_14).tls(TlsMode.mutual(KeyFormat.PKCS8)));
+        return site.cluster(ClusterSpec.of(3, V3_6).tls(TlsMode.mutual(KeyFormat.PKCS8)));
     }
 
     private static String archive(TestSite site, EtcdVersion version) throws Exception {

@@ -112,7 +112,7 @@ final class Downgrade34IT {
         LocalCommand.Result plan = roll.rappel("plan", Playbook34.SHIPPED, Playbook34.to(last, "--out", "plan.json"));
         assertThat(plan.status()).as(plan.out() + plan.err()).isZero();
         assertThat(plan.out())
-                .contains("+ next-cluster-version-compatible=true", "3.5.33 → " + LAST)
+                .contains("+ next-cluster-version-compatible=true", "3.5.37 → " + LAST)
                 .contains("3 hosts to change, 3 restarts, 0 blocked");
 
         LoadSpec load = roll.load("roll/").perSecond(RATE);

@@ -16,7 +16,6 @@ import dev.rappel.lab.cluster.KeyFormat;
 import dev.rappel.lab.cluster.TlsMode;
 import dev.rappel.lab.load.LoadClient;
 import dev.rappel.lab.load.LoadReport;
-import dev.rappel.lab.release.EtcdVersion;
 import dev.rappel.testkit.LabTest;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
@@ -37,7 +36,7 @@ final class Downgrade36IT {
     @Test
     void members_with_a_config_file_are_downgraded_and_rolled_back_without_data_loss(TestSite site) throws Exception {
 
-        TestRoll roll = site.cluster(ClusterSpec.of(3, OLD)
+        TestRoll roll = site.cluster(ClusterSpec.of(3, TestSite.EARLY_37)
                 .tls(TlsMode.mutual(KeyFormat.PKCS8))
                 .style(ConfigStyle.FILE)
                 .flag("watch-progress-notify-interval", "5m"));
@@ -54,7 +53,7 @@ final class Downgrade36IT {
         }
         assertThat(down.status()).as(down.out() + down.err()).isZero();
         assertThat(down.out()).contains("experimental-watch-progress-notify-interval");
-        roll.assertAllOn("3.5.33");
+        roll.assertAllOn("3.5.37");
         assertThat(report.verdict()).as(report.text()).isEqualTo(LoadReport.Verdict.KEPT);
         assertThat(report.leadership().changes()).isEqualTo(1);
         assertThat(roll.rolled(1)).containsExactly("etcd1", "etcd3", "etcd2");
@@ -70,17 +69,17 @@ final class Downgrade36IT {
         assertThat(missing.out()).contains("and etcd3 does not", "-e etcd_old_archive=");
         LocalCommand.Result later = roll.rappel("plan", cancel, "-e", "etcd_old_archive=" + later(site));
         assertThat(later.status()).as(later.out() + later.err()).isZero();
-        assertThat(later.out()).contains("3.6.14 → 3.7.4", "0 blocked");
+        assertThat(later.out()).contains("3.6.18 → 3.7.5", "0 blocked");
         assertThat(roll.host("etcd3").exec("systemctl start etcd").ok()).isTrue();
 
         LocalCommand.Result up = roll.rappel("run", cancel, "-y");
         assertThat(up.status()).as(up.out() + up.err()).isZero();
         assertThat(up.out()).contains("written by 3.5, which crash 3.7.0 to 3.7.3");
-        roll.assertAllOn(OLD.toString());
+        roll.assertAllOn(TestSite.EARLY_37.toString());
     }
 
-    /** The archive of the first 3.7 that can read WAL entries written by 3.5. */
+    /** The archive of a 3.7 that can read WAL entries written by 3.5. */
     private static Path later(TestSite site) throws Exception {
-        return site.release(new EtcdVersion(3, 7, 4)).archive();
+        return site.release(OLD).archive();
     }
 }

@@ -63,8 +63,8 @@ final class Downgrade37IT {
 
         LocalCommand.Result plan = roll.plan("--out", "plan.json", "--detailed-exitcode");
         assertThat(plan.status()).as(plan.err()).isEqualTo(2);
-        assertThat(plan.out()).contains("3.7.1 → 3.6.14", "a verified snapshot", "3 restarts");
-        assertThat(roll.versions().values()).containsOnly("3.7.1");
+        assertThat(plan.out()).contains("3.7.5 → 3.6.18", "a verified snapshot", "3 restarts");
+        assertThat(roll.versions().values()).containsOnly("3.7.5");
 
         LoadSpec load = roll.load("roll/").threads(WRITERS, READERS).perSecond(RATE);
         LoadReport report;
@@ -148,13 +148,13 @@ final class Downgrade37IT {
 
         LabHost host = roll.host("etcd1");
         host.put(file, "/tmp/restore/snapshot.db", "0600", "root:root");
-        // The 3.7.1 binaries are kept next to the 3.6.14 ones.
+        // The 3.7.5 binaries are kept next to the 3.6.18 ones.
         LocalCommand.Result keys = host.exec("""
             set -eu
             cd /tmp/restore
             bin=/usr/local/bin
-            $bin/etcdutl.3.7.1 snapshot restore snapshot.db --data-dir data >&2
-            $bin/etcd.3.7.1 --data-dir data --listen-client-urls http://127.0.0.1:12379 \\
+            $bin/etcdutl.3.7.5 snapshot restore snapshot.db --data-dir data >&2
+            $bin/etcd.3.7.5 --data-dir data --listen-client-urls http://127.0.0.1:12379 \\
               --advertise-client-urls http://127.0.0.1:12379 \\
               --listen-peer-urls http://127.0.0.1:12380 >&2 &
             trap "kill $!; rm -rf /tmp/restore" EXIT

@@ -66,7 +66,7 @@ final class DowngradeFaults37IT {
         assertThat(run.out() + run.err())
                 .contains("etcd2", "open /etc/etcd/pki/server-key.pem: no such file or directory");
         assertThat(roll.rolled(1)).containsExactly("etcd1");
-        assertThat(roll.versions()).isEqualTo(Map.of("etcd1", "3.6.14", "etcd2", "3.7.1", "etcd3", "3.7.1"));
+        assertThat(roll.versions()).isEqualTo(Map.of("etcd1", "3.6.18", "etcd2", "3.7.5", "etcd3", "3.7.5"));
         assertThat(roll.cluster().status().isHealthy()).isTrue();
         assertThat(roll.cluster().etcdctl("put", "still", "here").ok()).isTrue();
 
@@ -154,7 +154,7 @@ final class DowngradeFaults37IT {
         for (String host : roll.hosts()) {
             String installed =
                     roll.host(host).exec("/usr/local/bin/etcd --version").out();
-            assertThat(installed).as(host).contains(roll.rolled(1).contains(host) ? "3.6.14" : "3.7.1");
+            assertThat(installed).as(host).contains(roll.rolled(1).contains(host) ? "3.6.18" : "3.7.5");
         }
     }
 

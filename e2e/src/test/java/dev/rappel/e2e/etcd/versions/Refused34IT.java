@@ -168,7 +168,7 @@ final class Refused34IT {
         assertThat(report.verdict()).as(report.text()).isEqualTo(LoadReport.Verdict.KEPT);
         assertThat(roll.rolled(1)).containsExactly("etcd1");
         assertThat(roll.cluster().status().isHealthy()).isTrue();
-        assertThat(roll.versions().values()).containsOnly("3.5.33");
+        assertThat(roll.versions().values()).containsOnly("3.5.37");
         assertThat(roll.leader()).isEqualTo("etcd3");
         Map<String, String> after = roll.processes();
         assertThat(after.get("etcd1")).isNotEqualTo(before.get("etcd1"));
@@ -177,7 +177,7 @@ final class Refused34IT {
         for (String host : roll.hosts()) {
             assertThat(roll.host(host).exec("/usr/local/bin/etcd --version").out())
                     .as(host)
-                    .contains("etcd Version: 3.5.33");
+                    .contains("etcd Version: 3.5.37");
         }
     }
 }

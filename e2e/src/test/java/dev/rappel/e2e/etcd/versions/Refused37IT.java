@@ -46,7 +46,7 @@ final class Refused37IT {
     /** Installs a package that claims the etcd binary without replacing it. */
     private static final String PACKAGED = """
         mkdir -p /tmp/p/DEBIAN
-        printf '%s\\n' 'Package: etcd-server' 'Version: 3.7.1-1' 'Architecture: all' \
+        printf '%s\\n' 'Package: etcd-server' 'Version: 3.7.5-1' 'Architecture: all' \
           'Maintainer: Nobody <nobody@example.org>' 'Description: etcd' > /tmp/p/DEBIAN/control
         dpkg-deb --build /tmp/p /tmp/p.deb && dpkg -i /tmp/p.deb
         echo /usr/local/bin/etcd >> /var/lib/dpkg/info/etcd-server.list
@@ -71,8 +71,8 @@ final class Refused37IT {
     @Test
     @Order(1)
     void two_minors_in_one_step_with_a_release_for_another_architecture() throws Exception {
-        Path archive = Arm64Release.of("3.5.33", three.directory());
-        String output = refused(three, "-e", "etcd_target=3.5.33", "-e", "etcd_archive=" + archive);
+        Path archive = Arm64Release.of("3.5.37", three.directory());
+        String output = refused(three, "-e", "etcd_target=3.5.37", "-e", "etcd_archive=" + archive);
         assertThat(output)
                 .contains("the cluster: from 3.7 to 3.5 is more than one minor version")
                 .contains("change to 3.6 first");
@@ -94,7 +94,7 @@ final class Refused37IT {
     """);
         try {
             assertThat(refused(three)).contains("etcd3: its architecture is aarch64");
-            Path arm64 = Arm64Release.of("3.6.14", releases);
+            Path arm64 = Arm64Release.of("3.6.18", releases);
             for (LocalCommand.Result plan :
                     List.of(three.rappel("plan", playbook, directory), planWith(amd64, arm64))) {
                 assertThat(plan.status()).as(plan.out() + plan.err()).isZero();

@@ -77,7 +77,7 @@ final class RefusedRollbackIT {
 
     @Test
     void an_upgrade_from_an_old_3_4_continues_after_the_first_member_failed(TestSite site) throws Exception {
-        EtcdVersion target = new EtcdVersion(3, 5, 36);
+        EtcdVersion target = new EtcdVersion(3, 5, 37);
         TestRoll roll = cluster(site, Playbook34.TOO_OLD);
         addDropIn(roll, "etcd1", "[Service]\nRestart=no\nExecStartPre=/usr/bin/test -e /run/go\n");
         Path upgrade = Command.PLAYBOOKS.resolve("etcd-upgrade-3.4-to-3.5.yml");

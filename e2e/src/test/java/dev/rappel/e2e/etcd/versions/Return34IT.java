@@ -61,6 +61,6 @@ final class Return34IT {
         }
         assertThat(report.ok()).as(report.text()).isTrue();
         assertThat(report.leadership().changes()).isZero();
-        assertThat(roll.versions().values()).containsExactly("3.5.33", "3.5.33", "3.4.23");
+        assertThat(roll.versions().values()).containsExactly("3.5.37", "3.5.37", "3.4.23");
     }
 }

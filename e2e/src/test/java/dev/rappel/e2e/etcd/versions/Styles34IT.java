@@ -62,7 +62,7 @@ final class Styles34IT {
         labs.down(LAB, ProgressListener.NO_OP);
         ReleaseStore store = ReleaseStore.ofThisUser();
         old = store.get(new EtcdVersion(3, 4, 23), ReleaseArch.current(), ProgressListener.NO_OP);
-        Release next = store.get(new EtcdVersion(3, 5, 33), ReleaseArch.current(), ProgressListener.NO_OP);
+        Release next = store.get(new EtcdVersion(3, 5, 37), ReleaseArch.current(), ProgressListener.NO_OP);
         lab = labs.up(LabSpec.of(LAB, HostOptions.standard(), STYLES.length), ProgressListener.NO_OP);
         for (int i = 0; i < STYLES.length; i++) {
             clusters.add(LabCluster.start(

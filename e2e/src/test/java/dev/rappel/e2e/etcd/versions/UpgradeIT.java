@@ -29,7 +29,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @Tag("versions")
 @Tag("slow")
 final class UpgradeIT {
-    private static final EtcdVersion NEW_37 = new EtcdVersion(3, 7, 4);
+    private static final EtcdVersion NEW_37 = new EtcdVersion(3, 7, 5);
 
     @Test
     void a_3_4_cluster_is_upgraded_to_3_7_and_downgraded_to_3_5_without_data_loss(TestSite site) throws Exception {
@@ -99,6 +99,6 @@ final class UpgradeIT {
         assertThat(done.out()).contains(old);
         assertThat(roll.host("etcd1").exec("test -e " + old).ok()).isFalse();
         assertThat(roll.host("etcd1").exec("ls /var/lib/rappel/etcd").out()).doesNotContain("3.");
-        roll.assertAllOn("3.7.4");
+        roll.assertAllOn("3.7.5");
     }
 }

@@ -27,10 +27,10 @@ final class VersionDirectoryCleanUpIT {
     private static final Path CLEAN_UP = Command.PLAYBOOKS.resolve("etcd-clean-up.yml");
 
     private static final String LAYOUT = """
-        mkdir -p /opt/etcd/v3.7.1/Documentation && cd /opt/etcd && ln -s v3.7.1 current
-        echo notes > v3.7.1/Documentation/README
+        mkdir -p /opt/etcd/v3.7.5/Documentation && cd /opt/etcd && ln -s v3.7.5 current
+        echo notes > v3.7.5/Documentation/README
         for binary in etcd etcdctl etcdutl; do
-          mv /usr/local/bin/$binary v3.7.1/ && ln -s /opt/etcd/current/$binary /usr/local/bin/$binary
+          mv /usr/local/bin/$binary v3.7.5/ && ln -s /opt/etcd/current/$binary /usr/local/bin/$binary
         done
         """;
 
@@ -39,7 +39,7 @@ final class VersionDirectoryCleanUpIT {
         cat > /usr/local/sbin/rm <<'X'
         #!/bin/sh
         for path do
-          case $path in /opt/etcd/v3.6.14*) [ -d "$path" ] && find "$path" -type f -name '.*' -delete && exit 137 ;; esac
+          case $path in /opt/etcd/v3.6.18*) [ -d "$path" ] && find "$path" -type f -name '.*' -delete && exit 137 ;; esac
         done
         exec /bin/rm "$@"
         X
@@ -69,30 +69,30 @@ final class VersionDirectoryCleanUpIT {
 
         // Rappel's directory is in use, and the unused one is the operator's.
         run(roll, 0, CLEAN_UP, "-l", "etcd2");
-        assertThat(directories(roll, "etcd2")).containsExactly("current", "v3.6.14", "v3.7.1");
+        assertThat(directories(roll, "etcd2")).containsExactly("current", "v3.6.18", "v3.7.5");
 
         String archive = "etcd_old_archive=" + site.release(TestSite.OLD).archive();
         run(roll, 0, Command.PLAYBOOKS.resolve(TestRoll.CANCEL), "-e", archive);
         Map<String, String> processes = roll.processes();
-        exec(roll, "etcd1", "cd /opt/etcd && cp -a v3.6.14 copy && rm -r copy/Documentation && mkdir v3.5.0");
-        exec(roll, "etcd2", "echo edited >> /opt/etcd/v3.6.14/Documentation/README");
+        exec(roll, "etcd1", "cd /opt/etcd && cp -a v3.6.18 copy && rm -r copy/Documentation && mkdir v3.5.0");
+        exec(roll, "etcd2", "echo edited >> /opt/etcd/v3.6.18/Documentation/README");
 
         exec(roll, "etcd1", INTERRUPTED_RM);
         assertThat(roll.rappel("run", CLEAN_UP, "-y", "-l", "etcd1").ok()).isFalse();
         exec(roll, "etcd1", "/bin/rm /usr/local/sbin/rm");
         run(roll, 0, CLEAN_UP, "-l", "etcd1");
-        assertThat(directories(roll, "etcd1")).containsExactly("copy", "current", "v3.5.0", "v3.7.1");
-        assertThat(directories(roll, "etcd3")).containsExactly("current", "v3.6.14", "v3.7.1");
+        assertThat(directories(roll, "etcd1")).containsExactly("copy", "current", "v3.5.0", "v3.7.5");
+        assertThat(directories(roll, "etcd3")).containsExactly("current", "v3.6.18", "v3.7.5");
         assertThat(roll.rappel("plan", CLEAN_UP, "-l", "etcd1", "--detailed-exitcode")
                         .status())
                 .isZero();
 
-        roll.killAt("\"act_started\".*\"etcd3\".*\"/opt/etcd/v3.6.14\"", CLEAN_UP);
+        roll.killAt("\"act_started\".*\"etcd3\".*\"/opt/etcd/v3.6.18\"", CLEAN_UP);
         run(roll, 0, CLEAN_UP);
         run(roll, 0, CLEAN_UP);
-        assertThat(directories(roll, "etcd1")).containsExactly("copy", "current", "v3.5.0", "v3.7.1");
-        assertThat(directories(roll, "etcd2")).containsExactly("current", "v3.6.14", "v3.7.1");
-        assertThat(directories(roll, "etcd3")).containsExactly("current", "v3.7.1");
+        assertThat(directories(roll, "etcd1")).containsExactly("copy", "current", "v3.5.0", "v3.7.5");
+        assertThat(directories(roll, "etcd2")).containsExactly("current", "v3.6.18", "v3.7.5");
+        assertThat(directories(roll, "etcd3")).containsExactly("current", "v3.7.5");
         assertThat(roll.processes()).isEqualTo(processes);
 
         for (String host : roll.hosts()) {

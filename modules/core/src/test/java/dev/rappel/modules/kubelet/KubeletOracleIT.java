@@ -49,7 +49,7 @@ final class KubeletOracleIT {
                             LabSpec.of(
                                     LAB,
                                     HostOptions.standard(),
-                                    ClusterSpec.of(1, new EtcdVersion(3, 7, 1)).style(ConfigStyle.KUBEADM)),
+                                    ClusterSpec.of(1, new EtcdVersion(3, 7, 5)).style(ConfigStyle.KUBEADM)),
                             ProgressListener.NO_OP)
                     .hosts()
                     .host("etcd1");

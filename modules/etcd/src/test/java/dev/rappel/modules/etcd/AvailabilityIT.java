@@ -62,7 +62,7 @@ final class AvailabilityIT {
     static void up() throws Exception {
         cluster = new TestCluster(
                 LabName.of("availability"),
-                ClusterSpec.of(3, new EtcdVersion(3, 7, 1)).tls(TlsMode.mutual(KeyFormat.SEC1)));
+                ClusterSpec.of(3, new EtcdVersion(3, 7, 5)).tls(TlsMode.mutual(KeyFormat.SEC1)));
         cluster.lab().requireCluster().settle(Duration.ofSeconds(60));
     }
 
@@ -126,7 +126,7 @@ final class AvailabilityIT {
     @Test
     @Order(1)
     void preflight_reports_all_blockers_and_none_on_a_healthy_cluster() throws Exception {
-        Change<PreflightModule.State> healthy = preflight("3.6.14", "etcd");
+        Change<PreflightModule.State> healthy = preflight("3.6.18", "etcd");
         assertThat(healthy).isInstanceOf(Change.Some.class);
         assertThat(((Change.Some<PreflightModule.State>) healthy).acts())
                 .extracting(Act::subject)
@@ -135,7 +135,7 @@ final class AvailabilityIT {
                 .isInstanceOfSatisfying(
                         Change.Blocked.class,
                         blocked -> assertThat(blocked.why()).contains("1. ", "from 3.7 to 3.5", "3.5.31 is too old"));
-        assertThat(preflight("3.6.14", "etcd-elsewhere")).isInstanceOfSatisfying(Change.Blocked.class, blocked -> {
+        assertThat(preflight("3.6.18", "etcd-elsewhere")).isInstanceOfSatisfying(Change.Blocked.class, blocked -> {
             assertThat(blocked.why()).contains("there is no unit etcd-elsewhere.service");
             assertThat(blocked.help()).endsWith("-e etcd_unit=etcd");
         });

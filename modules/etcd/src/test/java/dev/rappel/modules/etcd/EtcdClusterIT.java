@@ -77,7 +77,7 @@ final class EtcdClusterIT {
     static void up() throws Exception {
         cluster = new TestCluster(
                 LabName.of("etcd-cluster"),
-                ClusterSpec.of(3, new EtcdVersion(3, 7, 1)).tls(TlsMode.mutual(KeyFormat.SEC1)));
+                ClusterSpec.of(3, new EtcdVersion(3, 7, 5)).tls(TlsMode.mutual(KeyFormat.SEC1)));
         cluster.lab().requireCluster().settle(Duration.ofMinutes(2));
     }
 
@@ -95,7 +95,7 @@ final class EtcdClusterIT {
         assertThat(state.listed()).hasSize(3);
         assertThat(state.leader()).isPresent();
         assertThat(state.answered()).allSatisfy(a -> {
-            assertThat(a.status().version()).isEqualTo("3.7.1");
+            assertThat(a.status().version()).isEqualTo("3.7.5");
             assertThat(a.clusterVersion()).isEqualTo("3.7.0");
             assertThat(a.status().storage()).contains("3.7.0");
             assertThat(a.status().downgrade()).isPresent();
@@ -245,7 +245,7 @@ final class EtcdClusterIT {
 
     private static void assertQueryable() throws Exception {
         try (EtcdClient rpc = MemberConnector.open(first(), unit(other()))) {
-            assertThat(rpc.status().version()).isEqualTo("3.7.1");
+            assertThat(rpc.status().version()).isEqualTo("3.7.5");
             assertThat(rpc.clusterVersion()).isNotEmpty();
         }
     }

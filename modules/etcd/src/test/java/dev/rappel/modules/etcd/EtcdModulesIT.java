@@ -41,6 +41,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -62,7 +63,7 @@ final class EtcdModulesIT {
     static void up() throws Exception {
         cluster = new TestCluster(
                 LabName.of("etcd-modules"),
-                ClusterSpec.of(3, new EtcdVersion(3, 7, 1)).tls(TlsMode.mutual(KeyFormat.PKCS1)));
+                ClusterSpec.of(3, new EtcdVersion(3, 7, 5)).tls(TlsMode.mutual(KeyFormat.PKCS1)));
         cluster.lab().requireCluster().settle(Duration.ofSeconds(60));
     }
 
@@ -181,17 +182,17 @@ final class EtcdModulesIT {
     @Test
     @Order(6)
     void verify_accepts_the_running_version_and_reports_another() throws Exception {
-        assertThat(converge(new VerifyModule(), first(), verify("3.7.1"))).isFalse();
+        assertThat(converge(new VerifyModule(), first(), verify("3.7.5"))).isFalse();
         VerifyModule module = new VerifyModule();
-        ModuleCall<VerifyArguments> call = ModuleCall.of(verify("3.6.14"));
+        ModuleCall<VerifyArguments> call = ModuleCall.of(verify("3.6.18"));
         VerifyModule.State state = observe(module, first(), call);
         // The version may still change, so the module waits for it and then times out.
         assertThat(module.diff(state, call)).isInstanceOf(Change.Some.class);
-        assertThat(ClusterProblem.seen(state.findings())).contains("runs 3.7.1, not 3.6.14");
+        assertThat(ClusterProblem.seen(state.findings())).contains("runs 3.7.5, not 3.6.18");
         Change.Some<VerifyModule.State> change = (Change.Some<VerifyModule.State>) module.diff(state, call);
         assertThatThrownBy(() -> module.act(first(), call, change.acts().getFirst()))
-                .hasMessageContaining("not at 3.6.14")
-                .hasMessageContaining("runs 3.7.1");
+                .hasMessageContaining("not at 3.6.18")
+                .hasMessageContaining("runs 3.7.5");
     }
 
     @Test
@@ -209,7 +210,7 @@ final class EtcdModulesIT {
         assertThatThrownBy(() -> converge(snapshotModule(), first(), args))
                 .hasMessageContaining(damaged + ": its data differs from that of ");
         assertThat(directory.resolve("kept")).doesNotExist();
-        assertThatThrownBy(() -> converge(new VerifyModule(), first(), verify("3.7.1")))
+        assertThatThrownBy(() -> converge(new VerifyModule(), first(), verify("3.7.5")))
                 .hasMessageContaining(damaged + ": its data differs from that of ");
     }
 
@@ -245,6 +246,7 @@ final class EtcdModulesIT {
                 0,
                 Optional.empty(),
                 Duration.ofSeconds(3),
+                true,
                 Duration.ofMinutes(1),
                 MemberAccess.DEFAULTS);
     }
@@ -270,7 +272,7 @@ final class EtcdModulesIT {
     }
 
     private static LeaderStepDownArguments leaderArguments() {
-        return new LeaderStepDownArguments(VersionNumber.parse("3.6.14"), MemberAccess.DEFAULTS);
+        return new LeaderStepDownArguments(VersionNumber.parse("3.6.18"), List.of(), MemberAccess.DEFAULTS);
     }
 
     private static DowngradeArguments downgrade(DowngradeArguments.State state, String target) {

@@ -15,7 +15,7 @@ public record EtcdCompatibilityArguments(
         VersionNumber from,
 
         @Doc("The version of etcd to install. A minor version stands for its newest patch release.")
-        @ExampleValue("3.6.17")
+        @ExampleValue("3.6.18")
         VersionNumber to,
 
         @Doc("Whether etcd has authentication enabled. If omitted, logins are not checked.") @ExampleValue("true")

@@ -48,8 +48,8 @@ public final class EtcdCompatibilityModule
         """, """
         - name: Check that Patroni can use etcd 3.6
           patroni.supports_etcd:
-            from: 3.5.36
-            to: 3.6.17
+            from: 3.5.37
+            to: 3.6.18
           become: true
         """);
 

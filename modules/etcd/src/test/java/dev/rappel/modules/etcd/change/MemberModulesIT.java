@@ -89,7 +89,7 @@ final class MemberModulesIT {
         @Override
         public void done(String outcome) {}
     };
-    private static final VersionNumber V36 = VersionNumber.parse("3.6.14").orElseThrow();
+    private static final VersionNumber V36 = VersionNumber.parse("3.6.18").orElseThrow();
 
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
     private static final String SHOW = "systemctl show slow -p ActiveState,NRestarts,TimeoutStartUSec,NeedDaemonReload";
@@ -117,8 +117,8 @@ final class MemberModulesIT {
                 KeyPassphraseSource.NONE);
         host = links.to(machine.name(), RunAs.of("root"));
         ReleaseStore store = ReleaseStore.ofThisUser();
-        old = store.get(new EtcdVersion(3, 7, 1), ReleaseArch.current(), QUIET);
-        next = store.get(new EtcdVersion(3, 6, 14), ReleaseArch.current(), QUIET);
+        old = store.get(new EtcdVersion(3, 7, 5), ReleaseArch.current(), QUIET);
+        next = store.get(new EtcdVersion(3, 6, 18), ReleaseArch.current(), QUIET);
     }
 
     @AfterAll
@@ -148,10 +148,10 @@ final class MemberModulesIT {
     void a_member_is_changed_and_a_binary_that_does_not_serve_is_rolled_back(ConfigStyle style) throws Exception {
         boot(style);
 
-        ModuleCall<ConfigTranslationArguments> config = config("3.7", "3.6.14");
+        ModuleCall<ConfigTranslationArguments> config = config("3.7", "3.6.18");
         Member before = observe(new ConfigTranslationModule(BinaryVersionCache.none()), config);
         assertThat(before.isRunning()).isTrue();
-        assertThat(before.installed().map(VersionNumber::written)).contains("3.7.1");
+        assertThat(before.installed().map(VersionNumber::written)).contains("3.7.5");
         MemberConfig read = before.config(new MinorVersion(3, 7));
         assertThat(read.parseError()).isEmpty();
         assertThat(before.dataDirectory(read)).isPresent();
@@ -159,7 +159,7 @@ final class MemberModulesIT {
                         before,
                         new MinorVersion(3, 7),
                         new MinorVersion(3, 6),
-                        VersionNumber.parse("3.6.14").orElseThrow(),
+                        VersionNumber.parse("3.6.18").orElseThrow(),
                         2.5))
                 .isEmpty();
 
@@ -199,7 +199,7 @@ final class MemberModulesIT {
         Member after = observe(new ConfigTranslationModule(BinaryVersionCache.none()), config);
         assertThat(after.isRunning()).isTrue();
         assertThat(after.process().orElseThrow().version().map(VersionNumber::written))
-                .contains("3.7.1");
+                .contains("3.7.5");
         assertThat(texts(after)).isEqualTo(texts(before));
 
         String data = before.dataDirectory(read).orElseThrow().path();
@@ -233,19 +233,19 @@ final class MemberModulesIT {
         boot(ConfigStyle.FLAGS);
         String shown = "readlink /opt/etcd/current /usr/local/bin/etcd; etcdctl version | head -n 1";
         var _ = outputOf("""
-            mkdir -p /opt/etcd/v3.7.1
-            mv /usr/local/bin/etcd* /opt/etcd/v3.7.1
-            ln -s v3.7.1 /opt/etcd/current
+            mkdir -p /opt/etcd/v3.7.5
+            mv /usr/local/bin/etcd* /opt/etcd/v3.7.5
+            ln -s v3.7.5 /opt/etcd/current
             for p in etcd etcdctl etcdutl; do ln -s /opt/etcd/current/$p /usr/local/bin/$p; done
             """);
         try {
             BinaryModule binaries = new BinaryModule(BinaryVersionCache.none(), new LocalReleaseCache());
             Undo back = done(binaries, binary(false));
-            assertThat(outputOf(shown)).isEqualTo("v3.6.14\n/opt/etcd/current/etcd\netcdctl version: 3.6.14\n");
+            assertThat(outputOf(shown)).isEqualTo("v3.6.18\n/opt/etcd/current/etcd\netcdctl version: 3.6.18\n");
             undo(((Undo.Steps) back).steps());
-            assertThat(outputOf(shown)).isEqualTo("v3.7.1\n/opt/etcd/current/etcd\netcdctl version: 3.7.1\n");
+            assertThat(outputOf(shown)).isEqualTo("v3.7.5\n/opt/etcd/current/etcd\netcdctl version: 3.7.5\n");
         } finally {
-            var _ = outputOf("mv -f /opt/etcd/v3.7.1/etcd* /usr/local/bin; rm -r /opt/etcd");
+            var _ = outputOf("mv -f /opt/etcd/v3.7.5/etcd* /usr/local/bin; rm -r /opt/etcd");
         }
     }
 
@@ -278,8 +278,8 @@ final class MemberModulesIT {
             names = {"KUBEADM", "DOCKER", "PODMAN"})
     void a_configuration_comes_back_as_it_was(ConfigStyle style) throws Exception {
         boot(style);
-        ModuleCall<ConfigTranslationArguments> down = config("3.7", "3.6.14");
-        ModuleCall<ConfigTranslationArguments> up = config("3.6", "3.7.1");
+        ModuleCall<ConfigTranslationArguments> down = config("3.7", "3.6.18");
+        ModuleCall<ConfigTranslationArguments> up = config("3.6", "3.7.5");
         ConfigTranslationModule configs = new ConfigTranslationModule(BinaryVersionCache.none());
         Member before = observe(configs, down);
         done(new BinaryModule(BinaryVersionCache.none(), new LocalReleaseCache()), binary(true));

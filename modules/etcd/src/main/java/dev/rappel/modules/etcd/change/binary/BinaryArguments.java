@@ -15,12 +15,12 @@ import java.util.Optional;
 /** Arguments of {@code etcd.binary}. */
 public record BinaryArguments(
         @Doc("The version to install. With only a minor version, the patch release is taken from the archive.")
-        @ExampleValue("3.6.14")
+        @ExampleValue("3.6.18")
         VersionNumber version,
 
         @Doc(
                 "The official release `.tar.gz`. A host of another architecture gets its own from the same directory, unless a digest is given. With `back`, it is used only if the previous etcd binary is missing from the host or may crash at startup (3.7.0 to 3.7.3 on a member that has run 3.5).")
-        @ExampleValue("etcd-v3.6.14-linux-amd64.tar.gz")
+        @ExampleValue("etcd-v3.6.18-linux-amd64.tar.gz")
         @InterpretedAs(ArgumentTextKind.FILE_OR_URL)
         Optional<String> archive,
 
@@ -38,11 +38,11 @@ public record BinaryArguments(
         @Doc(
                 "For a static pod or a container: the etcd image. Default: the current image, with the version in its tag replaced.")
         @DefaultFromVariable("etcd_image")
-        @ExampleValue("registry.k8s.io/etcd:3.6.17-0")
+        @ExampleValue("registry.k8s.io/etcd:3.6.18-0")
         Optional<String> image,
 
         @Doc("A `docker save` archive of that image on the control machine, for hosts that cannot reach the registry.")
-        @ExampleValue("etcd-3.6.17.tar")
+        @ExampleValue("etcd-3.6.18.tar")
         @InterpretedAs(ArgumentTextKind.FILE)
         Optional<String> imageArchive,
 

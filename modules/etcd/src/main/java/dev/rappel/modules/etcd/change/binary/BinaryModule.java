@@ -46,10 +46,10 @@ public final class BinaryModule implements Module<BinaryArguments, BinaryState> 
         it, such as `etcd.3.7.1`. A missing etcdutl is installed next to etcd, except in \
         a downgrade. The member keeps running the old binary until `etcd.start`.\
         """, """
-        - name: etcd 3.6.14 is installed
+        - name: etcd 3.6.18 is installed
           etcd.binary:
-            version: 3.6.14
-            archive: etcd-v3.6.14-linux-amd64.tar.gz
+            version: 3.6.18
+            archive: etcd-v3.6.18-linux-amd64.tar.gz
         """)
             .results(
                     Outputs.text("path", "The path of the etcd binary, or the name of the image."),

@@ -21,7 +21,7 @@ public record ConfigTranslationArguments(
         @ExampleValue("3.7")
         Optional<VersionNumber> from,
 
-        @Doc("The target version of the translation; a minor version is sufficient.") @ExampleValue("3.6.14")
+        @Doc("The target version of the translation; a minor version is sufficient.") @ExampleValue("3.6.18")
         VersionNumber to,
 
         @Doc(

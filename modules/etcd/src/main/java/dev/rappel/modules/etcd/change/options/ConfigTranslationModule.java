@@ -58,7 +58,7 @@ public final class ConfigTranslationModule implements Module<ConfigTranslationAr
                     - name: Translate the configuration for 3.6
                       etcd.config:
                         from: 3.7
-                        to: 3.6.14
+                        to: 3.6.18
                     """)
             .results(Outputs.text("config_file", "The member's configuration file; empty if it uses none."));
 

@@ -12,7 +12,7 @@ import dev.rappel.modules.etcd.member.start.Waivers;
 /** Arguments of {@code etcd.create_preflight}. */
 public record CreationPreflightArguments(
         @Doc("The official release `.tar.gz`.")
-        @ExampleValue("etcd-v3.6.14-linux-amd64.tar.gz")
+        @ExampleValue("etcd-v3.6.18-linux-amd64.tar.gz")
         @InterpretedAs(ArgumentTextKind.FILE_OR_URL)
         String archive,
 

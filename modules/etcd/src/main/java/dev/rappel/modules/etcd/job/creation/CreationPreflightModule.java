@@ -70,7 +70,7 @@ public record CreationPreflightModule(MemberDiscovery discovery, LocalReleaseCac
                     """, """
                     - name: Check the hosts
                       etcd.create_preflight:
-                        archive: etcd-v3.6.14-linux-amd64.tar.gz
+                        archive: etcd-v3.6.18-linux-amd64.tar.gz
                       become: true
                       run_once: true
                       register: creation

@@ -13,7 +13,7 @@ import dev.rappel.modules.etcd.change.binary.ArchiveOptions;
 /** Arguments of {@code etcd.install}. */
 public record InstallArguments(
         @Doc("The official release `.tar.gz`.")
-        @ExampleValue("etcd-v3.6.14-linux-amd64.tar.gz")
+        @ExampleValue("etcd-v3.6.18-linux-amd64.tar.gz")
         @InterpretedAs(ArgumentTextKind.FILE_OR_URL)
         String archive,
 

@@ -58,7 +58,7 @@ public record InstallModule(MemberDiscovery discovery, LocalReleaseCache release
             """, """
             - name: Install the member
               etcd.install:
-                archive: etcd-v3.6.14-linux-amd64.tar.gz
+                archive: etcd-v3.6.18-linux-amd64.tar.gz
                 members: etcd1=https://10.0.0.11:2380
                 token: prod-1
               become: true

@@ -21,7 +21,7 @@ public record RaftSnapshotArguments(
         VersionNumber version,
 
         @Doc("The release archive passed to `etcd.binary` for the rollback, if any.")
-        @ExampleValue("etcd-v3.7.4-linux-amd64.tar.gz")
+        @ExampleValue("etcd-v3.7.5-linux-amd64.tar.gz")
         @InterpretedAs(ArgumentTextKind.FILE_OR_URL)
         Optional<String> archive,
 

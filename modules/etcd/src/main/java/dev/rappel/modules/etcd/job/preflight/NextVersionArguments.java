@@ -13,7 +13,7 @@ import dev.rappel.modules.etcd.member.start.Waivers;
 
 /** Arguments of {@code etcd.next_version}. */
 public record NextVersionArguments(
-        @Doc("The final version: a full version, or a minor version to use its newest release.") @ExampleValue("3.7.4")
+        @Doc("The final version: a full version, or a minor version to use its newest release.") @ExampleValue("3.7.5")
         VersionNumber target,
 
         @Doc("The local directory with an upstream release archive (`etcd-v….tar.gz`) for each minor version along"

@@ -88,7 +88,7 @@ public record NextVersionModule(MemberDiscovery discovery, ReleaseArchives archi
                     """, """
                     - name: The first step
                       etcd.next_version:
-                        target: 3.7.4
+                        target: 3.7.5
                         archives: releases
                       run_once: true
                       register: first

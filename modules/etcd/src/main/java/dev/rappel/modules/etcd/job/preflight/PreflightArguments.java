@@ -19,7 +19,7 @@ import java.util.Optional;
 /** Arguments of {@code etcd.preflight}. */
 public record PreflightArguments(
         @Doc("The target version. If only a minor version is given, the archive's patch release is checked.")
-        @ExampleValue("3.6.14")
+        @ExampleValue("3.6.18")
         VersionNumber to,
 
         @Doc("The minor version that the members are expected to run; any if omitted.") @ExampleValue("\"3.7\"")
@@ -27,13 +27,13 @@ public record PreflightArguments(
 
         @Doc(
                 "The `.tar.gz` release archive to install. Each host's is chosen as by `etcd.binary`, and must match its architecture.")
-        @ExampleValue("etcd-v3.6.14-linux-amd64.tar.gz")
+        @ExampleValue("etcd-v3.6.18-linux-amd64.tar.gz")
         @InterpretedAs(ArgumentTextKind.FILE_OR_URL)
         Optional<String> archive,
 
         @Doc("The image to install if the members run as static pods.")
         @DefaultFromVariable("etcd_image")
-        @ExampleValue("registry.k8s.io/etcd:3.6.17-0")
+        @ExampleValue("registry.k8s.io/etcd:3.6.18-0")
         Optional<String> image,
 
         @Doc("Whether the cluster may have learners.") @DefaultValue("false") @ExampleValue("true")

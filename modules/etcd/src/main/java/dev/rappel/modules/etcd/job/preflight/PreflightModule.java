@@ -86,8 +86,8 @@ public record PreflightModule(MemberDiscovery discovery, LocalReleaseCache relea
                     """, """
                     - name: Run the preflight checks
                       etcd.preflight:
-                        to: 3.6.14
-                        archive: etcd-v3.6.14-linux-amd64.tar.gz
+                        to: 3.6.18
+                        archive: etcd-v3.6.18-linux-amd64.tar.gz
                       become: true
                       run_once: true
                     """)

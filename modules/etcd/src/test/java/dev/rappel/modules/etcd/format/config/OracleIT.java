@@ -38,22 +38,22 @@ final class OracleIT {
 
     @Test
     void options_of_3_7_are_translated_to_3_6() throws Exception {
-        assertThat(refused(7, 6, new EtcdVersion(3, 6, 14))).isEmpty();
+        assertThat(refused(7, 6, new EtcdVersion(3, 6, 18))).isEmpty();
     }
 
     @Test
     void options_of_3_6_are_translated_to_3_5() throws Exception {
-        assertThat(refused(6, 5, new EtcdVersion(3, 5, 33))).isEmpty();
+        assertThat(refused(6, 5, new EtcdVersion(3, 5, 37))).isEmpty();
     }
 
     @Test
     void options_of_3_5_are_translated_to_3_6() throws Exception {
-        assertThat(refused(5, 6, new EtcdVersion(3, 6, 14))).isEmpty();
+        assertThat(refused(5, 6, new EtcdVersion(3, 6, 18))).isEmpty();
     }
 
     @Test
     void options_of_3_6_are_translated_to_3_7() throws Exception {
-        assertThat(refused(6, 7, new EtcdVersion(3, 7, 1))).isEmpty();
+        assertThat(refused(6, 7, new EtcdVersion(3, 7, 5))).isEmpty();
     }
 
     /** Uses the last 3.4 that is always available, and skips options added after it. */

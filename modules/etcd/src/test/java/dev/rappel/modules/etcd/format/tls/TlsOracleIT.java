@@ -34,7 +34,7 @@ import org.junit.jupiter.params.provider.FieldSource;
 @Tag("slow")
 final class TlsOracleIT {
     static final Path VERDICTS = Path.of("src/test/resources/tls-verdicts.tsv");
-    private static final List<String> VERSIONS = List.of("3.4.45", "3.5.33", "3.6.14", "3.7.1");
+    private static final List<String> VERSIONS = List.of("3.4.45", "3.5.37", "3.6.18", "3.7.5");
 
     /** etcd listens within this time, or has exited. */
     private static final Duration START_TIMEOUT = Duration.ofSeconds(60);

@@ -55,7 +55,7 @@ final class MetricsIT {
         ReleaseStore store = ReleaseStore.ofThisUser();
         List<Release> releases = new ArrayList<>(List.of(store.newest34(ReleaseArch.current(), QUIET)));
         for (EtcdVersion version :
-                List.of(new EtcdVersion(3, 5, 36), new EtcdVersion(3, 6, 17), new EtcdVersion(3, 7, 4))) {
+                List.of(new EtcdVersion(3, 5, 37), new EtcdVersion(3, 6, 18), new EtcdVersion(3, 7, 5))) {
             releases.add(store.get(version, ReleaseArch.current(), QUIET));
         }
         SortedMap<String, List<String>> minorsByMetric = new TreeMap<>();

@@ -43,7 +43,7 @@ final class Member35IT {
     @BeforeEach
     void up() throws Exception {
         Path binary = ReleaseStore.ofThisUser()
-                .get(new EtcdVersion(3, 5, 33), ReleaseArch.current(), ProgressListener.NO_OP)
+                .get(new EtcdVersion(3, 5, 37), ReleaseArch.current(), ProgressListener.NO_OP)
                 .etcd();
         String clients = "http://127.0.0.1:" + freePort();
         String peers = "http://127.0.0.1:" + freePort();
