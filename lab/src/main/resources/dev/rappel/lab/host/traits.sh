@@ -17,12 +17,14 @@ at_boot() {
 # Keeps the packages that the manual lists, and what a boot or a login needs.
 hide_programs() {
   dpkg-query -L coreutils findutils grep sed util-linux mount dash bash systemd systemd-sysv openssh-server sudo \
-    dbus-daemon libpam-modules-bin nftables | sed -n 's,^\(/usr\)\?\(/s\?bin/\),/usr\2,p' >required
+    dbus-daemon libpam-modules-bin | sed -n 's,^\(/usr\)\?\(/s\?bin/\),/usr\2,p' >required
   find /usr/bin /usr/sbin -xtype f | grep -vxF -f required | grep -vE '/(sh|fish|nologin|ldconfig|rappel-.*)$' >optional
   mkdir "$hidden"
   # Some names exist in both directories.
   xargs cp -fpL --backup=numbered -t "$hidden" <optional
   xargs rm <optional
+  # The firewall of a host behind the jump host still needs nft.
+  sed "s,/usr/sbin/nft,$hidden/nft," /lib/systemd/system/nftables.service >/etc/systemd/system/nftables.service
   hash -r
 }
 
