@@ -285,7 +285,7 @@ final class PatroniIT {
               serial: 1
               tasks:
                 - systemd: {name: patroni, state: stopped}
-                - command: {cmd: sleep 2}
+                - command: {cmd: sleep 2, repeatable: true}
                 - systemd: {name: patroni, state: started}
             """);
         patroni.roll().killAt("act_started.*sleep 2", playbook);

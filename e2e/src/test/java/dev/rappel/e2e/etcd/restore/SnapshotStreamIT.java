@@ -73,8 +73,10 @@ final class SnapshotStreamIT {
         exec(roll, "etcd1", "/usr/sbin/nft insert rule inet link c tcp sport 22 drop");
 
         exec(roll, "etcd1", "until [ \"$(" + OPEN_STREAMS + ")\" = 0 ]; do sleep 1; done");
+        exec(roll, "etcd1", "/usr/sbin/nft flush chain inet link c");
         LocalCommand.Result result = run.get();
-        assertThat(result.out() + result.err()).contains("starting the snapshot again");
+        assertThat(result.status()).as(result.out() + result.err()).isZero();
+        assertThat(result.out()).contains("starting the snapshot again");
         try (Stream<Path> files = Files.list(roll.directory().resolve("backups"))) {
             assertThat(files.filter(file -> file.toString().endsWith(".db"))).hasSize(1);
         }

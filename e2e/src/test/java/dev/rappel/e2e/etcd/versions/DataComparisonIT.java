@@ -50,7 +50,7 @@ final class DataComparisonIT {
         TestRoll roll = site.cluster(ClusterSpec.of(3, version));
         exec(roll, "etcd1", """
             head -c 1000000 /dev/zero | tr '\\0' x >/tmp/value
-            for n in 1 2 3 4; do etcdctl put "large$n" </tmp/value; done
+            for n in $(seq 18); do etcdctl put "large$n" </tmp/value; done
             for n in $(seq 12); do { echo; seq -f "put key/$n/%g x" 100; echo; echo; } | etcdctl txn; done
             etcdctl put balance value-GOOD; etcdctl put key-KEPT x
             etcdctl put stale-a first; etcdctl put stale-a second; etcdctl put stale-b third""");
@@ -137,7 +137,7 @@ final class DataComparisonIT {
                         .isFalse();
             }
 
-            exec(roll, "etcd1", "etcdctl compact 22");
+            exec(roll, "etcd1", "etcdctl compact 36");
             assertBlames(roll, REFUSED, ALL);
         }
     }

@@ -2,7 +2,7 @@
 # A stopping etcd closes a listener, refuses further requests, and then waits some 7 s for the watch streams, which never
 # end (server/embed/etcd.go, stopServers). Closing their connections ends that wait.
 
-# Call it before the stop. In the background, it closes the idle connections of each listener that has been closed for half
+# Call it before the stop. In the background, it closes the connections of each listener that has been closed for half
 # a second, by when the requests in flight are answered. It ends with the member, and does nothing without ss or root.
 close_clients_after_stop() {
   command -v ss >/dev/null || return 0
@@ -15,11 +15,12 @@ close_clients_after_stop() {
 watch_listeners() {
   set -f
   unset IFS
-  closed='' ticks=0
-  while sleep 0.5 && [ $((ticks += 1)) -le 120 ]; do
+  closed='' drained='' ticks=0
+  while sleep 0.25 && [ $((ticks += 1)) -le 240 ]; do
     # The next process listens at the same addresses, so only these processes' connections are ever closed.
     for process in $closing_pids; do [ -e "/proc/$process" ] || return 0; done
-    for address in $closed; do close_connections "$address"; done
+    for address in $drained; do close_connections "$address"; done
+    drained=$closed
     closed=$(closed_listeners)
   done
 }
@@ -33,7 +34,7 @@ closed_listeners() {
   done
 }
 
-# Closes those connections of the listener at $1 that have nothing left to send.
+# Closes the connections of the listener at $1.
 close_connections() {
   ss -Htnp state established "sport = :${1##*:}" | {
     filter='' count=0
@@ -41,7 +42,8 @@ close_connections() {
       case $1 in '*:'* | 0.0.0.0:* | '[::]:'* | "$here") ;; *) continue ;; esac
       process=${users#*pid=}
       case " $closing_pids" in *" ${process%%,*} "*) ;; *) continue ;; esac
-      [ "$unsent" = 0 ] || continue
+      # A large response may still be on its way. A busy watch always has a few events that are not acknowledged.
+      [ "$unsent" -lt 65536 ] || continue
       filter="$filter${filter:+ or }( src $here and dst $there )"
       # The kernel limits the size of a filter.
       if [ $((count += 1)) = 200 ]; then
