@@ -276,9 +276,7 @@ final class ClientImpactIT {
             run(roll, 0, task(roll, "etcd", "etcd.start: {always: true}, when: \"inventory_hostname == 'etcd2'\""));
 
             // ss prints the connections that it has closed.
-            assertThat(exec(roll, "etcd2", "cat /tmp/ss-tK"))
-                    .contains("127.0.0.1:2379", "[::1]:2379")
-                    ;
+            assertThat(exec(roll, "etcd2", "cat /tmp/ss-tK")).contains("127.0.0.1:2379", "[::1]:2379");
             exec(
                     roll,
                     "etcd2",
