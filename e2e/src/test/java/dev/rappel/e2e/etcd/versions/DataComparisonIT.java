@@ -103,7 +103,7 @@ final class DataComparisonIT {
         damage(roll, "s/value-GOOD/value-EVIL/g");
         assertBlames(roll, REFUSED, ALL);
         assertBlames(roll, FAILED, verify(version));
-        assertThat(run(roll, FAILED, HEALTH)).contains("etcd3: its data differs");
+        assertThat(run(roll, REFUSED, HEALTH)).contains("etcd3: its data differs");
         assertThat(run(roll, 0, task(roll, KEYS), "-e", NO_STALL))
                 .contains("values were not compared")
                 .doesNotContain("identical data");
