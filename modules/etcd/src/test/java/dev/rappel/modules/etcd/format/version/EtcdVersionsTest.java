@@ -30,6 +30,9 @@ class EtcdVersionsTest {
             PLAINTEXT_PASSWORD_LOG      3.4.0-3.4.99
             ACCESS_CONTROL_TRANSITION   -3.5.99
             MATCHING_PERMISSION_CHECKS  3.4.44-3.4.45 3.5.32-3.5.37
+            CHECKS_PERMISSIONS_UNDER_ALARM 3.5.36-
+            INCOMPLETE_GRPC_METRICS     3.6.0-3.6.5
+            SCANS_WHOLE_WAL             3.7.2-
             SHARED_PORT_RACE            3.4.0-3.4.24 3.5.0-3.5.7
             REJECTS_NEGATIVE_SERIAL     3.4.36-3.4.99 3.5.19-
             NO_TLS_13                   3.4.0-3.4.24 3.5.0-3.5.7
@@ -68,7 +71,7 @@ class EtcdVersionsTest {
         List<String> rows = new ArrayList<>();
         for (Field field : EtcdVersions.class.getFields()) {
             if (field.get(null) instanceof ReleaseSet releases) {
-                rows.add("%-28s%s".formatted(field.getName(), included(releases)));
+                rows.add("%-27s %s".formatted(field.getName(), included(releases)));
             }
         }
         assertThat(rows).containsExactlyInAnyOrderElementsOf(MATRIX.lines().toList());
