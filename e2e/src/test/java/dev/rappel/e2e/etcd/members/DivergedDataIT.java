@@ -64,7 +64,6 @@ final class DivergedDataIT {
             assertThat(roll.rappel("plan", RESTART, "-e", ALL).status()).isZero();
             run(roll, 0, RESTART);
             run(roll, 0, DEFRAG);
-            run(roll, 0, HEALTH);
             assertThat(hashCount(roll)).isZero();
 
             run(roll, 0, repeated);

@@ -139,6 +139,7 @@ final class DataComparisonIT {
 
             exec(roll, "etcd1", "etcdctl compact 36");
             assertBlames(roll, REFUSED, ALL);
+            assertThat(run(roll, REFUSED, HEALTH, "-e", NO_STALL)).contains("etcd3: its data differs");
         }
     }
 

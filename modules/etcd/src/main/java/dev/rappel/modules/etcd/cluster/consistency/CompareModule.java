@@ -92,7 +92,7 @@ public final class CompareModule implements ReadOnlyModule<CompareArguments, Com
     }
 
     static Act check(long databaseBytes) {
-        Act check = DataComparator.check("identical on the voters that answer; compared once per run");
+        Act check = DataComparator.check("to be compared on the voters that answer, once per run");
         return databaseBytes >= SLOW_DATABASE_BYTES ? check.withAddedEffects(List.of(new SlowCheck())) : check;
     }
 

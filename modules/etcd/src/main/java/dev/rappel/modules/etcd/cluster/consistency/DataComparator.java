@@ -234,6 +234,6 @@ public record DataComparator(HostAccess host, MemberAccessByHost connections) {
 
     /** Returns the act that stands for a comparison by hash, which a plan does not perform. */
     public static Act check(String condition) {
-        return NoticeableStep.HASH.mark(Act.quiet(Act.Kind.CHECK, "data hashes", condition));
+        return NoticeableStep.HASH.mark(Act.quiet(Act.Kind.CHECK, "data", condition));
     }
 }

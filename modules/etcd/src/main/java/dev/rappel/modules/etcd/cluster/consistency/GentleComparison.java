@@ -15,6 +15,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Tries the {@link ComparisonWay}s that stall nothing. They only ever prove agreement: whatever else they find is left to
@@ -23,6 +24,8 @@ import java.util.stream.Collectors;
 final class GentleComparison {
     /** The time that a health check spends on its comparison. */
     private static final Duration QUICK_TIME = Duration.ofSeconds(2);
+
+    private static final Duration COMPACTION_TIMEOUT = Duration.ofSeconds(10);
 
     private static final int QUICK_TRIES = 2;
 
@@ -79,7 +82,7 @@ final class GentleComparison {
             case STORED_HASH -> byStoredHashes();
             case NEWER_VALUES -> byNewerValues();
             case KEYS ->
-                pages(Long.MAX_VALUE) == KeyPages.Outcome.DIFFERENT
+                inTime(pages(Long.MAX_VALUE)) == KeyPages.Outcome.DIFFERENT
                         ? leaveToHashKv()
                         : keys("values were not compared");
         };
@@ -117,11 +120,13 @@ final class GentleComparison {
         if (newer == KeyPages.Outcome.DIFFERENT) {
             return leaveToHashKv();
         }
-        return switch (stored.get().compare(host, request.settings().timeout())) {
+        Countdown compactionWait = request.isQuick() ? countdown : new Countdown(host, COMPACTION_TIMEOUT);
+        // The hashes cost nothing, so they are compared even if the keys have used up the time.
+        return switch (stored.get().compare(compactionWait, request.settings().timeout())) {
             case DIFFERENT -> leaveToHashKv();
-            case UNAVAILABLE -> keys(describeNewerValues(newer, compacted));
+            case UNAVAILABLE -> keys(describeNewerValues(inTime(newer), compacted));
             case EQUAL ->
-                newer == KeyPages.Outcome.EQUAL
+                inTime(newer) == KeyPages.Outcome.EQUAL
                         ? agreement(
                                 OptionalInt.empty(),
                                 Coverage.ofValues(
@@ -133,7 +138,7 @@ final class GentleComparison {
     }
 
     private Optional<DataComparison> byNewerValues() throws Failure, InterruptedException {
-        KeyPages.Outcome outcome = pages(request.since());
+        KeyPages.Outcome outcome = inTime(pages(request.since()));
         return outcome == KeyPages.Outcome.DIFFERENT
                 ? leaveToHashKv()
                 : keys(describeNewerValues(outcome, request.since()));
@@ -147,7 +152,11 @@ final class GentleComparison {
 
     private KeyPages.Outcome pages(long valuesAfter) throws Failure, InterruptedException {
         host.reportProgress("comparing the members' keys");
-        KeyPages.Outcome outcome = new KeyPages(voters, bytesPerKey, valuesAfter).compare(revision, countdown);
+        return new KeyPages(voters, bytesPerKey, valuesAfter).compare(revision, countdown);
+    }
+
+    private KeyPages.Outcome inTime(KeyPages.Outcome outcome) throws Failure {
+
         if (outcome == KeyPages.Outcome.OUT_OF_TIME) {
             throw Failure.of(
                             Failure.Kind.FAILED,
@@ -160,10 +169,15 @@ final class GentleComparison {
 
     private Optional<DataComparison> keys(String values) {
         Set<MemberReport.Answered> confirmed = wholeHashes.confirmed();
-        String hosts = confirmed.stream().map(MemberReport::host).sorted().collect(Collectors.joining(" and "));
-        String detail =
-                confirmed.isEmpty() ? values : values + ", except between " + hosts + ", where all are identical";
+        String others = hosts(voters.members().stream().filter(member -> !confirmed.contains(member)));
+        String detail = confirmed.isEmpty() || others.isEmpty()
+                ? values
+                : "all values match on " + hosts(confirmed.stream()) + "; on " + others + ", " + values;
         return agreement(OptionalInt.empty(), new Coverage(Coverage.Level.KEYS, detail, Coverage.ids(confirmed)));
+    }
+
+    private static String hosts(Stream<MemberReport.Answered> members) {
+        return members.map(MemberReport::host).sorted().collect(Collectors.joining(" and "));
     }
 
     private Optional<DataComparison> agreement(OptionalInt hash, Coverage coverage) {

@@ -1,6 +1,5 @@
 package dev.rappel.modules.etcd.cluster.consistency;
 
-import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.value.VersionNumber;
 import dev.rappel.modules.Countdown;
@@ -19,7 +18,6 @@ import java.util.Optional;
  * @param revision that of the compaction
  */
 record StoredHashes(Voters voters, long revision) {
-    private static final Duration COMPACTION_TIMEOUT = Duration.ofSeconds(10);
 
     enum Outcome {
         EQUAL,
@@ -43,8 +41,8 @@ record StoredHashes(Voters voters, long revision) {
     }
 
     /** Must follow other work: a compaction shows in the metrics only once it has been through the index. */
-    Outcome compare(HostAccess host, Duration timeout) throws Failure, InterruptedException {
-        if (!voters.awaitCompactions(new Countdown(host, COMPACTION_TIMEOUT))) {
+    Outcome compare(Countdown compactionWait, Duration timeout) throws Failure, InterruptedException {
+        if (!voters.awaitCompactions(compactionWait)) {
             return Outcome.UNAVAILABLE;
         }
         List<DataHash> hashes = new ArrayList<>();

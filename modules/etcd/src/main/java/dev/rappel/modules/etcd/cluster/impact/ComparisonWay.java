@@ -30,7 +30,7 @@ public enum ComparisonWay {
         }
         boolean isQuick = members.stream().allMatch(member -> member.bytesInUse() <= MAX_QUICK_BYTES);
         return switch (purpose) {
-            case HEALTH -> isQuick ? List.of(WHOLE_HASH, KEYS) : List.of(KEYS);
+            case HEALTH -> isQuick ? List.of(WHOLE_HASH, STORED_HASH, KEYS) : List.of(STORED_HASH, KEYS);
             case ROLLBACK -> List.of(KEYS);
             case BEFORE_CHANGE -> List.of(WHOLE_HASH, STORED_HASH, KEYS);
             case AFTER_CHANGE -> List.of(NEWER_VALUES, KEYS);

@@ -154,7 +154,7 @@ public final class VerifyModule implements ReadOnlyModule<VerifyArguments, Verif
                 List.of(NoticeableStep.HASH.mark(Act.quiet(
                                 Act.Kind.CHECK,
                                 "cluster",
-                                "at " + call.args().version() + ", healthy, data identical on all members")
+                                "at " + call.args().version() + ", healthy, and no difference between the members")
                         .withEffects(List.of(new AwaitsHosts(state.outdated))))),
                 state,
                 Set.of(KEYS));

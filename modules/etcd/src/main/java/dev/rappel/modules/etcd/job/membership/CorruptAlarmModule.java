@@ -54,7 +54,7 @@ public final class CorruptAlarmModule implements ResultlessModule<CorruptAlarmAr
         return active
                 ? new Change.Some<>(
                         List.of(
-                                DataComparator.decisiveCheck("identical on all remaining voters"),
+                                DataComparator.decisiveCheck("must be identical on all remaining voters"),
                                 Act.quiet(Act.Kind.CHANGE, "alarm CORRUPT", "on → off")),
                         false,
                         Set.of())

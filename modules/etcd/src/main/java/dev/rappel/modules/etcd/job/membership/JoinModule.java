@@ -191,7 +191,7 @@ public record JoinModule(MemberDiscovery discovery, MemberRestartModule start)
         if (remaining.acts().isEmpty() && remaining.instructions().isEmpty()) {
             return List.of();
         }
-        Act check = DataComparator.check("identical on the voters, because a new member copies the leader's");
+        Act check = DataComparator.check("to be compared on the voters, because a new member copies the leader's");
         return Stream.concat(Stream.of(check.withNote(remaining.instructions().orElse(""))), remaining.acts().stream())
                 .toList();
     }

@@ -250,7 +250,7 @@ public record LeaveModule(MemberDiscovery discovery) implements ResultlessModule
                 acts.add(DataComparator.decisiveCheck(
                                 state.dissents
                                         ? "this member differs from the majority"
-                                        : "identical on the voters, or this member differs from the majority")
+                                        : "must be identical on the voters, unless this member differs from the majority")
                         .withEffects(List.of(new RemovalCandidates(List.of(state.member.get())))));
             }
             acts.add(removal(state.member.get(), state.voters, local));

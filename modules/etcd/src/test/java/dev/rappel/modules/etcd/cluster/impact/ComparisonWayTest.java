@@ -11,8 +11,8 @@ final class ComparisonWayTest {
     @CsvSource({
         "HEALTH,        100,  HASH_KV",
         "ROLLBACK,      100,  HASH_KV",
-        "HEALTH,        1200, WHOLE_HASH KEYS",
-        "HEALTH,        4000, KEYS",
+        "HEALTH,        1200, WHOLE_HASH STORED_HASH KEYS",
+        "HEALTH,        4000, STORED_HASH KEYS",
         "ROLLBACK,      1200, KEYS",
         "BEFORE_CHANGE, 1200, WHOLE_HASH STORED_HASH KEYS",
         "AFTER_CHANGE,  1200, NEWER_VALUES KEYS",
