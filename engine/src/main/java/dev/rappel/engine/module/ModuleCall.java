@@ -30,6 +30,7 @@ import java.util.function.Supplier;
  *     imports; empty if there is none
  * @param contentsElsewhere like {@code elsewhere}, for {@code contents}
  * @param variables the task's variables on this host
+ * @param runsOnce whether the task runs on this host for all the others, as with {@code run_once}
  * @param <A> the module's argument record
  */
 public record ModuleCall<A extends Record>(
@@ -44,7 +45,8 @@ public record ModuleCall<A extends Record>(
         Supplier<SequencedMap<String, String>> excludedHosts,
         String playbook,
         Function<String, Optional<Map<String, FileContent>>> contentsElsewhere,
-        Variables variables) {
+        Variables variables,
+        boolean runsOnce) {
     public ModuleCall {
         judged = Map.copyOf(judged);
         values = Map.copyOf(values);
@@ -77,7 +79,8 @@ public record ModuleCall<A extends Record>(
                 excludedHosts,
                 playbook,
                 contentsElsewhere,
-                Variables.NONE);
+                Variables.NONE,
+                false);
     }
 
     /** Creates a call whose files are the same on all hosts. */
@@ -192,7 +195,8 @@ public record ModuleCall<A extends Record>(
                 excludedHosts,
                 playbook,
                 contentsElsewhere,
-                variables);
+                variables,
+                runsOnce);
     }
 
     /** Returns a copy with these variables. */
@@ -209,7 +213,8 @@ public record ModuleCall<A extends Record>(
                 excludedHosts,
                 playbook,
                 contentsElsewhere,
-                other);
+                other,
+                runsOnce);
     }
 
     /** Returns a copy with the given result of this call's acts. */
@@ -226,7 +231,8 @@ public record ModuleCall<A extends Record>(
                 excludedHosts,
                 playbook,
                 contentsElsewhere,
-                variables);
+                variables,
+                runsOnce);
     }
 
     /** Returns a copy with the task's result from the run being resumed. */
@@ -243,7 +249,8 @@ public record ModuleCall<A extends Record>(
                 excludedHosts,
                 playbook,
                 contentsElsewhere,
-                variables);
+                variables,
+                runsOnce);
     }
 
     /** Returns a string field of the {@link #resumed} result. */

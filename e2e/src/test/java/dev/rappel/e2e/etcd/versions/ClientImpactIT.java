@@ -201,7 +201,21 @@ final class ClientImpactIT {
         TestRoll roll = site.cluster(ClusterSpec.of(3, TestSite.NEW));
         roll.lead("etcd1");
         assertThat(run(roll, REFUSED, task(roll, "etcd", "etcd.leader: {to: [etcd9]}")))
-                .contains("none of etcd9");
+                .contains("etcd9 is no host of the play");
+        assertThat(run(roll, REFUSED, task(roll, "etcd", "etcd.leader: {to: []}")))
+                .contains("names no host");
+        assertThat(run(roll, REFUSED, task(roll, "etcd2", "etcd.leader: {to: [etcd2]}")))
+                .contains("the leader etcd1 is not in the play");
+        assertThat(plan(roll, task(roll, "etcd", "etcd.leader: {}"), "-e", "{etcd_leader_hosts: [etdc2]}"))
+                .contains("etcd_leader_hosts names none");
+
+        assertThat(run(roll, 0, task(roll, "'etcd3,etcd'", "etcd.leader: {to: [etcd2]}, run_once: true")))
+                .contains("leadership etcd1 → etcd2");
+        exec(roll, "etcd3", "systemctl stop etcd");
+        assertThat(run(roll, 0, task(roll, "etcd", "etcd.leader: {to: [etcd1]}")))
+                .contains("leadership etcd2 → etcd1")
+                .doesNotContain("cannot be held", "were not held");
+        exec(roll, "etcd3", "systemctl start etcd");
 
         for (String to : List.of("etcd3", "etcd2")) {
             Path transfer = task(roll, "etcd", "etcd.leader: {to: [" + to + "]}");
@@ -305,7 +319,7 @@ final class ClientImpactIT {
         assertThat(run(roll, 0, task(roll, roll.leader(), "etcd.availability: {}}, {etcd.leader: {}")))
                 .contains(
                         "clients cannot be held",
-                        "etcd1 has no host in the play",
+                        "the play must include etcd1",
                         "failed writes: at least 0",
                         "not measured throughout on etcd1");
     }

@@ -11,6 +11,7 @@ import dev.rappel.engine.module.Module;
 import dev.rappel.engine.module.ModuleCall;
 import dev.rappel.engine.module.ModuleSpec;
 import dev.rappel.engine.module.Sha256;
+import dev.rappel.engine.playbook.model.Task;
 import dev.rappel.engine.playbook.model.TaskScope;
 import dev.rappel.engine.playbook.model.TemplatedValue;
 import dev.rappel.engine.playbook.model.TemplatedValueEvaluator;
@@ -305,10 +306,12 @@ public final class CallBuilder<A extends Record> {
             String on,
             RunAs privileges,
             boolean hidesDiff,
-            SourceSpan span,
+            Task task,
             Supplier<SequencedMap<String, String>> excludedHosts,
             String playbook,
             Function<String, Optional<CallBuilder<A>>> elsewhere) {
+        SourceSpan span = task.span();
+
         DiagnosticCollector problems = new DiagnosticCollector();
         Optional<A> args = decode(span, problems);
         if (args.isEmpty()) {
@@ -334,7 +337,8 @@ public final class CallBuilder<A extends Record> {
                                 .apply(host)
                                 .filter(other -> other.arguments(span).isPresent())
                                 .map(other -> Map.copyOf(other.contents)),
-                        BoundVariables.of(names, secrets, span, on)),
+                        BoundVariables.of(names, secrets, span, on),
+                        task.runOnce()),
                 title,
                 on,
                 privileges,

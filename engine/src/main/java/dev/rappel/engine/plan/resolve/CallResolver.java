@@ -593,7 +593,7 @@ public final class CallResolver {
                 on,
                 privileges,
                 task.results().hidesDiff(names),
-                task.span(),
+                task,
                 play::excludedHosts,
                 playbookNames.getOrDefault(task, ""),
                 other -> other.equals(here) || other.equals(host.name())

@@ -41,7 +41,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
-import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -272,7 +271,7 @@ final class EtcdModulesIT {
     }
 
     private static LeaderStepDownArguments leaderArguments() {
-        return new LeaderStepDownArguments(VersionNumber.parse("3.6.18"), List.of(), MemberAccess.DEFAULTS);
+        return new LeaderStepDownArguments(VersionNumber.parse("3.6.18"), Optional.empty(), MemberAccess.DEFAULTS);
     }
 
     private static DowngradeArguments downgrade(DowngradeArguments.State state, String target) {

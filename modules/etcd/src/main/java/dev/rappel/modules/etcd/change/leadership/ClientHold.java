@@ -15,8 +15,6 @@ import dev.rappel.modules.etcd.access.survey.ClientSockets;
 import dev.rappel.modules.etcd.access.survey.ClusterState;
 import dev.rappel.modules.etcd.access.survey.MemberAccessByHost;
 import dev.rappel.modules.etcd.access.survey.MemberConnector;
-import dev.rappel.modules.etcd.access.survey.MemberReason;
-import dev.rappel.modules.etcd.access.survey.MemberReport;
 import dev.rappel.modules.etcd.cluster.impact.ImpactSettings;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -157,30 +155,20 @@ public final class ClientHold {
         onAll(withTable, HoldTable::create);
     }
 
-    /** Returns the hosts of the voters that may have clients. A learner accepts no writes. */
+    /** Returns the hosts of the voters that answer. The others have no clients to hold, and a learner accepts no writes. */
     private List<HostAccess> servingHosts() throws Failure {
         List<HostAccess> hosts = new ArrayList<>();
         List<String> missing = new ArrayList<>();
-        long silent = cluster.voters().stream()
-                .filter(voter -> cluster.byId(voter.id()).isEmpty())
-                .count();
-        long stopped = cluster.unresponsive().stream()
-                .filter(report -> report.reason() == MemberReason.NOT_RUNNING)
-                .count();
         for (ListedMember voter : cluster.voters()) {
-            Optional<MemberReport.Answered> answer = cluster.byId(voter.id());
-            Optional<HostAccess> own = answer.flatMap(member -> ClusterState.hostOf(member, host));
-            if (own.isPresent()) {
-                hosts.add(own.get());
-            } else if (answer.isPresent()) {
-                missing.add(cluster.voterName(voter) + " has no host in the play");
-            } else if (stopped < silent) {
-                // One that is known to be stopped has no clients.
-                missing.add(cluster.voterName(voter) + " does not answer");
-            }
+            cluster.byId(voter.id())
+                    .ifPresent(member -> ClusterState.hostOf(member, host)
+                            .ifPresentOrElse(hosts::add, () -> missing.add(cluster.voterName(voter))));
         }
         if (!missing.isEmpty()) {
-            throw Failure.of(Failure.Kind.REFUSED, String.join(", ", missing));
+            throw Failure.of(
+                    Failure.Kind.REFUSED,
+                    "the play must include "
+                            + String.join(" and ", missing.stream().sorted().toList()) + " for that");
         }
         return hosts;
     }

@@ -1,6 +1,5 @@
 package dev.rappel.modules.etcd.change.leadership;
 
-import dev.rappel.engine.value.DefaultValue;
 import dev.rappel.engine.value.Doc;
 import dev.rappel.engine.value.ExampleValue;
 import dev.rappel.engine.value.FlattenedRecord;
@@ -16,10 +15,9 @@ public record LeaderStepDownArguments(
         Optional<VersionNumber> toVersion,
 
         @Doc(
-                "The hosts that may lead. Leadership moves to one of them, and stays if this host is one. By default it moves to any other"
+                "The hosts that may lead. Leadership moves to one of them, unless one has it. By default it moves to any other"
                         + " voter, preferably one in the variable `etcd_leader_hosts`.")
-        @DefaultValue("[]")
         @ExampleValue("[etcd1, etcd2]")
-        List<String> to,
+        Optional<List<String>> to,
 
         @FlattenedRecord MemberAccess access) {}

@@ -32,13 +32,17 @@ public final class LeaderStepDownModule implements Module<LeaderStepDownArgument
     /**
      * The member's role.
      *
-     * @param leads whether the host's member is the leader
+     * @param leads whether the leader is this host's to move
      * @param others the number of other voters
      * @param obstacle why none of the hosts in {@code to} can lead
      */
     public record State(boolean leads, int others, Optional<HostProblem> obstacle) {
         State(boolean leads, int others) {
             this(leads, others, Optional.empty());
+        }
+
+        static State blocked(String what, String help) {
+            return new State(false, 0, Optional.of(new HostProblem(what, help)));
         }
     }
 
@@ -65,12 +69,12 @@ public final class LeaderStepDownModule implements Module<LeaderStepDownArgument
     @Override
     public ObservationMethod<State> observe(ModuleCall<LeaderStepDownArguments> call) {
         return new ObservationMethod.Direct<>(host -> {
+            if (call.args().to().isPresent()) {
+                return observeLeader(host, call, call.args().to().get());
+            }
             MemberStatus status = ClusterQuery.status(host, call.args().access());
             if (!status.isLeader()) {
                 return new State(false, 0);
-            }
-            if (!call.args().to().isEmpty()) {
-                return observeCandidates(host, call);
             }
             try (EtcdClient rpc = MemberConnector.open(host, call.args().access())) {
                 return new State(true, (int) rpc.members().stream()
@@ -80,27 +84,57 @@ public final class LeaderStepDownModule implements Module<LeaderStepDownArgument
         });
     }
 
-    private static State observeCandidates(HostAccess leader, ModuleCall<LeaderStepDownArguments> call)
+    private static State observeLeader(HostAccess host, ModuleCall<LeaderStepDownArguments> call, List<String> to)
             throws Failure, InterruptedException {
-        List<String> to = call.args().to();
-        if (to.contains(leader.name())) {
-            return new State(true, 0);
+        if (to.isEmpty()) {
+            return State.blocked("`to` names no host", "list the hosts that may lead, or leave `to` out for any");
         }
-        ClusterState cluster = ClusterSurvey.of(leader, MemberAccessByHost.of(call, LeaderStepDownArguments::access));
-        if (LeadershipTransfer.candidates(cluster, leader.name()).anyMatch(member -> to.contains(member.host()))) {
+        ClusterState cluster = ClusterSurvey.of(host, connections(call));
+        if (cluster.leader().isEmpty() && !call.runsOnce()) {
+            return new State(false, 0); // the task on the leader's host may be moving it just now
+        }
+        String leader = leader(cluster).host();
+
+        if (to.contains(leader)) {
+            return new State(false, 0);
+        }
+        if (ClusterState.hostOf(leader(cluster), host).isEmpty()) {
+            return State.blocked("the leader " + leader + " is not in the play", "include its host");
+        }
+        if (!leader.equals(host.name()) && !call.runsOnce()) {
+            return new State(false, 0); // the task on the leader's host moves it
+        }
+        List<String> healthy = LeadershipTransfer.candidates(cluster, leader)
+                .map(MemberReport::host)
+                .toList();
+        if (to.stream().anyMatch(healthy::contains)) {
             return new State(true, to.size());
         }
-        String healthy = LeadershipTransfer.candidates(cluster, leader.name())
-                .map(MemberReport::host)
-                .collect(Collectors.joining(", "));
-        return new State(
-                true,
-                0,
-                Optional.of(new HostProblem(
-                        "none of " + String.join(", ", to) + " runs a healthy voter of this cluster",
-                        healthy.isEmpty()
-                                ? "start the other members first"
-                                : "start one of them, or name one of these in `to`: " + healthy)));
+        return State.blocked(
+                "no host in `to` can lead: "
+                        + to.stream().map(name -> whyNot(name, cluster, host)).collect(Collectors.joining(", ")),
+                healthy.isEmpty()
+                        ? "start the other members first"
+                        : "the healthy voters are " + String.join(", ", healthy));
+    }
+
+    private static String whyNot(String name, ClusterState cluster, HostAccess host) {
+        if (cluster.on(name).filter(member -> member.status().learner()).isPresent()) {
+            return name + " runs a learner";
+        }
+        return host.partitionHosts().stream().anyMatch(each -> each.name().equals(name))
+                ? name + " runs no healthy voter of this cluster"
+                : name + " is no host of the play";
+    }
+
+    private static MemberReport.Answered leader(ClusterState cluster) throws Failure {
+        return cluster.leader()
+                .orElseThrow(() -> Failure.of(Failure.Kind.REFUSED, "no leader answers")
+                        .help("etcd-health.yml shows the diagnosis"));
+    }
+
+    private static MemberAccessByHost connections(ModuleCall<LeaderStepDownArguments> call) {
+        return MemberAccessByHost.of(call, LeaderStepDownArguments::access);
     }
 
     @Override
@@ -114,7 +148,7 @@ public final class LeaderStepDownModule implements Module<LeaderStepDownArgument
         }
         return new Change.Some<>(
                 List.of(LeadershipTransfer.act(
-                        call.args().toVersion(), call.args().to())),
+                        call.args().toVersion(), call.args().to().orElse(List.of()))),
                 new State(false, state.others),
                 Set.of("handed_to"));
     }
@@ -122,11 +156,12 @@ public final class LeaderStepDownModule implements Module<LeaderStepDownArgument
     @Override
     public Value.MapValue act(HostAccess host, ModuleCall<LeaderStepDownArguments> call, Act act)
             throws Failure, InterruptedException {
-        return new LeadershipTransfer(
-                        MemberAccessByHost.of(call, LeaderStepDownArguments::access),
-                        call.args().toVersion(),
-                        ImpactSettings.of(call))
-                .from(host, call.args().to())
+        HostAccess leader = call.runsOnce() && call.args().to().isPresent()
+                ? ClusterState.hostOf(leader(ClusterSurvey.of(host, connections(call))), host)
+                        .orElse(host)
+                : host;
+        return new LeadershipTransfer(connections(call), call.args().toVersion(), ImpactSettings.of(call))
+                .from(leader, call.args().to().orElse(List.of()), host)
                 .map(successor ->
                         new ResultBuilder().put("handed_to", successor).fields())
                 .orElseGet(ModuleCall::nothing);

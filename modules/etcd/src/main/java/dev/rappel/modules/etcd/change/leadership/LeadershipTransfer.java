@@ -74,17 +74,20 @@ public record LeadershipTransfer(
      * @return the host of the new leader; empty if this member was no longer the leader
      */
     public Optional<String> from(HostAccess host) throws Failure, InterruptedException {
-        return from(host, List.of());
+        return from(host, List.of(), host);
     }
 
-    /** @param to the hosts that may take over; empty for any */
-    Optional<String> from(HostAccess host, List<String> to) throws Failure, InterruptedException {
+    /**
+     * @param to the hosts that may take over; empty for any
+     * @param actor the host that the task runs on, which reports what happens
+     */
+    Optional<String> from(HostAccess host, List<String> to, HostAccess actor) throws Failure, InterruptedException {
         for (int attempt = 1; attempt <= MAX_ATTEMPTS; attempt++) {
             ClusterState state = ClusterSurvey.of(host, connections);
             Optional<MemberReport.Answered> leader =
                     state.on(host.name()).filter(s -> s.status().isLeader());
             if (leader.isEmpty()) {
-                host.reportOutcome("leadership had already moved from " + host.name());
+                actor.reportOutcome("leadership had already moved from " + host.name());
                 return Optional.empty();
             }
             MemberReport.Answered successor = chooseSuccessor(
@@ -96,7 +99,7 @@ public record LeadershipTransfer(
                     .orElseThrow(() -> Failure.of(Failure.Kind.REFUSED, "leadership stays on " + host.name())
                             .why("no other voter " + (to.isEmpty() ? "" : "in `to` ") + "is healthy")
                             .help("start the other members first"));
-            host.reportProgress("transferring leadership to " + successor.host());
+            actor.reportProgress("transferring leadership to " + successor.host());
             try (EtcdClient rpc = MemberConnector.open(host, connections)) {
                 long id = successor.status().id();
                 Parallel.Piece<Boolean> transfer =
@@ -104,13 +107,13 @@ public record LeadershipTransfer(
                 // A second hold could catch the packets that the clients are still repeating.
                 boolean skipsHold = attempt > 1 && settings.holdClients();
                 if (skipsHold) {
-                    host.reportNote(ClientHold.NOT_HELD.of("clients are not held for attempt " + attempt));
+                    actor.reportNote(ClientHold.NOT_HELD.of("clients are not held for attempt " + attempt));
                 }
                 ClientHold.Outcome<Boolean> outcome = skipsHold
                         ? new ClientHold.Outcome<>(transfer.run(), "")
-                        : holdIfWanted(host, state, rpc, id, transfer);
+                        : holdIfWanted(actor, state, rpc, id, transfer);
                 if (outcome.result()) {
-                    host.reportOutcome("leadership " + host.name() + " → " + successor.host() + outcome.noteSuffix());
+                    actor.reportOutcome("leadership " + host.name() + " → " + successor.host() + outcome.noteSuffix());
                     return Optional.of(successor.host());
                 }
             } catch (Failure refused) {

@@ -40,6 +40,9 @@ public record ForecastText(ClusterFacts facts, PlannedWork work, ImpactSettings 
         }
         excessive.ifPresent(cause -> warnings.add(
                 "a stall can be above etcd_max_stall (" + DurationText.print(estimate.limit()) + ")" + hint(cause)));
+        if (namesNoLeaderHost()) {
+            warnings.add("etcd_leader_hosts names none of the members in the play");
+        }
         List<String> lines = new ArrayList<>();
         // A note shares the line of the stalls.
         stalls(estimate).ifPresent(warnings.isEmpty() ? lines::add : warnings::add);
@@ -47,6 +50,13 @@ public record ForecastText(ClusterFacts facts, PlannedWork work, ImpactSettings 
         transfer().ifPresent(lines::add);
         Optional<String> warning = warnings.isEmpty() ? Optional.empty() : Optional.of(String.join("; ", warnings));
         return new ClientForecast(cluster, warning, lines, figures(estimate), hazards);
+    }
+
+    private boolean namesNoLeaderHost() {
+        return work.steps().contains(NoticeableStep.TRANSFER_LEADERSHIP)
+                && !settings.leaderHosts().isEmpty()
+                && facts.members().stream()
+                        .noneMatch(member -> settings.leaderHosts().contains(member.host()));
     }
 
     private static String quota(Duration time) {
@@ -124,6 +134,14 @@ public record ForecastText(ClusterFacts facts, PlannedWork work, ImpactSettings 
                     case REBOOT -> " plus its host's reboot";
                     case STOP -> " plus the time that the playbook leaves it stopped";
                 };
+        String lackSs = facts.members().stream()
+                .filter(member -> work.restarted().contains(member.host())
+                        && !member.restart().canCloseConnections())
+                .map(ClusterFacts.Member::host)
+                .collect(Collectors.joining(", "));
+        if (facts.streams() > 0 && work.closesConnections() && !lackSs.isEmpty()) {
+            line += "; 7s less if " + lackSs + " could close open watches with `ss -K`, from the package iproute2";
+        }
         if (!behind.isEmpty()) {
             long bytes = facts.members().stream()
                     .mapToLong(ClusterFacts.Member::databaseBytes)
