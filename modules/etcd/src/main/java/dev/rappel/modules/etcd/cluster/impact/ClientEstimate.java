@@ -44,7 +44,7 @@ public record ClientEstimate(
     private static final Duration KUBELET_DELAY = Duration.ofSeconds(25);
 
     private static final Duration FAILOVER_STALL = Duration.ofMillis(300);
-    private static final Duration LOAD_PER_GB = Duration.ofSeconds(8);
+    private static final Duration LOAD_PER_GB = Duration.ofSeconds(3);
 
     /** A stopping member waits for open streams this long, plus two election timeouts (server/embed/etcd.go, Close). */
     private static final Duration STREAM_TIMEOUT = Duration.ofSeconds(6);

@@ -114,6 +114,13 @@ final class ClientEstimateTest {
                 new ClusterFacts(List.of(member), 0, 0, 1, 0, List.of()), work, ImpactSettings.DEFAULTS);
 
         assertThat(estimate.absences().getFirst().time()).hasSeconds(seconds);
+        ClusterFacts facts = new ClusterFacts(List.of(member), 0, 0, 1, 0, List.of());
+        assertThat(new ForecastText(facts, work, ImpactSettings.DEFAULTS)
+                        .forecast("etcd")
+                        .lines()
+                        .toString()
+                        .contains("iproute2"))
+                .isEqualTo(!canClose);
     }
 
     @Test
