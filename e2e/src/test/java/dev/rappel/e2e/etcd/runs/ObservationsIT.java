@@ -90,8 +90,8 @@ final class ObservationsIT {
 
     @Test
     void a_health_check_keeps_its_budget() throws Exception {
-                // This includes the comparison of the data, which asks each member for its hash.
-        assertWithinBudget(35,  () -> {
+        // This includes the comparison of the data, which asks each member for its hash.
+        assertWithinBudget(35, () -> {
             Operator.run(roll, 0, Command.PLAYBOOKS.resolve("etcd-health.yml"));
             return requests(_ -> true);
         });
