@@ -24,6 +24,7 @@ public final class SharedConnections implements AutoCloseable {
     synchronized HostConnections open(ConnectionSettingsByHost settings, AnsibleConfig config, KnownSecrets secrets)
             throws Failure, InterruptedException {
         console.hide(secrets);
+        source.maskWith(secrets::mask);
         if (passwords == null) {
             passwords = options.passwords(config);
             passwords.hide(secrets);

@@ -266,6 +266,9 @@ final class HostTroubleIT {
         assertThat(count(none.err(), "none was given, and no rule")).isEqualTo(1);
         assertThat(wrong.status()).as(wrong.err()).isEqualTo(UNREACHABLE);
         assertThat(wrong.err()).contains("sudo rejected the password").doesNotContain("falsch99");
+        assertThat(count(wrong.err(), "the sudo password was not tried"))
+                .as(wrong.err())
+                .isEqualTo(2);
         nothingWasTouched();
 
         LocalCommand.Result right = touch("-e", "ansible_become_password=geheim7x");

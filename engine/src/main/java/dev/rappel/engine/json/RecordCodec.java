@@ -91,7 +91,7 @@ final class RecordCodec<R extends Record> {
         Object value = binding.codec.read(field.inline ? object : object.path(field.name));
         boolean isText =
                 value instanceof String || (value instanceof Optional<?> o && o.orElse(null) instanceof String);
-        if (isText && schema.isStrict()) {
+        if (isText && !field.inline && schema.isStrict()) {
             Codec.requireText(object, field.name);
         }
         return value;

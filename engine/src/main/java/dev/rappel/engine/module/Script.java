@@ -6,6 +6,7 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.SequencedMap;
+import java.util.stream.Collectors;
 
 /**
  * A POSIX sh script to run on a host.
@@ -19,13 +20,15 @@ import java.util.SequencedMap;
  * @param environment variables for this script only
  * @param deadline the timeout after which it is killed and counts as failed
  * @param impact what it may do to the host
+ * @param command a user's command that it runs, for the host's audit log; empty if there is none
  */
 public record Script(
         String text,
         List<Value> parameters,
         SequencedMap<String, Value> environment,
         Duration deadline,
-        Impact impact) {
+        Impact impact,
+        String command) {
 
     /**
      * A shell variable that may cache the output of {@code id}, which many tasks need. Scripts use
@@ -62,9 +65,31 @@ public record Script(
         this(text, parameters, environment, deadline, Impact.ANY);
     }
 
+    public Script(
+            String text,
+            List<Value> parameters,
+            SequencedMap<String, Value> environment,
+            Duration deadline,
+            Impact impact) {
+        this(text, parameters, environment, deadline, impact, "");
+    }
+
+    /** Returns a copy that names the user's command, given as its words. Secret ones are left out. */
+    public Script running(List<Value> words) {
+        String line = words.stream()
+                .map(word -> word instanceof Value.Text(String plain) ? plain : Value.Secret.MASK)
+                .collect(Collectors.joining(" "));
+        return new Script(text, parameters, environment, deadline, impact, line);
+    }
+
+    /** Returns a copy with other code and variables, which do the same work under further conditions. */
+    public Script wrapped(String code, SequencedMap<String, Value> variables) {
+        return new Script(code, parameters, variables, deadline, impact, command);
+    }
+
     /** Returns a copy with the given impact. */
     public Script withImpact(Impact known) {
-        return new Script(text, parameters, environment, deadline, known);
+        return new Script(text, parameters, environment, deadline, known, command);
     }
 
     public Script {

@@ -4,10 +4,12 @@ import dev.rappel.engine.ssh.config.LoginConsole;
 import dev.rappel.engine.ssh.config.SshTarget;
 import dev.rappel.engine.ssh.keys.KeyPassphraseSource;
 import dev.rappel.engine.ssh.transport.SshConnector;
+import dev.rappel.engine.ssh.transport.SudoState;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 
 /**
  * Opens the connections of several sessions. They share the loaded keys, the {@code known_hosts} files and the
@@ -15,6 +17,7 @@ import java.util.function.Function;
  */
 public final class ConnectionSource implements AutoCloseable {
     private final SshConnector connector;
+    private final SudoState sudo = new SudoState();
 
     public ConnectionSource(KeyPassphraseSource passphrases, LoginConsole console) {
         this.connector = new SshConnector(passphrases, console);
@@ -28,7 +31,12 @@ public final class ConnectionSource implements AutoCloseable {
      */
     public HostConnections open(
             List<SshTarget> targets, Function<String, Optional<SshTarget>> others, Duration lockTimeout) {
-        return new HostConnections(targets, others, connector, lockTimeout, () -> {});
+        return new HostConnections(targets, others, connector, lockTimeout, sudo, () -> {});
+    }
+
+    /** Sets how the text that goes to the hosts' logs is masked. */
+    public void maskWith(UnaryOperator<String> mask) {
+        sudo.maskWith(mask);
     }
 
     @Override

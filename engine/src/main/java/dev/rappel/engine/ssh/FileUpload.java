@@ -5,6 +5,7 @@ import dev.rappel.engine.host.RunAs;
 import dev.rappel.engine.module.FileContent;
 import dev.rappel.engine.module.Script;
 import dev.rappel.engine.module.Upload;
+import dev.rappel.engine.ssh.shell.AuditRecord;
 import dev.rappel.engine.ssh.shell.ProcessTree;
 import dev.rappel.engine.ssh.shell.RemoteCommand;
 import dev.rappel.engine.ssh.shell.RemoteShell;
@@ -156,7 +157,8 @@ final class FileUpload {
                             ShellQuoting.quoted(upload.owner().orElse("")));
             // The shell exits unless the script consumed the whole file, so content is never run as
             // commands.
-            byte[] bytes = line.getBytes(StandardCharsets.UTF_8);
+            String record = AuditRecord.ofText(exec, connection.sudo().mask("upload " + upload.target()));
+            byte[] bytes = (record + line).getBytes(StandardCharsets.UTF_8);
             int _ = exec.send(bytes, bytes.length, STALL_TIMEOUT);
             receiver = ShellProcessId.of(expect(exec, marker, "ready", STALL_TIMEOUT));
             long ready = System.nanoTime();

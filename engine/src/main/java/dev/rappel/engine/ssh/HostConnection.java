@@ -19,6 +19,7 @@ import dev.rappel.engine.ssh.transport.ConnectionFactory;
 import dev.rappel.engine.ssh.transport.LocalConnection;
 import dev.rappel.engine.ssh.transport.ShellQuoting;
 import dev.rappel.engine.ssh.transport.SshConnection;
+import dev.rappel.engine.ssh.transport.SudoState;
 import dev.rappel.engine.text.Failure;
 import java.io.IOException;
 import java.time.Duration;
@@ -99,6 +100,7 @@ final class HostConnection {
     private record Unfinished(Connection on, RunAs privileges, ShellProcessId process, boolean modifies) {}
 
     private final RunLocks locks;
+    private final SudoState sudo;
     private final AtomicInteger lostConnections = new AtomicInteger();
 
     /**
@@ -110,7 +112,9 @@ final class HostConnection {
             ConnectionFactory connector,
             Semaphore connecting,
             RunLocks locks,
-            Observations observations) {
+            Observations observations,
+            SudoState sudo) {
+        this.sudo = sudo;
         this.observations = observations;
         this.target = target;
         this.connector = connector;
@@ -209,9 +213,10 @@ final class HostConnection {
 
     private Connection connect(Duration limit) throws Failure, InterruptedException {
         if (target.local().isPresent()) {
-            return new LocalConnection(target, target.local().get().directory());
+            return new LocalConnection(target, target.local().get().directory(), sudo);
         }
         SshConnection ssh = connector.connect(target, limit);
+        ssh.share(sudo);
         ssh.allowAdditionalConnections(() -> connector.connect(target, CONNECT_TIMEOUT));
         return ssh;
     }
@@ -394,7 +399,7 @@ final class HostConnection {
     }
 
     private RemoteShell openShell(Connection current, RunAs user) throws Failure, InterruptedException {
-        RemoteShell shell = RemoteShell.open(current, user);
+        RemoteShell shell = RemoteShell.openForData(current, user);
         if (target.isLocal()) {
             reaper.watch(shell);
         }
@@ -494,7 +499,7 @@ final class HostConnection {
             }
         }
         boolean near = current.hasLowLatency();
-        RemoteCommand shell = SudoShell.shell(current, privileges);
+        RemoteCommand shell = SudoShell.shellForData(current, privileges);
         if (near) {
             shell.limitBufferedBytes();
         }

@@ -18,6 +18,7 @@ import dev.rappel.engine.ssh.shell.SudoShell;
 import dev.rappel.engine.ssh.transport.Connection;
 import dev.rappel.engine.ssh.transport.ConnectionFactory;
 import dev.rappel.engine.ssh.transport.SshConnector;
+import dev.rappel.engine.ssh.transport.SudoState;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.value.Value;
 import java.time.Duration;
@@ -48,7 +49,7 @@ public final class HostConnections implements Hosts, AutoCloseable {
     private final Runnable onClose;
 
     HostConnections(List<SshTarget> targets, ConnectionFactory connector, Runnable onClose) {
-        this(targets, _ -> Optional.empty(), connector, LOCK_TIMEOUT, onClose);
+        this(targets, _ -> Optional.empty(), connector, LOCK_TIMEOUT, new SudoState(), onClose);
     }
 
     /** @param others resolves a host that is not among the targets, when it is first needed */
@@ -57,14 +58,16 @@ public final class HostConnections implements Hosts, AutoCloseable {
             Function<String, Optional<SshTarget>> others,
             ConnectionFactory connector,
             Duration lockTimeout,
+            SudoState sudo,
             Runnable onClose) {
         this.onClose = onClose;
         Semaphore connecting = new Semaphore(MAX_CONCURRENT_CONNECTS);
         RunLocks locks = new RunLocks(lockTimeout);
         this.onDemand = name -> others.apply(name)
-                .map(target -> new HostConnection(target, connector, connecting, locks, observations));
+                .map(target -> new HostConnection(target, connector, connecting, locks, observations, sudo));
         for (SshTarget target : targets) {
-            connections.put(target.name(), new HostConnection(target, connector, connecting, locks, observations));
+            connections.put(
+                    target.name(), new HostConnection(target, connector, connecting, locks, observations, sudo));
         }
     }
 

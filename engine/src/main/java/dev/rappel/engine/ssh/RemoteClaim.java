@@ -229,7 +229,7 @@ final class RemoteClaim implements HostClaim {
                 new Value.Int(script.deadline().plus(DEADLINE_MARGIN).toSeconds()));
         environment.put("rappel_kill", new Value.Text(ProcessTree.KILL));
         String text = others.isEmpty() ? FENCE + script.text() : script.text();
-        return new Script(text, script.parameters(), environment, script.deadline(), script.impact());
+        return script.wrapped(text, environment);
     }
 
     @Override

@@ -129,6 +129,6 @@ public final class GuardVerdictExpiry {
         SequencedMap<String, Value> environment = new LinkedHashMap<>(script.environment());
         environment.put("rappel_asked", new Value.Text(uptimeAtCheck));
         environment.put("rappel_good", new Value.Int(validitySeconds + extensionMillis.getAsLong() / 1000));
-        return new Script(CHECK + script.text(), script.parameters(), environment, script.deadline(), script.impact());
+        return script.wrapped(CHECK + script.text(), environment);
     }
 }

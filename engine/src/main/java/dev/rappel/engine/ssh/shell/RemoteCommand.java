@@ -33,6 +33,7 @@ public final class RemoteCommand {
     private final PendingBytes err = new PendingBytes();
     private volatile boolean broken;
     private volatile boolean discardsOutput;
+    private volatile boolean relayed;
 
     /** The part of the remote window that is left unused, in bytes. */
     private volatile long reservedWindow;
@@ -126,6 +127,15 @@ public final class RemoteCommand {
         } finally {
             lock.unlock();
         }
+    }
+
+    /** Whether this is a shell behind a {@link SudoRelay}. */
+    boolean isRelayed() {
+        return relayed;
+    }
+
+    void markRelayed() {
+        relayed = true;
     }
 
     /** Makes the command wait whenever its output arrives faster than it is consumed. */

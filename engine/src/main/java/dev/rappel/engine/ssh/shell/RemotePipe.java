@@ -41,24 +41,25 @@ public final class RemotePipe {
         String quoted = ShellQuoting.quoted(commandLine);
         RemoteCommand shell;
         try {
-            shell = SudoShell.shell(connection, runAs);
+            shell = SudoShell.shellForData(connection, runAs);
         } catch (IOException e) {
             throw lost(host).because(e);
         }
         try {
-            return new RemotePipe(host, shell, peer, deadline).run(quoted);
+            return new RemotePipe(host, shell, peer, deadline)
+                    .run(AuditRecord.ofText(shell, connection.sudo().mask(commandLine)), quoted);
         } finally {
             shell.abandon();
         }
     }
 
-    private ScriptResult run(String quoted) throws Failure, InterruptedException {
+    private ScriptResult run(String record, String quoted) throws Failure, InterruptedException {
         String nonce = SudoShell.nonce();
         // One line, so that the shell has read all of it before the nonce invites the command's input.
         byte[] line = """
-            PATH=$rappel_path; umask "$rappel_umask"; cd -- "$rappel_directory" 2>/dev/null; \
+            %3$sPATH=$rappel_path; umask "$rappel_umask"; cd -- "$rappel_directory" 2>/dev/null; \
             echo %1$s; /bin/sh -c %2$s; echo "%1$s $?" >&2; exit
-            """.formatted(nonce, quoted).getBytes(StandardCharsets.UTF_8);
+            """.formatted(nonce, quoted, record).getBytes(StandardCharsets.UTF_8);
         int _ = shell.send(line, line.length, deadline);
         skipTo((nonce + "\n").getBytes(StandardCharsets.US_ASCII));
         shell.limitPendingOutput();

@@ -49,6 +49,7 @@ public final class RemoteShell {
     private final String nonce;
     private final ShellProcessId process;
     private final Map<String, String> cachedScripts = new HashMap<>();
+    private final AuditRecord audit;
     private int count;
     private boolean usable = true;
     private boolean isKiller;
@@ -64,12 +65,24 @@ public final class RemoteShell {
         this.exec = exec;
         this.nonce = nonce;
         this.process = process;
+        this.audit = new AuditRecord(exec, connection.sudo());
     }
 
+    /** Opens a shell whose input and output sudo may record. */
     public static RemoteShell open(Connection connection, RunAs runAs) throws Failure, InterruptedException {
+        return open(connection, runAs, false);
+    }
+
+    /** See {@link SudoShell#shellForData}. */
+    public static RemoteShell openForData(Connection connection, RunAs runAs) throws Failure, InterruptedException {
+        return open(connection, runAs, true);
+    }
+
+    private static RemoteShell open(Connection connection, RunAs runAs, boolean forData)
+            throws Failure, InterruptedException {
         RemoteCommand exec;
         try {
-            exec = SudoShell.shell(connection, runAs);
+            exec = forData ? SudoShell.shellForData(connection, runAs) : SudoShell.shell(connection, runAs);
         } catch (IOException e) {
             // A refused channel does not mean that the connection is lost.
             throw noShell(connection)
@@ -306,9 +319,11 @@ public final class RemoteShell {
         String end = mark(count, "end");
         String next = last ? "" : "\n" + mark(count + 1, "begin");
         String code = code(script.text(), text);
-        String subshell = "(\n" + ShellQuoting.body(script, code) + ") </dev/null\n";
+        String subshell = "(\n" + ShellQuoting.body(script, code) + ") </dev/null" + audit.closeDescriptor() + "\n";
+        text.append(audit.before(script));
         boolean locked = locksCommands && script.impact() instanceof Script.Impact.Any;
         text.append(locked ? CommandLock.around(subshell, process) : subshell);
+        text.append(audit.after());
         text.append("echo '").append(end).append(" '$?'").append(next).append("'; ");
         text.append("echo '").append(end).append(next).append("' >&2\n");
         return new ScriptOutputParser(

@@ -13,6 +13,10 @@ import java.util.regex.Pattern;
  * @param commandPrefix makes a command run on the host
  */
 record SudoFailures(String host, String login, String user, String commandPrefix) {
+    enum Reason implements Failure.Reason {
+        WRONG_PASSWORD
+    }
+
     /** The messages of sudo and sudo-rs for an unknown user. */
     private static final Pattern NO_USER = Pattern.compile("unknown user|user '.*' not found");
 
@@ -49,8 +53,17 @@ record SudoFailures(String host, String login, String user, String commandPrefix
 
     Failure wrongPassword() {
         return failure("sudo rejected the password", "")
+                .reason(Reason.WRONG_PASSWORD)
                 .why("it is not the password of " + login + ", or " + login + " has no sudoers entry")
                 .help("correct the password that -K or ansible_become_password gives");
+    }
+
+    Failure rejectedOn(String other) {
+        return failure("the sudo password was not tried", "")
+                .why("sudo rejected the password on " + other + ", and more failures could lock the account")
+                .help(
+                        "correct the password that -K or ansible_become_password gives; if only %s has another, set it for that host"
+                                .formatted(other));
     }
 
     Failure timedOut(Duration timeout, String stderr) {

@@ -7,6 +7,8 @@ import java.io.IOException;
 public sealed interface Connection extends AutoCloseable permits SshConnection, LocalConnection {
     SshTarget target();
 
+    SudoState sudo();
+
     /** Returns the login user. */
     String user();
 

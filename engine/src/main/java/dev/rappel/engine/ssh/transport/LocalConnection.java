@@ -13,11 +13,13 @@ public final class LocalConnection implements Connection {
 
     private final SshTarget target;
     private final Path directory;
+    private final SudoState sudo;
     private final List<LocalCommandChannel> channels = new ArrayList<>();
     private volatile boolean closed;
 
     /** @param directory the working directory of commands */
-    public LocalConnection(SshTarget target, Path directory) {
+    public LocalConnection(SshTarget target, Path directory, SudoState sudo) {
+        this.sudo = sudo;
         this.target = target;
         this.directory = directory;
     }
@@ -25,6 +27,11 @@ public final class LocalConnection implements Connection {
     @Override
     public SshTarget target() {
         return target;
+    }
+
+    @Override
+    public SudoState sudo() {
+        return sudo;
     }
 
     @Override

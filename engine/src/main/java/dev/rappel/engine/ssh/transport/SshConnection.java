@@ -32,6 +32,7 @@ public final class SshConnection implements Connection {
     private final String sshCommand;
     private final List<SshConnection> extraConnections = new CopyOnWriteArrayList<>();
     private volatile @Nullable Opener opener;
+    private volatile SudoState sudo = new SudoState();
     private final AtomicBoolean lost = new AtomicBoolean();
 
     /** Opens an additional connection to the same host. */
@@ -103,6 +104,16 @@ public final class SshConnection implements Connection {
     @Override
     public CommandChannel start(String commandLine) throws IOException, InterruptedException {
         return new SshCommandChannel(SshCommandChannel.open(this, commandLine));
+    }
+
+    @Override
+    public SudoState sudo() {
+        return sudo;
+    }
+
+    /** Shares what is known about sudo with the command's other connections. */
+    public void share(SudoState common) {
+        sudo = common;
     }
 
     /** Enables additional connections to this host; see {@link #session}. */

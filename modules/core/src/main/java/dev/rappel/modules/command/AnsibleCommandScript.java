@@ -40,9 +40,16 @@ final class AnsibleCommandScript {
             parameters.add(commandText(call, script.name()));
             parameters.add(call.text("content", script.text()));
         });
-        call.args().commandLine().forEach(word -> parameters.add(commandText(call, word)));
+        List<Value> words = call.args().commandLine().stream()
+                .map(word -> commandText(call, word))
+                .toList();
+        parameters.addAll(words);
         return new Script(
-                SCRIPT, parameters, new LinkedHashMap<>(), call.args().safety().deadline());
+                        SCRIPT,
+                        parameters,
+                        new LinkedHashMap<>(),
+                        call.args().safety().deadline())
+                .running(words);
     }
 
     private static List<Value> parameters(String mode, ModuleCall<? extends AnsibleCommand> call) {

@@ -26,7 +26,9 @@ record BackgroundJob(Duration limit) {
                 "rappel_command() {\n" + command.text() + "\n}\n" + SCRIPT,
                 parameters,
                 command.environment(),
-                command.deadline());
+                command.deadline(),
+                Script.Impact.ANY,
+                command.command());
     }
 
     /** Ansible checks the limit in intervals, after one of grace. Roles rely on that for a reboot with {@code async: 1}. */

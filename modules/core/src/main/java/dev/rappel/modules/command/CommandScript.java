@@ -75,14 +75,18 @@ final class CommandScript {
     static Script needed(ModuleCall<? extends CommandOrShellArguments> call) {
         CommandOptions args = call.args().options();
         return new Script(
-                HostLocale.script(args.environment().keySet()) + NEEDED,
-                List.of(
-                        call.text("chdir", args.chdir().orElse("")),
-                        call.text("creates", args.creates().orElse("")),
-                        call.text("removes", args.removes().orElse("")),
-                        call.text("unless", args.unless().orElse(""))),
-                environment(call),
-                args.deadline().compareTo(Duration.ofMinutes(10)) < 0 ? args.deadline() : Duration.ofMinutes(10));
+                        HostLocale.script(args.environment().keySet()) + NEEDED,
+                        List.of(
+                                call.text("chdir", args.chdir().orElse("")),
+                                call.text("creates", args.creates().orElse("")),
+                                call.text("removes", args.removes().orElse("")),
+                                call.text("unless", args.unless().orElse(""))),
+                        environment(call),
+                        args.deadline().compareTo(Duration.ofMinutes(10)) < 0
+                                ? args.deadline()
+                                : Duration.ofMinutes(10))
+                .running(args.unless().map(test -> call.text("unless", test)).stream()
+                        .toList());
     }
 
     static Script run(ModuleCall<? extends CommandOrShellArguments> call) {
@@ -91,11 +95,16 @@ final class CommandScript {
         parameters.add(call.text("chdir", args.chdir().orElse("")));
         parameters.add(new Value.Text(args.stdin().isPresent() ? "1" : "0"));
         parameters.add(call.text("stdin", args.stdin().orElse("")));
-        call.args()
-                .commandLine()
-                .forEach(w -> parameters.add(call.text(call.args().source(), w)));
+        List<Value> words = call.args().commandLine().stream()
+                .map(word -> call.text(call.args().source(), word))
+                .toList();
+        parameters.addAll(words);
         return new Script(
-                HostLocale.script(args.environment().keySet()) + RUN, parameters, environment(call), args.deadline());
+                        HostLocale.script(args.environment().keySet()) + RUN,
+                        parameters,
+                        environment(call),
+                        args.deadline())
+                .running(words);
     }
 
     private static SequencedMap<String, Value> environment(ModuleCall<? extends CommandOrShellArguments> call) {

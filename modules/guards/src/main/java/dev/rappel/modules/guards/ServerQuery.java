@@ -140,8 +140,8 @@ record ServerQuery(GuardDefinition file, GuardSettings settings, HostAccess host
         more.forEach((name, value) -> environment.put(name, new Value.Text(value)));
         environment.put("rappel_functions", new Value.Text(file.document().functions()));
         environment.put("rappel_script", new Value.Text(text));
-        return new Script(
-                ProbeTime.measuring(RUN), List.of(new Value.Text(key)), environment, variables.probeTimeout());
+        return new Script(ProbeTime.measuring(RUN), List.of(new Value.Text(key)), environment, variables.probeTimeout())
+                .running(List.of(new Value.Text(text)));
     }
 
     private ScriptResult run(String key, Script script) throws Failure, InterruptedException {
