@@ -33,7 +33,8 @@ import java.util.Set;
 public final class FetchModule implements LocalFileWriter<FetchArguments, FetchModule.State> {
     public static final ModuleSpec<FetchArguments> SPEC = ModuleSpec.of("fetch", FetchArguments.class, """
         Copies a file from the host to the machine that runs Rappel. The local file is replaced \
-        atomically if it differs. It is not restored by a rollback.\
+        atomically if it differs. It is not restored by a rollback. A new copy of a file that other \
+        users may not read has the mode 0600.\
         """, """
         - fetch: {src: /etc/app/ca.crt, dest: /var/tmp/fetched}
         """)
@@ -142,7 +143,10 @@ public final class FetchModule implements LocalFileWriter<FetchArguments, FetchM
                         "local file " + state.local(),
                         "from " + state.source().text())
                 .withEffects(List.of(new FetchTransfer(
-                        state.source().location(), state.sha256().get(), state.local())))
+                        state.source().location(),
+                        state.sha256().get(),
+                        state.local(),
+                        state.remote().isPrivate())))
                 .withDetails(Map.of("source", state.source().text()));
         return new Change.Some<>(List.of(act), state, Set.of("checksum"));
     }

@@ -26,8 +26,12 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Objects;
 
-/** The transfer of a host's file to this machine, which replaces the local file atomically. */
-record FetchTransfer(HostPath source, String sha256, Path local) implements Effect {
+/**
+ * The transfer of a host's file to this machine, which replaces the local file atomically.
+ *
+ * @param isPrivate whether other users may not read the source, so that they may not read a new copy either
+ */
+record FetchTransfer(HostPath source, String sha256, Path local, boolean isPrivate) implements Effect {
     private static final String READ = ScriptFactory.text(FetchTransfer.class, "read-chunk.sh");
     private static final int CHUNK_BYTES = 4 << 20;
 
@@ -43,7 +47,7 @@ record FetchTransfer(HostPath source, String sha256, Path local) implements Effe
                 ".rappel-",
                 ".part",
                 PosixFilePermissions.asFileAttribute(
-                        PosixFilePermissions.fromString(exists ? "rw-------" : "rw-rw-rw-")));
+                        PosixFilePermissions.fromString(exists || isPrivate ? "rw-------" : "rw-rw-rw-")));
         try {
             // A single chunk is read at once, so it is consistent even if the file has changed since it was observed.
             if (download(host, part, args.deadline()) > 1

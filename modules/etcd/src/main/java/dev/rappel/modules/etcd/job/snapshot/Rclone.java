@@ -21,6 +21,11 @@ record Rclone(Duration timeout) {
     /** The exit codes for a missing directory and a missing file. */
     private static final Set<Integer> NOT_FOUND = Set.of(3, 4);
 
+    /** rclone creates local files with the permissions that the umask leaves. */
+    private static final List<String> PRIVATELY = List.of("/bin/sh", "-c", "umask 077 && exec rclone \"$@\"", "sh");
+
+    private static final int COMMAND_NOT_FOUND = 127;
+
     /** The defaults would retry a server that is down for many minutes, and prompt for the configuration's password. */
     private static final List<String> OPTIONS = List.of("--retries=1", "--low-level-retries=3", "--ask-password=false");
 
@@ -93,7 +98,7 @@ record Rclone(Duration timeout) {
     }
 
     private LocalCommand command(String... arguments) {
-        return LocalCommand.of(Stream.of(List.of("rclone"), OPTIONS, List.of(arguments))
+        return LocalCommand.of(Stream.of(PRIVATELY, OPTIONS, List.of(arguments))
                         .flatMap(List::stream)
                         .toList())
                 .within(timeout);
@@ -104,14 +109,17 @@ record Rclone(Duration timeout) {
     }
 
     private static LocalCommand.Result run(LocalCommand command) throws Failure, InterruptedException {
+        LocalCommand.Result result;
         try {
-            return command.run();
+            result = command.run();
         } catch (Failure failure) {
-            throw failure.help(
-                    failure.getCause() instanceof IOException
-                            ? "install rclone on this machine, such as with `apt-get install rclone`"
-                            : "allow more time with -e etcd_snapshot_timeout=DURATION");
+            throw failure.help("allow more time with -e etcd_snapshot_timeout=DURATION");
         }
+        if (result.status() == COMMAND_NOT_FOUND) {
+            throw Failure.of(Failure.Kind.FAILED, "cannot run rclone")
+                    .help("install rclone on this machine, such as with `apt-get install rclone`");
+        }
+        return result;
     }
 
     private static String output(LocalCommand.Result result, String what) throws Failure {

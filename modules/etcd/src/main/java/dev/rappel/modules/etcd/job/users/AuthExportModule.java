@@ -28,7 +28,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -117,7 +117,12 @@ public final class AuthExportModule
     public Value.MapValue act(HostAccess host, ModuleCall<Arguments> call, Act act)
             throws Failure, InterruptedException {
         try {
-            Files.writeString(call.args().dest(), variables(host, call), StandardOpenOption.CREATE_NEW);
+            String variables = variables(host, call);
+            // Private, because the passwords will be added to it.
+            Files.createFile(
+                    call.args().dest(),
+                    PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
+            Files.writeString(call.args().dest(), variables);
             DurableFiles.flush(call.args().dest());
         } catch (IOException e) {
             throw Failure.of(Failure.Kind.FAILED, "cannot write " + call.args().dest())

@@ -2,6 +2,7 @@
 # Moves a stopped member's data to a new directory, and prints that.
 # $1 the data directory, $2 the WAL directory, either of which may be empty; $3 the new directory's name up to the date
 # include: durable-copies.sh
+umask 077
 kept=$3$(date +%Y%m%d-%H%M%S)
 if [ -n "$1" ] && [ -d "$1/member" ]; then replace_files "$1/member" "$kept" || exit; fi
 # The WAL directory may be a mount point, which cannot be renamed, and etcd empties it when a new member starts there.

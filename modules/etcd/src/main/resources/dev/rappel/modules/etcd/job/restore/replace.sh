@@ -3,6 +3,7 @@
 # cluster's, and ends with the time that the old data is named for
 # shellcheck disable=SC2154
 # include: durable-copies.sh
+umask 077
 d=$1 new=$1/restoring/data/member wal=$2 kept=member.before-${token##*-}
 if [ -n "$wal" ] && [ -n "$(ls -- "$new/wal" 2>/dev/null)" ]; then
   mkdir -p -- "$wal/$kept" && chown --reference="$wal" -- "$wal/$kept" || exit
