@@ -5,6 +5,7 @@ import dev.rappel.engine.module.Act;
 import dev.rappel.engine.module.Approval;
 import dev.rappel.engine.module.Disruption;
 import dev.rappel.engine.module.Effect;
+import dev.rappel.engine.module.HiddenContent;
 import dev.rappel.engine.module.Step;
 import dev.rappel.engine.module.UndeclaredDisruption;
 import dev.rappel.engine.secret.KnownSecrets;
@@ -40,8 +41,9 @@ record FallbackActs(String module, FallbackArguments args) {
     }
 
     /** Returns the act for a result of check mode that reports a change. */
-    Act checked(Value.MapValue result) {
-        return describe(new Act(Act.Kind.CHANGE, module, "through Ansible", difference(result), false, List.of()));
+    Act checked(Value.MapValue result, boolean isPrivate) {
+        return describe(new Act(Act.Kind.CHANGE, module, "through Ansible", difference(result), false, List.of())
+                .withEffects(isPrivate ? List.of(HiddenContent.PRIVATE_FILE) : List.of()));
     }
 
     /** Returns an act that stands for those of Rappel's own module. */
@@ -67,7 +69,7 @@ record FallbackActs(String module, FallbackArguments args) {
 
     /** Adds the arguments, and what the task may interrupt. */
     private Act describe(Act act) {
-        List<Effect> effects = new ArrayList<>();
+        List<Effect> effects = new ArrayList<>(List.of(HiddenContent.ARGUMENTS));
         Act noted = act.withNote(shownArguments()).withDetails(details());
         if (!args.disrupts().equals(Optional.of(FallbackArguments.NONE))) {
             effects.add(new UndeclaredDisruption());

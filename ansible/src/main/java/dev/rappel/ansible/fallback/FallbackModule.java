@@ -69,8 +69,10 @@ public record FallbackModule(
             return new ObservationMethod.Direct<>(
                     host -> new FallbackState.Previewed(preview.get().observe(host, call.args())));
         } else if (usesCheckMode()) {
-            return new ObservationMethod.Direct<>(
-                    host -> new FallbackState.Checked(execution(host, call).check()));
+            return new ObservationMethod.Direct<>(host -> {
+                Value.MapValue result = execution(host, call).check();
+                return new FallbackState.Checked(result, DiffPrivacy.isPrivate(host, call.args(), result));
+            });
         }
         return new ObservationMethod.Known<>(new FallbackState.Unknown());
     }
@@ -96,13 +98,13 @@ public record FallbackModule(
             case FallbackState.Done _ -> new Change.None<>();
             case FallbackState.Unknown _ -> change(usesCheckMode() ? acts.unchecked() : acts.unknown(), state);
             // Some modules fail only in check mode, so the real run decides.
-            case FallbackState.Checked(var result)
+            case FallbackState.Checked(var result, var _)
             when RegisteredResultBuilder.isTrue(result, ResultJudge.FAILED) ->
                 change(acts.unchecked().withNote("its check mode fails: " + firstLine(result.fields())), state);
-            case FallbackState.Checked(var result) ->
+            case FallbackState.Checked(var result, var isPrivate) ->
                 RegisteredResultBuilder.isTrue(result, ResultJudge.CHANGED)
                                 && !call.args().checkMode()
-                        ? new Change.Some<>(List.of(acts.checked(result)), state, Set.of("the result"))
+                        ? new Change.Some<>(List.of(acts.checked(result, isPrivate)), state, Set.of("the result"))
                         : new Change.None<>();
             case FallbackState.Previewed(var own) ->
                 switch (own.change()) {
@@ -170,7 +172,7 @@ public record FallbackModule(
     public Value.MapValue result(FallbackState state, ModuleCall<FallbackArguments> call) {
         return switch (state) {
             case FallbackState.Done(var result) -> result;
-            case FallbackState.Checked(var result) -> result;
+            case FallbackState.Checked(var result, var _) -> result;
             default -> ModuleCall.nothing();
         };
     }

@@ -441,6 +441,7 @@ public final class PlanCreation implements AutoCloseable {
             planned = new SessionPlanner(opened, known, inferred)
                     .plan(id, request, List.copyOf(unreachable.keySet()), title -> task.set(": " + title));
         }
+        PrivateInputs.register(planned.plan(), output.secrets());
         return new Result.Created(
                         planned.plan(),
                         planned.learnedValues(),

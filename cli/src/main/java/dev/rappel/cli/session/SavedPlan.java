@@ -95,12 +95,13 @@ public record SavedPlan(Path file, Plan plan) {
         requireGuards();
         rejectPipes();
         rejectMaskedOptions();
-        new SecretsFile(file, secrets).load();
+        SecretsFile kept = new SecretsFile(file, secrets);
+        kept.load();
         List<String> unmasked = plan.request().extra().stream()
                 .map(secrets::unseal)
                 .filter(saved -> !saved.contains(SecretMasker.MASK))
                 .toList();
-        Optional<AdHocTask> task = task(secrets);
+        Optional<AdHocTask> task = task(kept, secrets);
         if (unmasked.size() < plan.request().extra().size()) {
             // An argument may have been masked only because it contains a word that a vault also holds.
             LoadedPlaybooks.of(
@@ -111,12 +112,15 @@ public record SavedPlan(Path file, Plan plan) {
                     .registerSecrets(secrets);
         }
         List<String> extra = new ArrayList<>();
+        List<String> lost = new ArrayList<>();
         for (String stored : plan.request().extra()) {
             String saved = secrets.unseal(stored);
             if (!saved.contains(SecretMasker.MASK)) {
                 extra.add(saved);
             } else if (secrets.lacksKept(saved)) {
-                requirePassedAgain(saved, given, secrets);
+                if (!isPassedAgain(secrets.mask(saved), given)) {
+                    lost.addAll(List.of("-e", secrets.mask(saved)));
+                }
             } else if (given.hosts().extra().isEmpty()) {
                 throw Failure.of(
                                 Failure.Kind.REFUSED,
@@ -124,6 +128,9 @@ public record SavedPlan(Path file, Plan plan) {
                         .why("-e " + secrets.mask(saved))
                         .help("pass it again with -e");
             }
+        }
+        if (!lost.isEmpty()) {
+            throw kept.missing().help(kept.remedy() + ", or pass this again with its value: " + ShellWords.join(lost));
         }
         return options(given, extra, task);
     }
@@ -176,13 +183,9 @@ public record SavedPlan(Path file, Plan plan) {
     }
 
     /** An argument whose secret is lost can be left out only if the command line sets all of its variables. */
-    private void requirePassedAgain(String saved, PlaybookOptions given, KnownSecrets secrets) throws Failure {
-        String masked = secrets.mask(saved);
-        if (!variableNames(given.hosts().extra()).containsAll(variableNames(List.of(masked)))
-                || given.hosts().extra().isEmpty()) {
-            throw SecretsFile.missing(file)
-                    .help("restore it, or pass this again with its value: " + ShellWords.join(List.of("-e", masked)));
-        }
+    private static boolean isPassedAgain(String masked, PlaybookOptions given) {
+        List<String> passed = given.hosts().extra();
+        return !passed.isEmpty() && variableNames(passed).containsAll(variableNames(List.of(masked)));
     }
 
     private static List<String> variableNames(List<String> extra) {
@@ -192,13 +195,13 @@ public record SavedPlan(Path file, Plan plan) {
     }
 
     /** Returns the task of {@code rappel exec}, with the secrets in its arguments restored. */
-    private Optional<AdHocTask> task(KnownSecrets secrets) throws Failure {
+    private Optional<AdHocTask> task(SecretsFile kept, KnownSecrets secrets) throws Failure {
         Optional<AdHocTask> task = plan.request()
                 .task()
                 .map(saved -> new AdHocTask(saved.pattern(), saved.module(), secrets.unseal(saved.arguments())));
         String arguments = task.map(AdHocTask::arguments).orElse("");
         if (secrets.lacksKept(arguments)) {
-            throw SecretsFile.missing(file).help("restore it, or run the command again");
+            throw kept.missing().help(kept.remedy() + ", or run the command again");
         } else if (arguments.contains(SecretMasker.MASK)) {
             throw incomplete(arguments);
         }
@@ -365,7 +368,7 @@ public record SavedPlan(Path file, Plan plan) {
                                             file.toAbsolutePath().toString(), directory))
                             .orElse(""));
         }
-        warnOfUncompared(SecretDigests.uncomparable(plan, secrets.key()), output);
+        warnOfUncompared(SecretDigests.uncomparable(plan, secrets), output);
     }
 
     /** The differences from a plan that has been applied are its own changes, so they are not listed. */

@@ -2,7 +2,7 @@ package dev.rappel.cli.session;
 
 import dev.rappel.engine.plan.resolve.WriteScope;
 import dev.rappel.engine.platform.HomeDirectory;
-import dev.rappel.engine.secret.DigestKey;
+import dev.rappel.engine.secret.DigestKeyFile;
 import dev.rappel.engine.secret.KnownSecrets;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.text.LocalPaths;
@@ -23,7 +23,6 @@ import java.util.stream.Stream;
  * @param former where versions that ignored {@code HOME} kept the state; its runs are still found and continued
  */
 public record StateDirectory(Path directory, Optional<Path> former) {
-    private static final String DIGEST_KEY = "digest.key";
 
     public StateDirectory(Path directory) {
         this(directory, Optional.empty());
@@ -63,8 +62,7 @@ public record StateDirectory(Path directory, Optional<Path> former) {
 
     /** Returns an empty registry of secrets whose digests use this directory's key. */
     public KnownSecrets newSecrets() {
-        return new KnownSecrets(new DigestKey(
-                () -> DigestKeyFile.read(directory.resolve(DIGEST_KEY), former.map(old -> old.resolve(DIGEST_KEY)))));
+        return new KnownSecrets(DigestKeyFile.in(directory, former));
     }
 
     RunHistory runHistory() {

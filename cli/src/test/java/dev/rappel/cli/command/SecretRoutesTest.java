@@ -41,9 +41,6 @@ import org.junit.jupiter.api.io.TempDir;
 final class SecretRoutesTest {
     private static final Pattern PLANTED = Pattern.compile("planted-[a-z-]+|73550912");
 
-    /** The routes whose values not even a secrets file may hold. */
-    private static final Pattern NEVER_WRITTEN = Pattern.compile("planted-(marked|no-log-literal|no-diff|file).*");
-
     private static final String PLAYBOOK = """
             - hosts: all
               gather_facts: false
@@ -207,7 +204,6 @@ final class SecretRoutesTest {
             List<String> found = plantedIn(Files.readString(file));
             if (secretsFiles().contains(file)) {
                 assertThat(Files.getPosixFilePermissions(file)).isEqualTo(PosixFilePermissions.fromString("rw-------"));
-                found = found.stream().filter(NEVER_WRITTEN.asMatchPredicate()).toList();
             }
             leaks.put(home.relativize(file).toString(), found);
         }
@@ -321,12 +317,17 @@ final class SecretRoutesTest {
     }
 
     @Test
-    void a_plan_runs_with_another_digest_key() throws Exception {
+    void with_another_digest_key_a_plan_runs_once_it_is_given_the_secrets_again() throws Exception {
         playbook("plan", "--out", plan()).expect(0);
         Files.delete(home.resolve(".local/state/rappel/digest.key"));
         write("ready", "");
 
-        rappel("run", "-y", plan()).expect(0);
+        assertThat(rappel("run", "-y", plan()).expect(REFUSED).err())
+                .contains("sealed with another digest.key", "extra_password=••••••", "indirect=••••••");
+        List<String> again = arguments("run");
+        again.subList(1, again.indexOf("-e")).clear();
+        again.addAll(List.of("-y", plan()));
+        assertThat(rappel(again.toArray(String[]::new)).expect(0).err()).contains("not compared", "/one/hidden");
 
         assertDelivered("one");
     }

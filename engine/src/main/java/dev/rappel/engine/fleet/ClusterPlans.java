@@ -74,7 +74,7 @@ public final class ClusterPlans implements AutoCloseable {
                 if (!line.isBlank()) {
                     Plan plan = PlanJson.read(plans.mapper.readTree(line));
                     plans.put(plan);
-                    uncomparable.addAll(SecretDigests.uncomparable(plan, secrets.key()));
+                    uncomparable.addAll(SecretDigests.uncomparable(plan, secrets));
                 }
             }
             return Optional.of(new Saved(path, request, plans, uncomparable));

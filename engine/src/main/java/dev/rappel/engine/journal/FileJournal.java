@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.rappel.engine.event.Event;
 import dev.rappel.engine.platform.DurableFiles;
+import dev.rappel.engine.secret.DigestKey;
 import dev.rappel.engine.secret.KnownSecrets;
 import dev.rappel.engine.secret.SecretsFile;
 import dev.rappel.engine.text.Failure;
@@ -29,6 +30,7 @@ final class FileJournal extends Journal {
     private final FileOutputStream out;
     private final EventJson json;
     private final SecretsFile kept;
+    private final DigestKey key;
     private long last;
     private long length;
     private Optional<IOException> broken = Optional.empty();
@@ -38,6 +40,7 @@ final class FileJournal extends Journal {
         this.out = out;
         this.json = EventJson.forJournal(secrets);
         this.kept = new SecretsFile(file, secrets);
+        this.key = secrets.key();
     }
 
     static FileJournal open(Path file, KnownSecrets secrets) throws Failure {
@@ -123,12 +126,13 @@ final class FileJournal extends Journal {
             line.put("format", FORMAT);
         }
         line.setAll(json.write(event));
-        String text = line + "\n";
+
         // A final event needs no secret, and must be written even if the disk is full.
         if (!isFinalEvent(event)) {
-            kept.keep(text);
+            kept.keep(line.toString());
         }
-        byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
+        SealedFields.seal(line, key);
+        byte[] bytes = (line + "\n").getBytes(StandardCharsets.UTF_8);
         out.write(bytes);
         last++;
         length += bytes.length;

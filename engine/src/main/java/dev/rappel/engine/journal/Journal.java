@@ -11,7 +11,7 @@ import java.util.Optional;
  * version.
  */
 public abstract sealed class Journal implements AutoCloseable permits FileJournal, Journal.None {
-    static final int FORMAT = 4;
+    static final int FORMAT = 5;
 
     /**
      * Creates a journal.

@@ -4,6 +4,8 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.rappel.engine.event.Event;
+import dev.rappel.engine.secret.DigestKey;
+import dev.rappel.engine.secret.DigestKeyFile;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.text.SavedText;
 import java.io.IOException;
@@ -14,6 +16,7 @@ import java.nio.file.Path;
 import java.time.DateTimeException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * Reads the events of a journal, tolerating a last line truncated by a killed run. A journal
@@ -25,9 +28,18 @@ public final class JournalReader {
     private static final int TAIL_BYTES = 16 << 10;
 
     private final Path file;
+    private final List<DigestKey> keys;
+    private boolean isComplete = true;
 
-    private JournalReader(Path file) {
+    JournalReader(Path file) {
         this.file = file;
+        this.keys = Stream.concat(DigestKeyFile.above(file).stream(), Stream.of(DigestKey.PUBLIC))
+                .toList();
+    }
+
+    /** Whether all {@link SealedFields} that were read so far have opened. */
+    boolean isComplete() {
+        return isComplete;
     }
 
     /**
@@ -67,7 +79,7 @@ public final class JournalReader {
         }
     }
 
-    private List<Event> events() throws Failure {
+    List<Event> events() throws Failure {
         List<JsonNode> lines = lines();
         if (lines.isEmpty()) {
             return List.of();
@@ -119,6 +131,7 @@ public final class JournalReader {
         try {
             JsonNode node = JSON.readTree(text);
             if (node.path("seq").longValue() == expected) {
+                isComplete &= SealedFields.open(node, keys);
                 return node;
             }
         } catch (JsonProcessingException e) {

@@ -51,9 +51,17 @@ public final class RecordedRun {
 
     private final Event.RunStarted start;
     private final List<Event> events;
+    /** False if its key was not found, so that results and steps are missing. */
+    private final boolean isComplete;
+
     private @Nullable RunState folded;
 
     public RecordedRun(Event.RunStarted start, List<Event> events) {
+        this(start, events, true);
+    }
+
+    private RecordedRun(Event.RunStarted start, List<Event> events, boolean isComplete) {
+        this.isComplete = isComplete;
         this.start = start;
         this.events = List.copyOf(events);
     }
@@ -81,10 +89,11 @@ public final class RecordedRun {
      * @throws Failure of kind INVALID when the journal cannot be read
      */
     public static Optional<RecordedRun> read(Path journal) throws Failure {
-        List<Event> events = JournalReader.read(journal);
+        JournalReader reader = new JournalReader(journal);
+        List<Event> events = reader.events();
         return events.isEmpty() || !(events.getFirst() instanceof Event.RunStarted start) || isRefused(events)
                 ? Optional.empty()
-                : Optional.of(new RecordedRun(start, events));
+                : Optional.of(new RecordedRun(start, events, reader.isComplete()));
     }
 
     private static boolean isRefused(List<Event> events) {
@@ -249,18 +258,18 @@ public final class RecordedRun {
         if (ledger.outline().equals(Outline.NONE)) {
             return OldJournals.restoreHostNames(ledger, plan(), secrets).with(Outlines.of(plan(), secrets.key()));
         }
-        if (!ledger.outline().key().equals(secrets.key().fingerprint())) {
+        if (!isComplete || !ledger.outline().key().equals(secrets.key().fingerprint())) {
             throw Failure.of(Failure.Kind.REFUSED, "cannot match the tasks of " + name() + " with the playbook")
                     .why("its journal was written with another digest.key; nothing was touched")
                     .help("copy digest.key from the state directory in which that run was started");
         }
         Path journal = Path.of(secrets.unseal(start.journal()));
-        new SecretsFile(journal, secrets).load();
+        SecretsFile kept = new SecretsFile(journal, secrets);
+        kept.load();
         Ledger restored = LedgerJson.unseal(ledger, secrets);
         // Without its result or its undo, a finished command would run again, or a change could not be reverted.
         if (LedgerJson.lacksKept(restored, secrets)) {
-            throw SecretsFile.missing(journal)
-                    .help("restore it, or run the playbook again, which repeats its commands");
+            throw kept.missing().help(kept.remedy() + ", or run the playbook again, which repeats its commands");
         }
         return restored;
     }

@@ -21,6 +21,9 @@ public final class ShellResource {
     /** A substitute for {@code getent} on a host without it, for scripts that are not resources. */
     public static final String GETENT = library("getent.sh");
 
+    /** The function {@code is_private PATH}, for scripts that are not resources. */
+    public static final String PRIVACY = library("privacy.sh");
+
     /** The functions that decide whether a process or a command has ended. */
     public static final String PROCESS_EVIDENCE = compact(ShellResource.class, "process-evidence.sh");
 

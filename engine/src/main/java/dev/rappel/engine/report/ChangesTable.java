@@ -4,8 +4,6 @@ import dev.rappel.engine.event.Event;
 import dev.rappel.engine.ledger.Place;
 import dev.rappel.engine.module.Act;
 import dev.rappel.engine.secret.KnownSecrets;
-import dev.rappel.engine.secret.MaskedDiff;
-import dev.rappel.engine.value.Value;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -18,6 +16,7 @@ import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The changes that a run made. Identical changes on several hosts are listed once. */
 final class ChangesTable {
@@ -106,16 +105,11 @@ final class ChangesTable {
 
     /** Returns the diff of a change as a single-element list, or an empty list if there is no diff. */
     private static List<Difference> difference(Act act) {
-        return act
-                .difference()
-                .filter(d -> d.before() instanceof Value.Text && d.after() instanceof Value.Text)
-                .map(d -> MaskedDiff.of(
-                        ((Value.Text) d.before()).written(), ((Value.Text) d.after()).written(), new KnownSecrets()))
-                .filter(lines -> !lines.isEmpty())
-                .map(lines -> new Difference(
-                        lines.stream().map(line -> new Line(tone(line), line)).toList()))
-                .stream()
+        List<Line> lines = Stream.concat(
+                        DiffText.lines(act, new KnownSecrets()).stream(), DiffText.omission(act).stream())
+                .map(line -> new Line(tone(line), line))
                 .toList();
+        return lines.isEmpty() ? List.of() : List.of(new Difference(lines));
     }
 
     private static String tone(String line) {

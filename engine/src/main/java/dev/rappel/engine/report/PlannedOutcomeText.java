@@ -1,11 +1,10 @@
 package dev.rappel.engine.report;
 
-import dev.rappel.engine.ledger.HiddenContent;
 import dev.rappel.engine.module.Act;
+import dev.rappel.engine.module.HiddenContent;
 import dev.rappel.engine.plan.ExpectedInterruption;
 import dev.rappel.engine.plan.PlannedOutcome;
 import dev.rappel.engine.plan.TaskPlan;
-import dev.rappel.engine.secret.MaskedDiff;
 import dev.rappel.engine.text.TerminalCapabilities.TextStyle;
 import dev.rappel.engine.value.Value;
 import java.util.ArrayList;
@@ -115,11 +114,9 @@ record PlannedOutcomeText(OutputSanitizer style, boolean verbose, boolean comple
         List<String> lines = new ArrayList<>();
         for (Act act : acts.acts()) {
             lines.addAll(act(act, margin));
-            act.difference()
-                    .ifPresent(d -> lines.addAll(
-                            HiddenContent.of(act).isPresent()
-                                    ? List.of("    " + style.paint(TextStyle.FAINT, "(not shown: `diff: false`)"))
-                                    : unlessRepeated(difference(d), printedFor.apply(act))));
+            HiddenContent.visible(act)
+                    .ifPresent(shown -> lines.addAll(unlessRepeated(difference(act, shown), printedFor.apply(act))));
+            DiffText.omission(act).ifPresent(remark -> lines.add("    " + style.paint(TextStyle.FAINT, remark)));
         }
         if (acts.isKnownLater()) {
             lines.add("  "
@@ -171,7 +168,7 @@ record PlannedOutcomeText(OutputSanitizer style, boolean verbose, boolean comple
                 .orElse(diff);
     }
 
-    private List<String> difference(Act.Difference difference) {
+    private List<String> difference(Act act, Act.Difference difference) {
         if (!(difference.before() instanceof Value.Text(String before))
                 || !(difference.after() instanceof Value.Text(String after))) {
             return List.of("    " + style.paint(TextStyle.FAINT, "(not shown: contains a secret)"));
@@ -180,7 +177,7 @@ record PlannedOutcomeText(OutputSanitizer style, boolean verbose, boolean comple
                 && style.secrets().maskContent(before).equals(style.secrets().maskContent(after))) {
             return List.of("    " + style.paint(TextStyle.FAINT, "(only a secret changes)"));
         }
-        List<String> lines = MaskedDiff.of(before, after, style.secrets());
+        List<String> lines = DiffText.lines(act, style.secrets());
         List<String> shown = new ArrayList<>();
         int limit = verbose || completeDiffs ? lines.size() : Math.min(lines.size(), MAX_DIFF_LINES);
         lines.subList(0, limit).forEach(l -> shown.add("    " + coloured(l)));

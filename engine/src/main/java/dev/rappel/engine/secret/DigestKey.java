@@ -9,8 +9,8 @@ import javax.crypto.spec.SecretKeySpec;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The key of the digests that identify content in journals. It is stored apart from them, so that a journal alone does
- * not allow guessing a secret. Thread-safe.
+ * The key of the digests and the sealed values in journals and plans. It is stored apart from them, so that they alone
+ * allow neither reading nor guessing a secret. Thread-safe.
  */
 public final class DigestKey {
     /** A key that is not secret, for processes that store nothing. */
@@ -20,9 +20,11 @@ public final class DigestKey {
     private static final int DIGEST_BYTES = 12;
 
     private final Supplier<byte[]> source;
+    private byte @Nullable [] material;
     private @Nullable Mac mac;
+    private @Nullable Sealer sealer;
 
-    /** @param source called once, when the first digest is needed */
+    /** @param source called once, when the key is first needed */
     public DigestKey(Supplier<byte[]> source) {
         this.source = source;
     }
@@ -32,12 +34,26 @@ public final class DigestKey {
         if (mac == null) {
             try {
                 mac = Mac.getInstance(ALGORITHM);
-                mac.init(new SecretKeySpec(source.get(), ALGORITHM));
+                mac.init(new SecretKeySpec(material(), ALGORITHM));
             } catch (GeneralSecurityException e) {
                 throw new IllegalStateException("every Java runtime has " + ALGORITHM, e);
             }
         }
         return HexFormat.of().formatHex(mac.doFinal(text.getBytes(StandardCharsets.UTF_8)), 0, DIGEST_BYTES);
+    }
+
+    public synchronized Sealer sealer() {
+        if (sealer == null) {
+            sealer = new Sealer(material());
+        }
+        return sealer;
+    }
+
+    private synchronized byte[] material() {
+        if (material == null) {
+            material = source.get();
+        }
+        return material;
     }
 
     /** Identifies the key without revealing it. */

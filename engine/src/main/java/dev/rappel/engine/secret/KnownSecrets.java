@@ -2,7 +2,11 @@ package dev.rappel.engine.secret;
 
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.text.SecretAssignments;
+import dev.rappel.engine.text.SecretAssignments.Range;
+import dev.rappel.engine.text.UrlSecrets;
+import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -89,8 +93,23 @@ public final class KnownSecrets implements SecretSink {
         return mode == Mode.MASK;
     }
 
+    /** Masks the known secrets, and the credentials in any URL. */
     public String mask(String text) {
-        return registry.masker().replace(text, this::replacement, this::replacement);
+        return mask(text, List.of());
+    }
+
+    private String mask(String text, List<Range> values) {
+        List<Range> places = new ArrayList<>(values);
+        if (mode != Mode.MASK_DECLARED) {
+            UrlSecrets.placesIn(text, (start, end) -> {
+                places.add(new Range(start, end));
+                if (mode == Mode.SEAL) {
+                    registry.addKeepable(text.substring(start, end));
+                }
+            });
+            places.sort(Comparator.comparingInt(Range::start));
+        }
+        return registry.masker().replace(text, places, this::replacement, this::replacement);
     }
 
     /** Masks the value of a mapping's entry as a whole; empty unless it is a secret that was inferred from this name. */
@@ -100,9 +119,7 @@ public final class KnownSecrets implements SecretSink {
 
     /** Masks the content of a file: the known secrets, and the value of every key that is named like one. */
     public String maskContent(String text) {
-        return mode == Mode.MASK_DECLARED
-                ? mask(text)
-                : registry.masker().replace(text, SecretAssignments.find(text), this::replacement, this::replacement);
+        return mode == Mode.MASK_DECLARED ? mask(text) : mask(text, SecretAssignments.find(text));
     }
 
     /** Returns a seal that tells whether two texts are equal, and from which no text is ever restored. */

@@ -21,6 +21,9 @@ final class SecretRegistry {
     /** The names that each inferred secret is assigned to. */
     private final Map<String, Set<String>> inferred = new HashMap<>();
 
+    /** The credentials of URLs. They are masked only there, where their place gives them away. */
+    private final Set<String> keepable = new HashSet<>();
+
     private final Set<String> publicNames = new HashSet<>();
 
     /** The text behind each digest that this process has sealed or read from a {@link SecretsFile}. */
@@ -50,6 +53,10 @@ final class SecretRegistry {
             inferred.computeIfAbsent(form, _ -> new HashSet<>()).addAll(names);
         }
         masker = null;
+    }
+
+    synchronized void addKeepable(String text) {
+        keepable.add(text);
     }
 
     synchronized void addPublicNames(Collection<String> names) {
@@ -103,7 +110,7 @@ final class SecretRegistry {
 
     /** Whether a text may be written to a {@link SecretsFile}. */
     synchronized boolean mayKeep(String text) {
-        return (inferred.containsKey(text) || masker().isInferred(text)) && !isMarked(text);
+        return (inferred.containsKey(text) || keepable.contains(text) || masker().isInferred(text)) && !isMarked(text);
     }
 
     synchronized Set<String> namesOf(String value) {

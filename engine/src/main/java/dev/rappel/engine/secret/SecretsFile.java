@@ -23,17 +23,22 @@ import java.util.stream.Collectors;
 
 /**
  * The private file beside a plan, journal or fleet log, with the values that were masked in that document and are
- * needed to continue from it. It has one JSON line for each value, exists only if there are any, and never holds a
- * value that is marked as secret.
+ * needed to continue from it. It has one JSON line for each value, which is sealed with the {@link DigestKey}. It
+ * exists only if there are any, and never holds a value that is marked as secret.
  */
 public final class SecretsFile {
     private static final ObjectMapper MAPPER = new ObjectMapper();
 
+    private static final String SEALED = "sealed";
+
+    private final Path document;
     private final Path file;
     private final KnownSecrets secrets;
     private final Set<String> written = new HashSet<>();
+    private boolean hasOtherKey;
 
     public SecretsFile(Path document, KnownSecrets secrets) {
+        this.document = document;
         this.file = beside(document);
         this.secrets = secrets;
     }
@@ -68,11 +73,18 @@ public final class SecretsFile {
         Files.deleteIfExists(beside(document));
     }
 
-    /** Returns the refusal to continue from a document without the values of its file. */
-    public static Failure missing(Path document) {
-        Path file = beside(document);
-        return Failure.of(Failure.Kind.REFUSED, file + (Files.exists(file) ? " is incomplete" : " is missing"))
+    /** Returns the refusal to continue from the document without values that {@link #load} has not found. */
+    public Failure missing() {
+        String state = hasOtherKey
+                ? " was sealed with another digest.key"
+                : Files.exists(file) ? " is incomplete" : " is missing";
+        return Failure.of(Failure.Kind.REFUSED, file + state)
                 .why("it holds the secrets that " + document.getFileName() + " needs; nothing was touched");
+    }
+
+    /** Returns what makes the values available again, as the start of a remedy. */
+    public String remedy() {
+        return hasOtherKey ? "copy digest.key from the state directory that it was written with" : "restore it";
     }
 
     /** Adds the secrets that are sealed in a part of the document, and syncs them to disk. */
@@ -86,7 +98,7 @@ public final class SecretsFile {
             return;
         }
         // The line feed ends the incomplete line of a writer that was killed.
-        String lines = added.stream().map(SecretsFile::line).collect(Collectors.joining("", create() ? "" : "\n", ""));
+        String lines = added.stream().map(this::line).collect(Collectors.joining("", create() ? "" : "\n", ""));
         // Not a FileChannel, which an interrupt would close.
         try (FileOutputStream out = new FileOutputStream(file.toFile(), true)) {
             out.write(lines.getBytes(StandardCharsets.UTF_8));
@@ -106,13 +118,15 @@ public final class SecretsFile {
         }
     }
 
-    private static String line(KnownSecrets.Kept kept) {
+    private String line(KnownSecrets.Kept kept) {
         ObjectNode node = JsonNodeFactory.instance
                 .objectNode()
                 .put("digest", kept.digest())
                 .put("value", kept.value());
         kept.names().stream().sorted().forEach(node.putArray("names")::add);
-        return node + "\n";
+        return JsonNodeFactory.instance
+                        .objectNode()
+                        .put(SEALED, secrets.key().sealer().seal(node.toString())) + "\n";
     }
 
     /** Registers the secrets in the file, if it exists. Those that are missing stay sealed in the document. */
@@ -131,7 +145,12 @@ public final class SecretsFile {
     private void restore(String line) {
         try {
             JsonNode node = MAPPER.readTree(line);
-            if (node.path("value").isTextual()) {
+            if (node.has(SEALED)) {
+                secrets.key()
+                        .sealer()
+                        .open(node.get(SEALED).asText())
+                        .ifPresentOrElse(this::restore, () -> hasOtherKey = true);
+            } else if (node.path("value").isTextual()) {
                 secrets.restore(new KnownSecrets.Kept(
                         node.path("digest").asText(),
                         node.path("value").asText(),

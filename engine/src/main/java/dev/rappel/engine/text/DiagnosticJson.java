@@ -12,8 +12,7 @@ public final class DiagnosticJson {
 
     private DiagnosticJson() {}
 
-    /** Returns one JSON object, without a trailing newline. */
-    public static String line(Diagnostic diagnostic) {
+    public static ObjectNode of(Diagnostic diagnostic) {
         ObjectNode json = JsonNodeFactory.instance
                 .objectNode()
                 .put("code", diagnostic.code().id())
@@ -27,7 +26,7 @@ public final class DiagnosticJson {
         for (Diagnostic.Related other : diagnostic.related()) {
             putLocation(related.addObject(), other.span()).put("label", other.label());
         }
-        return json.toString();
+        return json;
     }
 
     private static ObjectNode putLocation(ObjectNode json, SourceSpan span) {

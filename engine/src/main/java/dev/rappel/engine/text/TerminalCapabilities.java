@@ -89,7 +89,8 @@ public record TerminalCapabilities(boolean colour, Charset charset, int width, b
         return safe.toString();
     }
 
-    static boolean needsEscape(int c) {
+    /** Whether a character controls the terminal or the direction of text. */
+    public static boolean needsEscape(int c) {
         return AllowedCharacters.isControl(c)
                 || (Character.getType(c) == Character.FORMAT && c != 0x200c && c != 0x200d)
                 || c == 0x85

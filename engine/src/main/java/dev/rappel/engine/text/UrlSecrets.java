@@ -8,16 +8,19 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Finds the parts of an HTTP URL that grant access: its credentials, and a query that is signed or has a token. */
+/** Finds the parts of a URL that grant access: its credentials, and a query that is signed or has a token. */
 public final class UrlSecrets {
     private static final Pattern URL =
-            Pattern.compile("(?i)https?://(?:([^/?#\\s]*)@)?[^?#\\s]*(?:\\?([^#\\s]*))?(?:#\\S*)?");
+            Pattern.compile("(?i)[a-z][a-z0-9+.:-]*://(?:([^/?#\\s]*)@)?[^?#\\s]*(?:\\?([^#\\s]*))?(?:#\\S*)?");
     private static final Pattern SIGNATURE = Pattern.compile("(?i)sig|jwt|hmac|.*(?:signature|credential)");
 
     /** Unlike {@link #URL}, this allows for a password with characters that should have been escaped. */
-    private static final Pattern CREDENTIALS_IN_TEXT = Pattern.compile("(?i)https?://([^/\\s]{1,512})@");
+    private static final Pattern CREDENTIALS_IN_TEXT = Pattern.compile("(?<=[a-zA-Z0-9])://([^/\\s\"]{1,512})@");
 
-    private static final Pattern QUERY_IN_TEXT = Pattern.compile("(?i)https?://[^?\\s]{1,2048}+\\?([^\\s\"']++)");
+    private static final Pattern QUERY_IN_TEXT = Pattern.compile("(?<=[a-zA-Z0-9])://[^?\\s]{1,2048}+\\?([^\\s\"']++)");
+
+    /** A password that a shell fills in, which a reviewer needs to see. */
+    private static final Pattern SHELL_VARIABLE = Pattern.compile("[^:]*:\\$(?:[A-Z_]+|\\{\\w+})");
 
     /** A user name without a password is taken for a token from this length on. */
     private static final int MIN_TOKEN_LENGTH = 16;
@@ -27,7 +30,7 @@ public final class UrlSecrets {
     /** Returns the secret parts of a text that is a URL; none for any other text. */
     public static List<String> in(String text) {
         // This runs for every value that a template reads.
-        if (!text.regionMatches(true, 0, "http", 0, 4) || text.contains("{{")) {
+        if (!mayOccurIn(text) || text.contains("{{")) {
             return List.of();
         }
         Matcher url = URL.matcher(text.strip());
@@ -47,7 +50,10 @@ public final class UrlSecrets {
     }
 
     /** Reports the start and the end of each secret part of the URLs in a text, which need not parse. */
-    static void placesIn(String text, BiConsumer<Integer, Integer> place) {
+    public static void placesIn(String text, BiConsumer<Integer, Integer> place) {
+        if (!mayOccurIn(text)) {
+            return;
+        }
         Stream.concat(
                         CREDENTIALS_IN_TEXT.matcher(text).results().filter(url -> isCredential(url.group(1))),
                         QUERY_IN_TEXT.matcher(text).results().filter(url -> grantsAccess(url.group(1))))
@@ -55,8 +61,13 @@ public final class UrlSecrets {
                 .forEach(url -> place.accept(url.start(1), url.end(1)));
     }
 
+    private static boolean mayOccurIn(String text) {
+        return text.contains("://") && (text.contains("@") || text.contains("?"));
+    }
+
     private static boolean isCredential(String userInfo) {
-        return userInfo.contains(":") || userInfo.length() >= MIN_TOKEN_LENGTH;
+        return (userInfo.contains(":") || userInfo.length() >= MIN_TOKEN_LENGTH)
+                && !SHELL_VARIABLE.matcher(userInfo).matches();
     }
 
     private static boolean grantsAccess(String query) {

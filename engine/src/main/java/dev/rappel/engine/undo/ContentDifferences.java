@@ -1,11 +1,12 @@
 package dev.rappel.engine.undo;
 
 import dev.rappel.engine.ledger.Entry;
-import dev.rappel.engine.ledger.HiddenContent;
 import dev.rappel.engine.ledger.StoredValues;
 import dev.rappel.engine.ledger.Subject;
 import dev.rappel.engine.module.Act;
+import dev.rappel.engine.module.HiddenContent;
 import dev.rappel.engine.module.ScriptResult;
+import dev.rappel.engine.module.ShellResource;
 import dev.rappel.engine.module.UndoInspection;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.undo.Reversal.Line;
@@ -17,8 +18,9 @@ import java.util.Optional;
 
 /** Shows how the files that block an undo, or that it overwrites, have been edited since the run. */
 final class ContentDifferences {
-    /** Prints a small text file, unless it holds a private key. */
-    private static final String READ = """
+    /** Prints a small text file, unless it is private or holds a private key. */
+    private static final String READ = ShellResource.PRIVACY + """
+        ! is_private "$1" || exit
         [ -f "$1" ] && [ ! -L "$1" ] && [ "$(stat -c %s -- "$1")" -le 262144 ] || exit
         [ ! -s "$1" ] || grep -qI '' -- "$1" || exit
         ! grep -q 'PRIVATE KEY-----' -- "$1" && cat -- "$1"
@@ -49,7 +51,7 @@ final class ContentDifferences {
     /** Returns the text that the run has written last, if the journal has it and no change has kept it secret. */
     private static Optional<Value> written(SubjectHistory history) {
         boolean secret = history.changes().stream().anyMatch(change -> UndoInspection.deletesSecret(change.undo()))
-                || history.acts().stream().anyMatch(act -> HiddenContent.of(act).isPresent());
+                || history.acts().stream().anyMatch(HiddenContent::hidesFile);
         return history.acts().reversed().stream()
                 .filter(act -> !secret && history.subject() instanceof Subject.FilePath && Drift.replacesContent(act))
                 .findFirst()

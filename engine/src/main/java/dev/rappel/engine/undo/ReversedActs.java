@@ -1,11 +1,11 @@
 package dev.rappel.engine.undo;
 
 import dev.rappel.engine.ledger.Entry;
-import dev.rappel.engine.ledger.HiddenContent;
 import dev.rappel.engine.ledger.PackageChange;
 import dev.rappel.engine.ledger.Subject;
 import dev.rappel.engine.ledger.Subjects;
 import dev.rappel.engine.module.Act;
+import dev.rappel.engine.module.HiddenContent;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -41,7 +41,7 @@ final class DiagnosticPrinterTest {
 
     @Test
     void json_output_has_one_object_per_line() {
-        assertThat(DiagnosticJson.line(wrong.related(source.span(9, 10), "see")))
+        assertThat(DiagnosticJson.of(wrong.related(source.span(9, 10), "see")).toString())
                 .doesNotContain("\n")
                 .startsWith("{\"code\":\"R0105\",\"severity\":\"error\"")
                 .contains("\"file\":\"f.yml\",\"line\":1,\"column\":6,\"endLine\":1,\"endColumn\":7")

@@ -38,7 +38,7 @@ final class YamlFuzzTest {
                 String text = new DiagnosticPrinter(ASCII).print(found);
                 assertThat(StandardCharsets.US_ASCII.newEncoder().canEncode(text))
                         .isTrue();
-                DiagnosticJson.line(found);
+                DiagnosticJson.of(found);
             }
         }
     }

@@ -1,7 +1,7 @@
 package dev.rappel.engine.plan.allowance;
 
-import dev.rappel.engine.ledger.HiddenContent;
 import dev.rappel.engine.module.Act;
+import dev.rappel.engine.module.HiddenContent;
 import dev.rappel.engine.module.Script;
 import dev.rappel.engine.module.Step;
 import dev.rappel.engine.module.Upload;
@@ -23,7 +23,8 @@ public record ActSignature(Act.Kind kind, String subject, Optional<Act.Differenc
     }
 
     public static ActSignature of(Act act) {
-        Stream<String> hidden = HiddenContent.of(act).flatMap(HiddenContent::digest).stream();
+        Stream<String> hidden =
+                HiddenContent.of(act).flatMap(HiddenContent::saved).map(HiddenContent.Saved::digest).stream();
         return new ActSignature(
                 act.kind(),
                 act.subject(),

@@ -1,6 +1,7 @@
 package dev.rappel.engine.plan.planner;
 
 import dev.rappel.engine.command.UserCommand;
+import dev.rappel.engine.module.HiddenContent;
 import dev.rappel.engine.module.LocalFileReader;
 import dev.rappel.engine.module.LocalFileWriter;
 import dev.rappel.engine.module.Module;
@@ -104,7 +105,7 @@ public final class TaskFiles {
                 step.evaluation().learned().withUnknown(task.register().stream().collect(Collectors.toSet()));
         NameBindings names = task.scope().bindings(step.evaluation().host(), learned, secrets);
         LocalFileSink sink = sink(
-                !rules.noLog().isEmpty() || rules.hidesDiff(step.evaluation().names()));
+                !rules.noLog().isEmpty() || rules.diffRequest(step.evaluation().names()) == HiddenContent.Request.HIDE);
         LocalInputs.report(step.evaluation(), sink);
         if (outcome.isKnownLater()
                 || !(step.resolution() instanceof CallResolution.Ready)

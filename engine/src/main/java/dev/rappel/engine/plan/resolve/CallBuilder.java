@@ -7,6 +7,7 @@ import dev.rappel.engine.json.ValueJson;
 import dev.rappel.engine.module.ArgumentTextKind;
 import dev.rappel.engine.module.DeclaredArgument;
 import dev.rappel.engine.module.FileContent;
+import dev.rappel.engine.module.HiddenContent;
 import dev.rappel.engine.module.Module;
 import dev.rappel.engine.module.ModuleCall;
 import dev.rappel.engine.module.ModuleSpec;
@@ -305,7 +306,7 @@ public final class CallBuilder<A extends Record> {
             String title,
             String on,
             RunAs privileges,
-            boolean hidesDiff,
+            HiddenContent.Request diff,
             Task task,
             Supplier<SequencedMap<String, String>> excludedHosts,
             String playbook,
@@ -342,13 +343,18 @@ public final class CallBuilder<A extends Record> {
                 title,
                 on,
                 privileges,
-                hidesDiff);
+                diff);
     }
 
     private <S> CallResolution ready(
-            Module<A, S> module, ModuleCall<A> call, String title, String on, RunAs privileges, boolean hidesDiff) {
+            Module<A, S> module,
+            ModuleCall<A> call,
+            String title,
+            String on,
+            RunAs privileges,
+            HiddenContent.Request diff) {
         CallIdentity identity = new CallIdentity(0, "", this::digest, () -> legacyDigest(on));
-        return new CallResolution.Ready<>(module, call, title, on, privileges, hidesDiff, identity, CallHistory.NONE);
+        return new CallResolution.Ready<>(module, call, title, on, privileges, diff, identity, CallHistory.NONE);
     }
 
     /** Returns a keyed digest of the arguments, which does not depend on what is masked. */

@@ -1,12 +1,12 @@
 package dev.rappel.engine.plan.resolve;
 
 import dev.rappel.engine.host.RunAs;
-import dev.rappel.engine.ledger.HiddenContent;
 import dev.rappel.engine.ledger.Invocation;
 import dev.rappel.engine.module.Act;
 import dev.rappel.engine.module.Change;
 import dev.rappel.engine.module.CommandLike;
 import dev.rappel.engine.module.GuardVerdict;
+import dev.rappel.engine.module.HiddenContent;
 import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.module.Module;
 import dev.rappel.engine.module.ModuleCall;
@@ -34,7 +34,7 @@ public sealed interface CallResolution {
      * @param <S> the module's state
      * @param title the task's name on this host
      * @param on the host to run on, which is the delegate for a delegated task
-     * @param hidesDiff whether the task has {@code diff: false}
+     * @param diff the task's keyword {@code diff}
      * @param history what the run being resumed knows about this call
      */
     record Ready<A extends Record, S>(
@@ -43,7 +43,7 @@ public sealed interface CallResolution {
             String title,
             String on,
             RunAs privileges,
-            boolean hidesDiff,
+            HiddenContent.Request diff,
             CallIdentity identity,
             CallHistory history)
             implements CallResolution {
@@ -69,23 +69,15 @@ public sealed interface CallResolution {
         /** Returns this call with the phase and the history that the run being resumed has recorded. */
         Ready<A, S> resuming(Optional<Value.MapValue> phase, CallHistory recorded) {
             return new Ready<>(
-                    module,
-                    phase.map(call::resuming).orElse(call),
-                    title,
-                    on,
-                    privileges,
-                    hidesDiff,
-                    identity,
-                    recorded);
+                    module, phase.map(call::resuming).orElse(call), title, on, privileges, diff, identity, recorded);
         }
 
         Ready<A, S> inLoop(int iteration, String item) {
-            return new Ready<>(
-                    module, call, title, on, privileges, hidesDiff, identity.inLoop(iteration, item), history);
+            return new Ready<>(module, call, title, on, privileges, diff, identity.inLoop(iteration, item), history);
         }
 
         public Ready<A, S> with(ModuleCall<A> other) {
-            return new Ready<>(module, other, title, on, privileges, hidesDiff, identity, history);
+            return new Ready<>(module, other, title, on, privileges, diff, identity, history);
         }
 
         /** Describes this call of a task for the ledger. */
@@ -137,9 +129,9 @@ public sealed interface CallResolution {
                                     && ServiceClient.isIn(call.args().getClass()));
         }
 
-        /** Returns the change with its content marked as hidden, if the task asks for that. */
+        /** Returns the change with the marks of what must not be shown. */
         public Change<S> withHiddenContent(Change<S> change) {
-            return hidesDiff ? HiddenContent.addTo(change) : change;
+            return HiddenContent.apply(change, diff);
         }
 
         /** Returns how to observe the state that this call manages. */

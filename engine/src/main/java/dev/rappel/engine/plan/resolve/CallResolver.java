@@ -592,7 +592,7 @@ public final class CallResolver {
                 title(task, names),
                 on,
                 privileges,
-                task.results().hidesDiff(names),
+                task.results().diffRequest(names),
                 task,
                 play::excludedHosts,
                 playbookNames.getOrDefault(task, ""),

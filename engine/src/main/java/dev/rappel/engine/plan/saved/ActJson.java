@@ -16,7 +16,6 @@ import dev.rappel.engine.json.Encoding;
 import dev.rappel.engine.json.Schema;
 import dev.rappel.engine.json.ValueJson;
 import dev.rappel.engine.ledger.HadProcesses;
-import dev.rappel.engine.ledger.HiddenContent;
 import dev.rappel.engine.ledger.PackageChange;
 import dev.rappel.engine.module.Act;
 import dev.rappel.engine.module.ActDetails;
@@ -33,17 +32,11 @@ import dev.rappel.engine.module.ServiceStart;
 import dev.rappel.engine.module.Step;
 import dev.rappel.engine.module.Undo;
 import dev.rappel.engine.module.Upload;
-import dev.rappel.engine.secret.KnownSecrets;
-import dev.rappel.engine.secret.SecretMasker;
 import dev.rappel.engine.value.Value;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
-import java.util.function.Function;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /** The stored form of acts, steps and rollbacks, for plans and journals. */
 public final class ActJson {
@@ -57,9 +50,6 @@ public final class ActJson {
     public static final Codec<Act> FOR_ROLLBACK =
             new Codec<>((act, to) -> to.journal() ? writeWithDisruptions(act, to) : writeBrief(act, to), ActJson::read);
 
-    static final String HIDDEN_CONTENT = "hidden_content";
-
-    private static final Value HIDDEN = new Value.Secret(new Value.Nothing());
     private static final Codec<Act.Kind> KIND = Codec.ofEnum(Act.Kind.class);
     private static final Codec<Value> CONTENT =
             new Codec<>((value, to) -> to.content().apply(value), ValueJson::read);
@@ -79,7 +69,8 @@ public final class ActJson {
                 "parameters",
                 field("environment").using(Codec.REQUIRED_MAP.map(Value.MapValue::fields, Value.MapValue::new)),
                 field("deadline").using(Codec.UNMASKED.map(Duration::parse, Duration::toString)),
-                unstored("impact", _ -> Script.Impact.ANY));
+                unstored("impact", _ -> Script.Impact.ANY),
+                unstored("command", _ -> ""));
         SCHEMA.record(Step.Run.class, "run");
         SCHEMA.record(Step.Put.class, "put");
         SCHEMA.sealed(Step.class, node -> node.has("run") ? Step.Run.class : Step.Put.class);
@@ -127,7 +118,7 @@ public final class ActJson {
     }
 
     private static ObjectNode write(Act act, Encoding to) {
-        KnownSecrets secrets = to.secrets();
+
         ObjectNode node = Codec.JSON.objectNode();
         node.set("kind", KIND.write(act.kind(), to));
         node.set("subject", Codec.TEXT.write(act.subject(), to));
@@ -135,21 +126,13 @@ public final class ActJson {
             node.set("place", Codec.TEXT.write(act.place(), to));
         }
         node.set("description", Codec.TEXT.write(act.description(), to));
-        Optional<HiddenContent> hidden =
-                HiddenContent.of(act).filter(mark -> mark.digest().isPresent() || secrets.hidesContent());
-        hidden.ifPresent(mark -> node.put(
-                HIDDEN_CONTENT,
-                secrets.isForDisplay()
-                        ? SecretMasker.MASK
-                        : mark.digest().orElseGet(() -> digestOfContent(act, secrets))));
-        Function<Value, JsonNode> content =
-                hidden.isPresent() ? _ -> to.values().write(HIDDEN) : to.values()::content;
-        Encoding masking = new Encoding(secrets, to.journal(), content);
-        act.difference()
+        Act stored = PrivateContentJson.conceal(act, node, to);
+        Encoding masking = new Encoding(to.secrets(), to.journal(), to.values()::content);
+        stored.difference()
                 .ifPresent(d -> node.set(
                         "difference", SCHEMA.codec(Act.Difference.class).write(d, masking)));
-        if (!act.details().isEmpty()) {
-            node.set("details", Codec.TEXT.byName().write(act.details(), to));
+        if (!stored.details().isEmpty()) {
+            node.set("details", Codec.TEXT.byName().write(stored.details(), to));
         }
         if (act.followsRole()) {
             node.put("follows_role", true);
@@ -161,21 +144,7 @@ public final class ActJson {
             node.put("outage", true);
         }
         node.put("disrupts", act.disrupts());
-        return node.set("steps", SCHEMA.codec(Step.class).list().write(act.steps(), masking));
-    }
-
-    /** Covers what an {@code ActSignature} would compare if the content were stored. */
-    private static String digestOfContent(Act act, KnownSecrets secrets) {
-        Stream<String> parts = act.difference().isPresent()
-                ? Stream.of(
-                                act.difference().get().before(),
-                                act.difference().get().after())
-                        .map(side -> side instanceof Value.Text(String text) ? text : "")
-                : act.steps().stream()
-                        .map(step -> step instanceof Step.Put(Upload upload) && !isSecret(upload.content())
-                                ? upload.content().sha256()
-                                : "");
-        return secrets.digestOf(parts.collect(Collectors.joining("\0")));
+        return node.set("steps", SCHEMA.codec(Step.class).list().write(stored.steps(), masking));
     }
 
     private static ObjectNode writeWithDisruptions(Act act, Encoding to) {
@@ -225,9 +194,7 @@ public final class ActJson {
         if (act.has("details")) {
             effects.add(new ActDetails(Codec.TEXT.byName().read(act.get("details"))));
         }
-        if (act.has(HIDDEN_CONTENT)) {
-            effects.add(new HiddenContent(Optional.of(Codec.requireText(act, HIDDEN_CONTENT))));
-        }
+        PrivateContentJson.read(act).ifPresent(effects::add);
         if (act.path("follows_role").booleanValue()) {
             effects.add(Approval.FOLLOWS_ROLE);
         }
@@ -275,13 +242,9 @@ public final class ActJson {
             case FileContent.Inline text -> node.set("text", CONTENT.write(text.text(), to));
         }
         // Omit the hash of content that is not stored: a short one could be brute-forced.
-        return node.path("text").equals(to.values().write(HIDDEN))
+        return node.path("text").equals(to.values().write(PrivateContentJson.HIDDEN))
                 ? node
                 : node.put("sha256", content.sha256()).put("size", content.size());
-    }
-
-    private static boolean isSecret(FileContent content) {
-        return content instanceof FileContent.Inline inline && inline.text() instanceof Value.Secret;
     }
 
     private static FileContent readContent(JsonNode node) {

@@ -61,16 +61,18 @@ public final class PlanDifference {
     }
 
     private List<String> compare(Plan saved, Plan now, KnownSecrets secrets) {
-        // Sealing the new plan first makes the values in its diffs known, which restores those in the saved one.
-        PlanJson sealing = new PlanJson(secrets.sealing());
-        JsonNode current = sealing.write(now);
-        JsonNode stored = ValueJson.unseal(sealing.write(saved), secrets);
+        JsonNode sealed = new PlanJson(secrets.sealing()).write(saved);
+        // A plan without any mark has the content itself, as older versions saved it.
+        boolean hasMarks = sealed.findValue(PrivateContentJson.FIELD) != null;
+        // Sealing the new plan makes the values in its diffs known, which restores those in the saved one.
+        JsonNode current = new PlanJson(secrets.sealing(), !hasMarks).write(now);
+        JsonNode stored = ValueJson.unseal(sealed, secrets);
         SecretDigests.hideHashes(now.files(), stored); // Older versions stored them.
         KnownSecrets masking = maskingFor(saved, stored, secrets);
-        PlanJson json = new PlanJson(masking);
+        PlanJson json = new PlanJson(masking, !hasMarks);
         Plan before = PlanJson.read(json.write(PlanJson.read(stored)));
         // Older versions stored the content of tasks with `diff: false`, and the newer ones only its digest.
-        boolean hasDigests = stored.findValue(ActJson.HIDDEN_CONTENT) != null;
+        boolean hasDigests = hasMarks || stored.findValue(PrivateContentJson.HIDDEN_BY_REQUEST) != null;
         Plan after = PlanJson.read(json.write(hasDigests ? PlanJson.read(ValueJson.unseal(current, secrets)) : now));
         compareFiles(saved, now, path -> masking.mask(secrets.unseal(path)), secrets.key());
         compareAnsibleCore(saved, now);

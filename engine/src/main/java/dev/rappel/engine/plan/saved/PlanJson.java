@@ -96,7 +96,12 @@ public final class PlanJson {
     private final Encoding encoding;
 
     public PlanJson(KnownSecrets secrets) {
-        this.encoding = new Encoding(secrets, false);
+        this(secrets, false);
+    }
+
+    /** @param withPrivateContent whether to write what is hidden by default, for a comparison in memory */
+    PlanJson(KnownSecrets secrets, boolean withPrivateContent) {
+        this.encoding = new Encoding(secrets, withPrivateContent);
     }
 
     private static void declareFiles() {

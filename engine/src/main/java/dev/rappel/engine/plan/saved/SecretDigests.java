@@ -4,6 +4,8 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
+import dev.rappel.engine.module.Act;
+import dev.rappel.engine.module.HiddenContent;
 import dev.rappel.engine.module.Sha256;
 import dev.rappel.engine.plan.Plan;
 import dev.rappel.engine.secret.DigestKey;
@@ -20,6 +22,7 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** Recognizes the files that hold secrets, and computes and compares their {@link Plan.SecretDigest}s. */
 public final class SecretDigests {
@@ -99,13 +102,22 @@ public final class SecretDigests {
     }
 
     /** Returns the files of a saved plan whose secrets cannot be compared, because it was created with another key. */
-    public static List<String> uncomparable(Plan saved, DigestKey key) {
-        return saved.files().stream()
+    public static List<String> uncomparable(Plan saved, KnownSecrets secrets) {
+        DigestKey key = secrets.key();
+        Stream<String> onHosts = saved.outcomes()
+                .flatMap(outcome -> outcome.changingActs().stream())
+                .filter(HiddenContent::hidesFile)
+                .filter(act -> HiddenContent.of(act)
+                        .flatMap(HiddenContent::saved)
+                        .filter(content -> secrets.hasForeignSeal(content.digest()))
+                        .isPresent())
+                .map(Act::subject);
+        Stream<String> local = saved.files().stream()
                 .filter(file -> file.secret()
                         .filter(digest -> !digest.key().equals(key.id()))
                         .isPresent())
-                .map(Plan.FileHash::path)
-                .toList();
+                .map(Plan.FileHash::path);
+        return Stream.concat(local, onHosts).distinct().toList();
     }
 
     /** Removes the SHA-256 of each file of secrets from the acts of a plan. Its digest shows a change all the same. */

@@ -34,6 +34,7 @@ public final class AnsibleKeywords {
                     "remove it: the first failure stops the run and rolls back the change in progress"),
             Map.entry("async", DEADLINE),
             Map.entry("changed_when", "write `command: {cmd: …, read_only: true}`, or use `unless` or `creates`"),
+            Map.entry("diff", "set it on a task or a block"),
             Map.entry("environment", "pass it to the module: `command: {environment: …}`"),
             Map.entry(
                     "failed_when", "add an `assert` task, or list the accepted exit statuses: `command: {ok: [0, 3]}`"),

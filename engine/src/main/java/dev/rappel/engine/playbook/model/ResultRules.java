@@ -1,6 +1,7 @@
 package dev.rappel.engine.playbook.model;
 
 import dev.rappel.engine.expr.Expression;
+import dev.rappel.engine.module.HiddenContent;
 import dev.rappel.engine.value.EvaluationResult;
 import dev.rappel.engine.value.NameBindings;
 import dev.rappel.engine.value.Value;
@@ -16,7 +17,7 @@ import java.util.Optional;
  * @param ignoreErrors whether the host continues after the module has failed
  * @param ignoreUnreachable whether the host continues if the task cannot reach it, or its delegate
  * @param noLog whether the result is secret
- * @param diff whether file content may be shown and stored
+ * @param diff whether file content is shown and stored; by default only if every user of the host may read it
  * @param delegateFacts whether facts belong to the host that the task is delegated to
  */
 public record ResultRules(
@@ -45,10 +46,18 @@ public record ResultRules(
         return !failedWhen.isEmpty() || !ignoreErrors.isEmpty();
     }
 
-    /** Whether the task has {@code diff: false}. A condition that cannot be evaluated counts as false. */
-    public boolean hidesDiff(NameBindings names) {
-        return diff.filter(shown ->
-                        !(shown.evaluate(names) instanceof EvaluationResult.Known(Value.Bool flag) && flag.truth()))
-                .isPresent();
+    /** Returns what the keyword {@code diff} asks for. A condition that cannot be evaluated counts as false. */
+    public HiddenContent.Request diffRequest(NameBindings names) {
+        if (diff.isEmpty()) {
+            return HiddenContent.Request.NONE;
+        }
+        return diff.get().evaluate(names) instanceof EvaluationResult.Known(Value.Bool flag) && flag.truth()
+                ? HiddenContent.Request.SHOW
+                : HiddenContent.Request.HIDE;
+    }
+
+    public ResultRules withDiff(Optional<Expression> shown) {
+        return new ResultRules(
+                format, changedWhen, failedWhen, ignoreErrors, ignoreUnreachable, noLog, shown, delegateFacts);
     }
 }

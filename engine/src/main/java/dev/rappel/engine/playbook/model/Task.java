@@ -201,6 +201,6 @@ public record Task(
 
     /** Whether the task is written in Ansible's language. */
     public boolean isAnsible() {
-        return !results.equals(ResultRules.NATIVE);
+        return !results.withDiff(Optional.empty()).equals(ResultRules.NATIVE);
     }
 }

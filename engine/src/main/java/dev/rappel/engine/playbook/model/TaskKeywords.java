@@ -15,6 +15,7 @@ public final class TaskKeywords {
             "loop",
             "run_once",
             "delegate_to",
+            "diff",
             "become",
             "become_user",
             "vars",

@@ -24,12 +24,13 @@ final class Blocks {
             "tags",
             "notify",
             "delegate_to",
+            "diff",
             "run_once");
 
     static final List<String> FAILURE_KEYWORDS = List.of("rescue", "always");
 
     /** The keywords that are copied to a task that lacks them. The others are read as those of an import are. */
-    private static final List<String> COPIED = List.of("become_user", "notify", "delegate_to", "run_once");
+    private static final List<String> COPIED = List.of("become_user", "notify", "delegate_to", "diff", "run_once");
 
     private Blocks() {}
 

@@ -75,6 +75,7 @@ public final class PlaybookSchema {
                     new Keyword(
                             List.of("array", "string"), "Run the task once for each element, available as `item`.")),
             Map.entry("run_once", new Keyword(FLAG, "Run only on the first host of the play.")),
+            Map.entry("diff", new Keyword(FLAG, "Show the diff even of a private file, or if false, of none.")),
             Map.entry("delegate_to", new Keyword(TEXT, "The host to run the task on instead.")),
             Map.entry("become", BECOME),
             Map.entry("become_user", BECOME_USER),

@@ -110,6 +110,10 @@ final class TaskReader {
     Optional<Task> read(TaskDraft draft, BecomeSettings play, Set<String> playTags, int number) {
         Given given = given(draft.node());
         Parts parts = parts(draft, given, play, playTags, number);
+        Optional<Expression> diff = draft.node()
+                .entry("diff")
+                .flatMap(entry ->
+                        new TemplatedValueReader(playScope, problems).expression(entry.value(), ValueType.Simple.BOOL));
         Optional<Task> task = given.module().map(module -> {
             YamlNode.Mapping node = draft.node();
             return new Task(
@@ -127,7 +131,7 @@ final class TaskReader {
                     parts.delegate(),
                     parts.around().become(),
                     playNames.scopeWith(parts.layers()),
-                    ResultRules.NATIVE,
+                    ResultRules.NATIVE.withDiff(diff),
                     parts.notified(),
                     OptionalInt.empty(),
                     parts.around().tags(),

@@ -1,7 +1,7 @@
 package dev.rappel.engine.run.approval;
 
-import dev.rappel.engine.ledger.HiddenContent;
 import dev.rappel.engine.module.Act;
+import dev.rappel.engine.module.HiddenContent;
 import dev.rappel.engine.plan.allowance.Allowance;
 import dev.rappel.engine.plan.allowance.PermitScope;
 import dev.rappel.engine.secret.KnownSecrets;
@@ -55,7 +55,9 @@ public record ApprovalRefusal(Allowance allowance, KnownSecrets secrets) {
 
     /** Returns the diff between the file at plan time and now; empty for secrets. */
     private List<String> drift(Act act) {
-        if (act.difference().isEmpty() || HiddenContent.of(act).isPresent()) {
+        if (act.difference().isEmpty()
+                || HiddenContent.hidesFile(act)
+                || counterpart(act).filter(HiddenContent::hidesFile).isPresent()) {
             return List.of();
         }
         Act.Difference now = act.difference().get();

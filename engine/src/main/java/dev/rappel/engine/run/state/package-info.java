@@ -5,8 +5,8 @@
  * by a {@code Seal}, a mask with such a digest ({@code KnownSecrets.sealing}), and restored when a later run knows that
  * secret again. Evaluation reports secrets to a {@code SecretSink}: marked ones are never written, and inferred ones
  * ({@code SecretNames}, {@code no_log}) go to the document's {@code SecretsFile}. Diffs also seal the values of keys
- * with secret names ({@code SecretAssignments}), and an act with {@code HiddenContent} is stored with a digest instead
- * of its content. Code that decides on stored text unseals it first. {@code SecretRoutesTest} has a planted value for
+ * with secret names ({@code SecretAssignments}), and an act with {@code HiddenContent} is saved with a digest instead
+ * of that content, which a journal has only encrypted. Code that decides on stored text unseals it first. {@code SecretRoutesTest} has a planted value for
  * each route.
  */
 @NullMarked

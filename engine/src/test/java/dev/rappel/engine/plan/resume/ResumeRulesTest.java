@@ -13,6 +13,7 @@ import dev.rappel.engine.ledger.Place;
 import dev.rappel.engine.ledger.TaskOutcome;
 import dev.rappel.engine.module.Act;
 import dev.rappel.engine.module.Change;
+import dev.rappel.engine.module.HiddenContent;
 import dev.rappel.engine.module.Module;
 import dev.rappel.engine.module.ModuleCall;
 import dev.rappel.engine.module.ModuleSpec;
@@ -252,7 +253,7 @@ final class ResumeRulesTest {
                     PLACE.title(),
                     "h1",
                     RunAs.LOGIN,
-                    false,
+                    HiddenContent.Request.NONE,
                     new CallIdentity(0, "", () -> "arguments", () -> "in format 2"),
                     new CallHistory(attempts, finished, outcome, later, List.of(), List.of(), facts));
         }

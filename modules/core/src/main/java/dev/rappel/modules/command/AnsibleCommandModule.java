@@ -9,6 +9,7 @@ import dev.rappel.engine.module.CommandLike;
 import dev.rappel.engine.module.Detachable;
 import dev.rappel.engine.module.Disruption;
 import dev.rappel.engine.module.Effect;
+import dev.rappel.engine.module.HiddenContent;
 import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.module.ModuleCall;
 import dev.rappel.engine.module.ModuleSpec;
@@ -262,6 +263,7 @@ public final class AnsibleCommandModule<A extends Record & AnsibleCommand>
         String shown = secret
                 ? "a command containing a secret, visible in the host's process list while it runs"
                 : args.text().strip().replace("\n", "⏎");
+        effects.add(HiddenContent.ARGUMENTS);
         Script script = AnsibleCommandScript.run(call, state.script());
         return Act.quiet(
                         kind,

@@ -5,6 +5,7 @@ import dev.rappel.engine.module.Act;
 import dev.rappel.engine.module.Change;
 import dev.rappel.engine.module.CommandLike;
 import dev.rappel.engine.module.Disruption;
+import dev.rappel.engine.module.HiddenContent;
 import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.module.ModuleCall;
 import dev.rappel.engine.module.ModuleSpec;
@@ -174,7 +175,8 @@ public final class CommandOrShellModule<A extends Record & CommandOrShellArgumen
                     act = act.withEffects(List.of(new PlannedPathCheck.PossibleRemoval()));
                 }
                 yield new Change.Some<>(
-                        List.of(act.withAddedEffects(args.disruption().stream().toList())
+                        List.of(act.withAddedEffects(List.of(HiddenContent.ARGUMENTS))
+                                .withAddedEffects(args.disruption().stream().toList())
                                 .withAddedEffects(
                                         CommandDisruptions.of(call.args()).nativeEffects())),
                         new CommandState(new Need.No(), state.ran()),

@@ -2,6 +2,7 @@ package dev.rappel.modules.host;
 
 import dev.rappel.engine.module.Act;
 import dev.rappel.engine.module.Change;
+import dev.rappel.engine.module.HiddenContent;
 import dev.rappel.engine.module.Module;
 import dev.rappel.engine.module.ModuleCall;
 import dev.rappel.engine.module.ModuleSpec;
@@ -40,6 +41,7 @@ public final class SysctlModule implements Module<SysctlArguments, SysctlModule.
      * @param root whether that user is root
      * @param target the file's path with symbolic links resolved
      * @param stamp identifies the existing file for the undo
+     * @param hidden whether other users may not read the file
      */
     public record Setting(
             String path,
@@ -49,9 +51,10 @@ public final class SysctlModule implements Module<SysctlArguments, SysctlModule.
             boolean settable,
             boolean root,
             String target,
-            String stamp) {
+            String stamp,
+            boolean hidden) {
         private Setting holding(String text, Optional<String> value) {
-            return new Setting(path, Optional.of(text), Optional.empty(), value, settable, root, target, stamp);
+            return new Setting(path, Optional.of(text), Optional.empty(), value, settable, root, target, stamp, hidden);
         }
     }
 
@@ -73,7 +76,7 @@ public final class SysctlModule implements Module<SysctlArguments, SysctlModule.
      * are swapped if the first separator is a dot, as in {@code net.ipv4.conf.eth0/5.forwarding}. In a container
      * {@code /proc/sys} may be read-only even for root.
      */
-    private static final String OBSERVE = """
+    private static final String OBSERVE = ShellResource.PRIVACY + """
         # A setting of the kernel
         echo "me=$(id -u)"
         f=$2
@@ -86,6 +89,7 @@ public final class SysctlModule implements Module<SysctlArguments, SysctlModule.
         echo "path=$f"
         d=$(readlink -m -- "$f") missing=
         echo "target=$d"
+        ! is_private "$d" || echo private=yes
         [ ! -e "$d" ] || echo "stamp=$(stat -c %i/%.9Y -- "$d")"
         while d=${d%/*} && [ -n "$d" ] && [ ! -e "$d" ]; do missing=$d; done
         [ -z "$missing" ] || echo "missing=$missing"
@@ -139,7 +143,8 @@ public final class SysctlModule implements Module<SysctlArguments, SysctlModule.
                 output.containsKey("settable"),
                 output.getOrDefault("me", "").equals("0"),
                 output.getOrDefault("target", output.getOrDefault("path", "")),
-                output.getOrDefault("stamp", ""));
+                output.getOrDefault("stamp", ""),
+                output.containsKey("private"));
     }
 
     /** Applies the edits of earlier tasks, which may set other parameters in the same file. */
@@ -185,15 +190,17 @@ public final class SysctlModule implements Module<SysctlArguments, SysctlModule.
         List<Act> acts = new ArrayList<>();
         if (!text.equals(old)) {
             acts.add(new Act(
-                    state.file().isEmpty() ? Act.Kind.CREATE : Act.Kind.CHANGE,
-                    state.path(),
-                    state.file().isEmpty() ? "new, 0644, root:root" : "content",
-                    Optional.of(new Act.Difference(call.text("value", old), call.text("value", text))),
-                    false,
-                    List.of(
-                            BackupScripts.backUpAndNote(
-                                    new HostPath(state.target()), Sha256.of(text.getBytes(StandardCharsets.UTF_8))),
-                            ScriptFactory.step(WRITE, state.path(), text, old))));
+                            state.file().isEmpty() ? Act.Kind.CREATE : Act.Kind.CHANGE,
+                            state.path(),
+                            state.file().isEmpty() ? "new, 0644, root:root" : "content",
+                            Optional.of(new Act.Difference(call.text("value", old), call.text("value", text))),
+                            false,
+                            List.of(
+                                    BackupScripts.backUpAndNote(
+                                            new HostPath(state.target()),
+                                            Sha256.of(text.getBytes(StandardCharsets.UTF_8))),
+                                    ScriptFactory.step(WRITE, state.path(), text, old)))
+                    .withEffects(state.hidden() ? List.of(HiddenContent.PRIVATE_FILE) : List.of()));
         }
         if (live) {
             acts.add(Act.quiet(

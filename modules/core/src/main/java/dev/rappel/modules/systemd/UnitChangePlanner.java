@@ -3,6 +3,7 @@ package dev.rappel.modules.systemd;
 import dev.rappel.engine.module.Act;
 import dev.rappel.engine.module.Change;
 import dev.rappel.engine.module.Disruption;
+import dev.rappel.engine.module.HiddenContent;
 import dev.rappel.engine.module.ModuleCall;
 import dev.rappel.engine.module.Script;
 import dev.rappel.engine.module.ServiceStart;
@@ -191,18 +192,19 @@ final class UnitChangePlanner {
         String old = state.dropIns().getOrDefault(name, "");
         HostPath path = new HostPath("/etc/systemd/system/" + state.unit() + ".d/" + name);
         return new Act(
-                there ? Act.Kind.CHANGE : Act.Kind.CREATE,
-                path.text(),
-                there ? "content" : "new, 0644, root:root",
-                Optional.of(new Act.Difference(call.text("drop_ins", old), call.text("drop_ins", text))),
-                false,
-                List.of(
-                        BackupScripts.backUpAndNote(path, Sha256.of(text.getBytes(StandardCharsets.UTF_8))),
-                        run(
-                                UnitScripts.DROP_IN,
-                                new Value.Text(state.unit()),
-                                new Value.Text(name),
-                                call.text("drop_ins", text))));
+                        there ? Act.Kind.CHANGE : Act.Kind.CREATE,
+                        path.text(),
+                        there ? "content" : "new, 0644, root:root",
+                        Optional.of(new Act.Difference(call.text("drop_ins", old), call.text("drop_ins", text))),
+                        false,
+                        List.of(
+                                BackupScripts.backUpAndNote(path, Sha256.of(text.getBytes(StandardCharsets.UTF_8))),
+                                run(
+                                        UnitScripts.DROP_IN,
+                                        new Value.Text(state.unit()),
+                                        new Value.Text(name),
+                                        call.text("drop_ins", text))))
+                .withEffects(state.get("private:" + name).isEmpty() ? List.of() : List.of(HiddenContent.PRIVATE_FILE));
     }
 
     private static Act file(UnitState state, UnitAction verb) {

@@ -1,5 +1,7 @@
 package dev.rappel.modules.systemd;
 
+import dev.rappel.engine.module.ShellResource;
+
 /**
  * The script that reads the state of a unit. It prefers shell builtins, because each process
  * started costs 1 to 2 ms per host and task.
@@ -212,7 +214,7 @@ final class UnitQuery {
         """;
 
     /** Prints the state of a unit. $1 unit, then drop-in names. */
-    static final String OBSERVE = "# How a unit is\n" + COMMON + DependentUnits.SCRIPT + """
+    static final String OBSERVE = "# How a unit is\n" + ShellResource.PRIVACY + COMMON + DependentUnits.SCRIPT + """
         load || exit
         recall
         stamps
@@ -320,6 +322,7 @@ final class UnitQuery {
           f=/etc/systemd/system/$u.d/$n
           [ ! -f "$f" ] || echo "dropin:$n=$(base64 -w0 < "$f")"
           [ ! -f "$f" ] || echo "stamp:$n=$(stat -c %i/%.9Y -- "$f")"
+          [ ! -f "$f" ] || ! is_private "$f" || echo "private:$n=yes"
         done
         """;
 }

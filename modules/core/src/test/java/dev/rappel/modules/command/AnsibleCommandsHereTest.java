@@ -7,6 +7,7 @@ import dev.rappel.engine.module.Act;
 import dev.rappel.engine.module.Change;
 import dev.rappel.engine.module.CommandOutline;
 import dev.rappel.engine.module.Disruption;
+import dev.rappel.engine.module.HiddenContent;
 import dev.rappel.engine.module.MayStart;
 import dev.rappel.engine.module.ModuleCall;
 import dev.rappel.engine.module.ModuleSpec;
@@ -143,7 +144,7 @@ class AnsibleCommandsHereTest {
                 .contains(new UndeclaredDisruption());
         assertThat(plan(AnsibleCommandModule.SHELL, "{cmd: pkill b, disrupts: none}")
                         .effects())
-                .hasOnlyElementsOfTypes(CommandOutline.class, MayStart.class);
+                .hasOnlyElementsOfTypes(CommandOutline.class, MayStart.class, HiddenContent.class);
         assertThat(plan(AnsibleCommandModule.SHELL, "{cmd: service a restart, disrupts: none}")
                         .disrupts())
                 .isTrue();

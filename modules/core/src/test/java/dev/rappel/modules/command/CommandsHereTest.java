@@ -9,6 +9,7 @@ import dev.rappel.engine.module.Change;
 import dev.rappel.engine.module.CommandOutline;
 import dev.rappel.engine.module.Disruption;
 import dev.rappel.engine.module.Effect;
+import dev.rappel.engine.module.HiddenContent;
 import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.module.ModuleCall;
 import dev.rappel.engine.module.Script;
@@ -205,7 +206,7 @@ class CommandsHereTest {
     void a_command_that_declares_nothing_may_disrupt_anything() throws Exception {
         assertThat(act("{cmd: 'true'}").effects())
                 .filteredOn(effect -> !(effect instanceof CommandOutline))
-                .containsExactly(new UndeclaredDisruption());
+                .containsExactly(HiddenContent.ARGUMENTS, new UndeclaredDisruption());
         assertThat(act("{cmd: 'true', disrupts: a}").effects()).doesNotContain(new UndeclaredDisruption());
         Act harmless = act("{cmd: 'true', disrupts: none}");
         assertThat(harmless.effects()).hasOnlyElementsOfType(CommandOutline.class);

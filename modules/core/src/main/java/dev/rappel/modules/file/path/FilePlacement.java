@@ -3,6 +3,7 @@ package dev.rappel.modules.file.path;
 import dev.rappel.engine.module.Act;
 import dev.rappel.engine.module.Change;
 import dev.rappel.engine.module.Emptying;
+import dev.rappel.engine.module.HiddenContent;
 import dev.rappel.engine.module.Step;
 import dev.rappel.engine.module.Undo;
 import dev.rappel.engine.text.QuantityText;
@@ -103,6 +104,9 @@ public record FilePlacement(
                 .withEffects(effects(same, expected))
                 .withDetails(details(state.at(), after))
                 .withAddedEffects(emptying(state).stream().toList());
+        if (!same && (state.isPrivate() || HiddenContent.isPrivate(after.mode()))) {
+            act = act.withAddedEffects(List.of(HiddenContent.PRIVATE_FILE));
+        }
         return new Change.Some<>(
                 List.of(state.placed(act)),
                 state.at(expected),

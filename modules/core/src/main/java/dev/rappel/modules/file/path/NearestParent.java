@@ -15,6 +15,7 @@ import java.util.OptionalLong;
  * @param mounted whether the original path is a mount point, which cannot be replaced
  * @param free the bytes available to the user; empty if not queried
  * @param inheritedGroup the group that new files get, if the directory is setgid
+ * @param closed whether other users may not enter the ancestor, or one above it; queried only for content
  */
 public record NearestParent(
         HostPath path,
@@ -24,9 +25,11 @@ public record NearestParent(
         Optional<HostPath> immutable,
         boolean mounted,
         OptionalLong free,
-        Optional<PathState.Account> inheritedGroup) {
+        Optional<PathState.Account> inheritedGroup,
+        boolean closed) {
 
     private static final int SETGID = 02000;
+    private static final int ENTERED_BY_OTHERS = 0001;
 
     /** Returns the predicted state of a directory that an earlier task will create on the same file system. */
     NearestParent directory(HostPath directory, boolean writable) {
@@ -39,7 +42,8 @@ public record NearestParent(
                 immutable,
                 mounted && same,
                 free,
-                inheritedGroup.filter(_ -> same));
+                inheritedGroup.filter(_ -> same),
+                closed);
     }
 
     /** Returns a copy that reflects the given permissions on the directory. */
@@ -47,7 +51,14 @@ public record NearestParent(
         Optional<PathState.Account> group = !isSetgid(owned)
                 ? Optional.empty()
                 : Optional.of(new PathState.Account(-1, owned.gid(), "", owned.group()));
-        return new NearestParent(path, isDirectory, mayWrite, onlyOwn, immutable, mounted, free, group);
+        return new NearestParent(path, isDirectory, mayWrite, onlyOwn, immutable, mounted, free, group, closed)
+                .below(owned);
+    }
+
+    /** Returns a copy that reflects the given permissions on the directory, or on one above it, for other users. */
+    NearestParent below(PathEntry.Owned owned) {
+        boolean shut = closed || (owned.mode() & ENTERED_BY_OTHERS) == 0;
+        return new NearestParent(path, isDirectory, mayWrite, onlyOwn, immutable, mounted, free, inheritedGroup, shut);
     }
 
     public static boolean isSetgid(PathEntry.Owned owned) {

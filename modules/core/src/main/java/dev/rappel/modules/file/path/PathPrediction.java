@@ -132,6 +132,8 @@ public final class PathPrediction {
                 if (place.equals(state.above().path())) {
                     markWritable(permissions.letsWrite(state.me()));
                     state = state.above(state.above().with(permissions));
+                } else if (state.above().path().isIn(place)) {
+                    state = state.above(state.above().below(permissions));
                 }
             }
             case FileEffect.PermissionsSetRecursively(HostPath directory, String owner) -> {

@@ -52,7 +52,7 @@ public record PathQuery(
      * script starts few processes, because each costs 1 to 2 ms per host and task, and prints its output in one
      * write, because each write is a separate packet.
      */
-    private static final String TEXT = HostFileDigest.SCRIPT + ShellResource.GETENT + """
+    private static final String TEXT = HostFileDigest.SCRIPT + ShellResource.GETENT + ShellResource.PRIVACY + """
         # What stands at a path
         p=$1 follow=$2 want=$3 limit=$4 owner=$5 group=$6 mode=$7 deep=$8 most=$9 large=${10}
         h= said=
@@ -138,6 +138,7 @@ public record PathQuery(
         [ -z "$look" ] || r=$(readlink -f -- "$p")
         [ "$r" = "$1" ] || say "place $(printf '%s' "$r" | b64)"
         [ ! -g "$a" ] || say "setgid $(stat -c %g:%G -- "$a")"
+        if [ -n "$want" ] && is_private "$a"; then say closed; fi
         if [ -d "$a" ]; then k=folder; else k=other; fi
         if [ ! -w "$a" ] || [ ! -x "$a" ]; then w=no
         elif [ -k "$a" ] && [ ! -O "$a" ] && [ "$u" != 0 ]; then w=own
@@ -292,7 +293,8 @@ public record PathQuery(
                         output.containsKey("free")
                                 ? OptionalLong.of(Long.parseLong(require(output, "free")))
                                 : OptionalLong.empty(),
-                        Optional.ofNullable(output.get("setgid")).map(PathQuery::group)),
+                        Optional.ofNullable(output.get("setgid")).map(PathQuery::group),
+                        output.containsKey("closed")),
                 me,
                 owner(require(output, "owner")),
                 ownership.group().map(name -> new PathState.Account(-1, number(require(output, "group")), "", name)),

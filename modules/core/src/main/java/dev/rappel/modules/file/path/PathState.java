@@ -1,6 +1,7 @@
 package dev.rappel.modules.file.path;
 
 import dev.rappel.engine.module.Act;
+import dev.rappel.engine.module.HiddenContent;
 import java.util.List;
 import java.util.Optional;
 
@@ -58,6 +59,13 @@ public record PathState(
         boolean held = above.onlyOwn()
                 && at.permissions().filter(o -> o.uid() != me.uid()).isPresent();
         return above.mayWrite() && !held && above.immutable().isEmpty() && !above.mounted();
+    }
+
+    /** Whether other users may not read the file, because of its mode or that of a directory above it. */
+    public boolean isPrivate() {
+        return above.closed()
+                || (at instanceof PathEntry.RegularFile file
+                        && HiddenContent.isPrivate(file.owned().mode()));
     }
 
     /** Whether the path's parent directory exists. */

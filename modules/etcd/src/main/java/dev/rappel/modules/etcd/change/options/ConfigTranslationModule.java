@@ -191,14 +191,17 @@ public final class ConfigTranslationModule implements Module<ConfigTranslationAr
             String text = now.map(MemberFile::text).orElse("");
             boolean existedBefore = past.before().isPresent();
             acts.add(new Act(
-                    existedBefore ? Act.Kind.CHANGE : Act.Kind.REMOVE,
-                    past.path(),
-                    (existedBefore ? "restored from the backup for etcd " : "did not exist with etcd ") + to,
-                    Optional.of(new Act.Difference(
-                            ConfigFileInstaller.text(text),
-                            ConfigFileInstaller.text(past.before().orElse("")))),
-                    false,
-                    existedBefore ? putBack(member, past, past.before().get(), from) : remove(member, past.path())));
+                            existedBefore ? Act.Kind.CHANGE : Act.Kind.REMOVE,
+                            past.path(),
+                            (existedBefore ? "restored from the backup for etcd " : "did not exist with etcd ") + to,
+                            Optional.of(new Act.Difference(
+                                    ConfigFileInstaller.text(text),
+                                    ConfigFileInstaller.text(past.before().orElse("")))),
+                            false,
+                            existedBefore
+                                    ? putBack(member, past, past.before().get(), from)
+                                    : remove(member, past.path()))
+                    .withEffects(ConfigFileInstaller.hiddenContent(now)));
         }
         return acts.isEmpty() ? new Change.None<>() : new Change.Some<>(acts, before.restored(member), Set.of());
     }

@@ -3,6 +3,7 @@ package dev.rappel.modules.etcd.job.creation;
 import dev.rappel.engine.module.Act;
 import dev.rappel.engine.module.Change;
 import dev.rappel.engine.module.Effect;
+import dev.rappel.engine.module.HiddenContent;
 import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.module.LocalFileReader;
 import dev.rappel.engine.module.ModuleCall;
@@ -170,17 +171,19 @@ public record InstallModule(MemberDiscovery discovery, LocalReleaseCache release
             steps.add(MemberScripts.run("settle.sh", TIMEOUT, path));
         }
         return new Act(
-                traces.files().containsKey(path) ? Act.Kind.CHANGE : Act.Kind.CREATE,
-                path,
-                file.description(),
-                file.text()
-                        .map(text -> new Act.Difference(
-                                ConfigFileInstaller.text(ConfigFileInstaller.found(traces.member(), path)
-                                        .map(MemberFile::text)
-                                        .orElse("")),
-                                ConfigFileInstaller.text(text))),
-                false,
-                steps);
+                        traces.files().containsKey(path) ? Act.Kind.CHANGE : Act.Kind.CREATE,
+                        path,
+                        file.description(),
+                        file.text()
+                                .map(text -> new Act.Difference(
+                                        ConfigFileInstaller.text(ConfigFileInstaller.found(traces.member(), path)
+                                                .map(MemberFile::text)
+                                                .orElse("")),
+                                        ConfigFileInstaller.text(text))),
+                        false,
+                        steps)
+                // Its lines are options that Rappel has generated.
+                .withEffects(file.text().isPresent() ? List.of(HiddenContent.CONTEXT) : List.of());
     }
 
     @Override

@@ -2,6 +2,7 @@ package dev.rappel.modules.etcd.member.discovery;
 
 import dev.rappel.engine.module.Act;
 import dev.rappel.engine.module.FileContent;
+import dev.rappel.engine.module.HiddenContent;
 import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.module.ModuleCall;
 import dev.rappel.engine.module.ShellResource;
@@ -80,13 +81,25 @@ public final class ConfigFileInstaller {
         steps.add(put(file.path(), file.after(), old));
         steps.add(settle(file.path(), old.isEmpty()));
         return new Act(
-                old.isPresent() ? Act.Kind.CHANGE : Act.Kind.CREATE,
-                file.path(),
-                (old.isPresent() ? "" : "new, 0" + NEW_MODE + ", " + NEW_OWNER + ";\n")
-                        + describeRewrites(translation, file),
-                Optional.of(new Act.Difference(text(file.before()), text(file.after()))),
-                false,
-                steps);
+                        old.isPresent() ? Act.Kind.CHANGE : Act.Kind.CREATE,
+                        file.path(),
+                        (old.isPresent() ? "" : "new, 0" + NEW_MODE + ", " + NEW_OWNER + ";\n")
+                                + describeRewrites(translation, file),
+                        Optional.of(new Act.Difference(text(file.before()), text(file.after()))),
+                        false,
+                        steps)
+                .withEffects(hiddenContent(old));
+    }
+
+    /**
+     * Limits the diff of a member's file to the lines that change, which the operator must review. Only a unit is known
+     * to be in a directory that all users may enter.
+     */
+    public static List<HiddenContent> hiddenContent(Optional<MemberFile> old) {
+        boolean isPublic = old.isEmpty()
+                || (old.get().role() == MemberFile.Role.UNIT
+                        && !HiddenContent.isPrivate(Integer.parseInt(old.get().mode(), 8)));
+        return isPublic ? List.of() : List.of(HiddenContent.CONTEXT);
     }
 
     /** Only a new file gets the policy's SELinux label. An existing one may be readable only with the label that it has. */

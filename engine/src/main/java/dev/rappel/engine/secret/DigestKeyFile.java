@@ -1,4 +1,4 @@
-package dev.rappel.cli.session;
+package dev.rappel.engine.secret;
 
 import dev.rappel.engine.platform.DurableFiles;
 import dev.rappel.engine.platform.RandomHex;
@@ -8,21 +8,33 @@ import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Stream;
 
-/** Stores the key of the digests in journals and plans. It is created on first use, readable only by its owner. */
-final class DigestKeyFile {
+/** Stores the {@link DigestKey} of a state directory. It is created on first use, readable only by its owner. */
+public final class DigestKeyFile {
+    private static final String NAME = "digest.key";
     private static final int KEY_BYTES = 32;
 
     private DigestKeyFile() {}
 
-    /**
-     * Returns the key in a file. If that cannot be written, no journal can be either, and a temporary key serves.
-     *
-     * @param former the key that a new file takes over if it exists, so that its journals and plans stay usable
-     */
-    static byte[] read(Path file, Optional<Path> former) {
+    /** @param former a directory whose key a new file takes over, so that its journals and plans stay usable */
+    public static DigestKey in(Path directory, Optional<Path> former) {
+        return new DigestKey(() -> read(directory.resolve(NAME), former.map(old -> old.resolve(NAME))));
+    }
+
+    /** Returns the keys of the state directories that contain a file, the nearest first. It creates none. */
+    public static List<DigestKey> above(Path file) {
+        return Stream.iterate(file.toAbsolutePath().getParent(), Objects::nonNull, Path::getParent)
+                .filter(directory -> Files.isReadable(directory.resolve(NAME)))
+                .map(directory -> in(directory, Optional.empty()))
+                .toList();
+    }
+
+    /** If the file cannot be written, no journal can be either, and a temporary key serves. */
+    private static byte[] read(Path file, Optional<Path> former) {
         try {
             if (!Files.exists(file)) {
                 create(
