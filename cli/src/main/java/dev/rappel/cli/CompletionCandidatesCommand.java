@@ -5,6 +5,7 @@ import dev.rappel.cli.session.InstalledModules;
 import dev.rappel.cli.session.RunHistory;
 import dev.rappel.cli.session.ShippedFiles;
 import dev.rappel.cli.terminal.ExitCode;
+import dev.rappel.cli.terminal.Streams;
 import dev.rappel.engine.inventory.Host;
 import dev.rappel.engine.inventory.HostGroup;
 import dev.rappel.engine.inventory.Inventory;
@@ -57,7 +58,7 @@ final class CompletionCandidatesCommand implements Callable<Integer> {
     @Override
     public Integer call() throws Failure {
         words = words.stream().map(CompletionCandidatesCommand::unquote).toList();
-        PrintWriter out = spec.commandLine().getOut();
+        PrintWriter out = Streams.out(spec);
         String prefix = words.getLast();
         candidates(Main.commandLine(), words.subList(0, words.size() - 1))
                 .filter(c -> c.startsWith(prefix) || c.equals(FILES))

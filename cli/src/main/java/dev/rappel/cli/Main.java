@@ -27,6 +27,7 @@ import dev.rappel.cli.terminal.ExitCode;
 import dev.rappel.cli.terminal.OutputCapabilities;
 import dev.rappel.cli.terminal.SignalHandling;
 import dev.rappel.cli.terminal.StandardOutput;
+import dev.rappel.cli.terminal.Streams;
 import dev.rappel.cli.terminal.TimedWrite;
 import dev.rappel.engine.platform.HomeDirectory;
 import dev.rappel.engine.registry.Plugin;
@@ -142,9 +143,9 @@ public final class Main implements Callable<Integer>, SignalHandling.Source {
         }
         SignalHandling signals = SignalHandling.of(Thread.currentThread());
         StandardOutput out = new StandardOutput(signals);
-        PrintWriter writer = out.writer();
-        int code = signals.code(execute(commandLine(signals, args).setOut(writer), args));
-        writer.flush();
+        CommandLine command = Streams.connect(commandLine(signals, args), out);
+        int code = signals.code(execute(command, args));
+        Streams.out(command.getCommandSpec()).flush();
         int shown = finalExitCode(code, out);
         TimedWrite.attempt(() -> System.exit(shown));
         Runtime.getRuntime().halt(shown);
@@ -155,7 +156,7 @@ public final class Main implements Callable<Integer>, SignalHandling.Source {
             return command.execute(args);
         } catch (LinkageError | OutOfMemoryError e) {
             // Classes are linked lazily, so an incompatible plug-in can fail long after it was loaded.
-            return reportFailure(e, command.getErr());
+            return reportFailure(e, Streams.err(command.getCommandSpec()));
         }
     }
 
@@ -165,7 +166,7 @@ public final class Main implements Callable<Integer>, SignalHandling.Source {
      */
     private static int finalExitCode(int code, StandardOutput out) {
         Optional<String> writeError = out.errorMessage();
-        writeError.ifPresent(why -> System.err.println("rappel: cannot write to standard output: " + why));
+        writeError.ifPresent(why -> Streams.standardError().println("rappel: cannot write to standard output: " + why));
         return writeError.isPresent() && code == ExitCode.DONE.number() ? ExitCode.INTERNAL_ERROR.number() : code;
     }
 
@@ -195,7 +196,8 @@ public final class Main implements Callable<Integer>, SignalHandling.Source {
         (all ? COMMANDS : named).forEach(command -> commandLine.addSubcommand(new CommandLine(command)));
         commandLine
                 .setParameterExceptionHandler((e, arguments) -> UsageError.report(e, List.of(arguments)))
-                .setExecutionExceptionHandler((e, command, parsed) -> reportFailure(e, command.getErr()))
+                .setExecutionExceptionHandler(
+                        (e, command, parsed) -> reportFailure(e, Streams.err(command.getCommandSpec())))
                 // `-e @FILE` and `-l @FILE` are handled by the options themselves.
                 .setExpandAtFiles(false)
                 .registerConverter(Path.class, new PathConverter())

@@ -2,6 +2,7 @@ package dev.rappel.cli;
 
 import dev.rappel.cli.help.HelpText;
 import dev.rappel.cli.terminal.ExitCode;
+import dev.rappel.cli.terminal.Streams;
 import dev.rappel.engine.text.DidYouMean;
 import java.io.PrintWriter;
 import java.util.List;
@@ -18,7 +19,7 @@ final class UsageError {
     /** Prints the error and a hint, and returns the exit code. */
     static int report(ParameterException e, List<String> arguments) {
         CommandLine command = e.getCommandLine();
-        PrintWriter err = command.getErr();
+        PrintWriter err = Streams.err(command.getCommandSpec());
         List<String> unmatched =
                 e instanceof UnmatchedArgumentException rejected ? rejected.getUnmatched() : helpTopic(command);
         Optional<String> intended = command.getParent() == null && e instanceof UnmatchedArgumentException

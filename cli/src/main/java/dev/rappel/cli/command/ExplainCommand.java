@@ -2,6 +2,7 @@ package dev.rappel.cli.command;
 
 import dev.rappel.cli.help.Examples;
 import dev.rappel.cli.terminal.ExitCode;
+import dev.rappel.cli.terminal.Streams;
 import dev.rappel.engine.text.CodeExplanations;
 import dev.rappel.engine.text.Failure;
 import java.util.Optional;
@@ -31,8 +32,8 @@ public final class ExplainCommand implements Callable<Integer> {
             throw Failure.of(Failure.Kind.USAGE, "unknown code \"" + code + "\"")
                     .help("a code is R followed by four digits, as in error[R0301]");
         }
-        spec.commandLine().getOut().print(text.get());
-        spec.commandLine().getOut().flush();
+        Streams.out(spec).print(text.get());
+        Streams.out(spec).flush();
         return ExitCode.DONE.number();
     }
 }

@@ -6,6 +6,7 @@ import dev.rappel.cli.help.OptionGroup.Heading;
 import dev.rappel.cli.session.InputOptions;
 import dev.rappel.cli.terminal.DiagnosticsView;
 import dev.rappel.cli.terminal.ExitCode;
+import dev.rappel.cli.terminal.Streams;
 import dev.rappel.engine.inventory.AnsibleInventoryView;
 import dev.rappel.engine.inventory.Host;
 import dev.rappel.engine.inventory.HostGroup;
@@ -13,7 +14,6 @@ import dev.rappel.engine.inventory.Inventory;
 import dev.rappel.engine.inventory.pattern.HostLimit;
 import dev.rappel.engine.inventory.pattern.HostPattern;
 import dev.rappel.engine.inventory.read.InventoryReader;
-import dev.rappel.engine.secret.KnownSecrets;
 import dev.rappel.engine.text.DiagnosticCollector;
 import dev.rappel.engine.text.DidYouMean;
 import dev.rappel.engine.text.Failure;
@@ -120,11 +120,11 @@ public final class InventoryCommand implements Callable<Integer> {
         Inventory inventory = inputs.vault().whileUnlocked(() -> read(scriptTimeout, problems));
         Optional<HostLimit> hostLimit = limit == null ? Optional.empty() : HostLimit.parse(limit, problems);
         Collection<Host> hosts = hosts(inventory, hostLimit, problems);
-        DiagnosticsView.print(problems, spec.commandLine().getErr(), new KnownSecrets());
+        DiagnosticsView.print(problems, Streams.err(spec));
         if (problems.hasErrors()) {
             return ExitCode.INVALID.number();
         }
-        show(inventory, hosts, spec.commandLine().getOut());
+        show(inventory, hosts, Streams.out(spec));
         return ExitCode.DONE.number();
     }
 
@@ -163,7 +163,7 @@ public final class InventoryCommand implements Callable<Integer> {
                         view.host,
                         inventory.hosts().stream().map(Host::name).toList());
             }
-            out.println(inventoryView.host(host.get()));
+            out.print(inventoryView.host(host.get()) + "\n");
         } else if (view.graph != null) {
             Optional<HostGroup> group = inventory.group(view.graph);
             if (group.isEmpty()) {
@@ -174,7 +174,7 @@ public final class InventoryCommand implements Callable<Integer> {
             }
             inventoryView.graph(group.get(), vars).forEach(out::println);
         } else if (view.list) {
-            out.println(inventoryView.list(hosts));
+            out.print(inventoryView.list(hosts) + "\n");
         }
         out.flush();
     }

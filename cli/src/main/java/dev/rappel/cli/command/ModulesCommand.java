@@ -3,6 +3,7 @@ package dev.rappel.cli.command;
 import dev.rappel.cli.help.Examples;
 import dev.rappel.cli.session.InstalledModules;
 import dev.rappel.cli.terminal.ExitCode;
+import dev.rappel.cli.terminal.Streams;
 import dev.rappel.engine.module.AnsibleModule;
 import dev.rappel.engine.module.ModuleSpec;
 import dev.rappel.engine.registry.Modules;
@@ -49,7 +50,7 @@ public final class ModulesCommand implements Callable<Integer> {
     @Override
     public Integer call() throws Failure {
         Modules modules = InstalledModules.get();
-        PrintWriter out = spec.commandLine().getOut();
+        PrintWriter out = Streams.out(spec);
         ModulePage page = new ModulePage(out, WIDTH);
         if (ansible) {
             printAnsibleModules(modules.ansibleModules(), page);

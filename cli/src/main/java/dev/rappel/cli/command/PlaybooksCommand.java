@@ -4,6 +4,7 @@ import dev.rappel.cli.help.Examples;
 import dev.rappel.cli.session.PlaybookDescription;
 import dev.rappel.cli.session.ShippedFiles;
 import dev.rappel.cli.terminal.ExitCode;
+import dev.rappel.cli.terminal.Streams;
 import dev.rappel.engine.platform.DurableFiles;
 import dev.rappel.engine.text.DidYouMean;
 import dev.rappel.engine.text.Failure;
@@ -69,7 +70,7 @@ public final class PlaybooksCommand implements Callable<Integer> {
     @Override
     public Integer call() throws Failure, IOException {
         ShippedFiles shipped = ShippedFiles.installed();
-        PrintWriter out = spec.commandLine().getOut();
+        PrintWriter out = Streams.out(spec);
         if (name != null && copy != null) {
             throw Failure.of(Failure.Kind.USAGE, "--copy takes one name");
         } else if (name != null) {

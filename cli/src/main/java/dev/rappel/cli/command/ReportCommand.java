@@ -4,6 +4,7 @@ import dev.rappel.cli.help.Examples;
 import dev.rappel.cli.session.History;
 import dev.rappel.cli.session.RunHistory;
 import dev.rappel.cli.terminal.ExitCode;
+import dev.rappel.cli.terminal.Streams;
 import dev.rappel.engine.fleet.RecordedFleet;
 import dev.rappel.engine.platform.AtomicFile;
 import dev.rappel.engine.platform.OutputFile;
@@ -76,7 +77,7 @@ public final class ReportCommand implements Callable<Integer> {
                     .help("choose another path with --out FILE");
         }
         if (!OutputFile.isStandardOutput(file)) {
-            spec.commandLine().getOut().println("report of " + run + ": " + file);
+            Streams.out(spec).println("report of " + run + ": " + file);
         }
         return ExitCode.DONE.number();
     }

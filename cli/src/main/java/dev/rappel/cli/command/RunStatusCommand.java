@@ -7,6 +7,7 @@ import dev.rappel.cli.session.History;
 import dev.rappel.cli.session.RunHistory;
 import dev.rappel.cli.terminal.CommandOutput;
 import dev.rappel.cli.terminal.ExitCode;
+import dev.rappel.cli.terminal.Streams;
 import dev.rappel.engine.event.NextCommand;
 import dev.rappel.engine.fleet.RecordedFleet;
 import dev.rappel.engine.journal.EventJson;
@@ -110,7 +111,7 @@ public final class RunStatusCommand implements Callable<Integer> {
 
     private int printText() throws Failure {
         History history = History.ofThisUser();
-        PrintWriter out = spec.commandLine().getOut();
+        PrintWriter out = Streams.out(spec);
         // Journals contain no secrets.
         RecordedRunText text = RecordedRunText.forStandardOutput(new KnownSecrets());
         List<History.Run> recent = selected(history);
@@ -129,16 +130,18 @@ public final class RunStatusCommand implements Callable<Integer> {
                         && entry.run().isUndo()
                         && run.isDone())
                 .isPresent();
+        successor.ifPresent(_ -> out.println());
         text.list(
-                        "\nThat was its state when it ended. It has been " + (undone ? "undone" : "continued") + " by:",
+                        "That was its state when it ended. It has been " + (undone ? "undone" : "continued") + " by:",
                         successor.stream().toList(),
                         history)
                 .forEach(out::println);
         if (recent.getFirst() instanceof History.Single(RunHistory.Entry entry) && successor.isEmpty()) {
-            history.runs()
-                    .supersededBy(entry.run())
-                    .ifPresent(later -> out.println("\nThat was its state when it ended. Run " + later.name()
-                            + " has since repeated it or rolled it back."));
+            history.runs().supersededBy(entry.run()).ifPresent(later -> {
+                out.println();
+                out.println("That was its state when it ended. Run " + later.name()
+                        + " has since repeated it or rolled it back.");
+            });
         }
         List<History.Run> unfinished =
                 name == null ? history.otherUnfinishedRuns(Optional.of(recent.getFirst())) : List.of();

@@ -3,6 +3,7 @@ package dev.rappel.cli.command;
 import dev.rappel.cli.help.Examples;
 import dev.rappel.cli.session.InstalledModules;
 import dev.rappel.cli.terminal.ExitCode;
+import dev.rappel.cli.terminal.Streams;
 import dev.rappel.engine.playbook.read.PlaybookSchema;
 import dev.rappel.engine.text.Failure;
 import java.io.PrintWriter;
@@ -27,8 +28,8 @@ public final class SchemaCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws Failure {
-        PrintWriter out = spec.commandLine().getOut();
-        out.println(PlaybookSchema.of(InstalledModules.get()).toPrettyString());
+        PrintWriter out = Streams.out(spec);
+        out.print(PlaybookSchema.of(InstalledModules.get()).toPrettyString() + "\n");
         out.flush();
         return ExitCode.DONE.number();
     }

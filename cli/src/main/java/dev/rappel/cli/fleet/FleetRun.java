@@ -132,7 +132,7 @@ public final class FleetRun {
             if (job.saved().isEmpty() && !job.retriesFailed()) {
                 inventory.get().requireLabels(survey.get().plays());
             }
-            signals.trackUnfinished(runner::unfinishedChanges);
+            signals.trackUnfinished(runner::unfinishedChanges, output.secrets());
             FleetRequest request = input.toRequest(
                     job.saved().map(saved -> saved.request().clusters()).orElseGet(inventory.get()::names),
                     connectionOptions);

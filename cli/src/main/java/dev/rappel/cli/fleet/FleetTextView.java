@@ -38,7 +38,6 @@ import java.util.function.Supplier;
 /** Logs each cluster's start and end. A terminal also gets a progress bar below the log. */
 final class FleetTextView implements FleetView {
     private static final Duration TICK = Duration.ofMillis(500);
-    private static final String ERASE_LINE = "\r\033[K";
 
     private final CommandOutput output;
     private final boolean verbose;
@@ -71,16 +70,13 @@ final class FleetTextView implements FleetView {
     }
 
     private synchronized void drawBar() {
-        caption.filter(_ -> live).ifPresent(now -> {
-            output.out().print(ERASE_LINE + text.progress(finished.size(), total, now.get()));
-            output.out().flush();
-        });
+        caption.filter(_ -> live)
+                .ifPresent(now -> output.out().replaceLine(text.progress(finished.size(), total, now.get())));
     }
 
     private void eraseBar() {
         if (live && caption.isPresent()) {
-            output.out().print(ERASE_LINE);
-            output.out().flush();
+            output.out().replaceLine("");
         }
     }
 

@@ -13,6 +13,7 @@ import dev.rappel.cli.session.PlaybookSession;
 import dev.rappel.cli.terminal.CommandOutput;
 import dev.rappel.cli.terminal.ExitCode;
 import dev.rappel.cli.terminal.OutputCapabilities;
+import dev.rappel.cli.terminal.Streams;
 import dev.rappel.engine.module.ServiceGuard;
 import dev.rappel.engine.registry.DeclaredGuard;
 import dev.rappel.engine.registry.LoadedGuardFile;
@@ -100,8 +101,8 @@ public final class GuardsCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws Failure, InterruptedException {
-        CommandOutput output = new CommandOutput(
-                spec.commandLine().getOut(), spec.commandLine().getErr(), connectionOptions.json(), new KnownSecrets());
+        CommandOutput output =
+                new CommandOutput(Streams.out(spec), Streams.err(spec), connectionOptions.json(), new KnownSecrets());
         return output.reportingFailures(() -> call(output).number());
     }
 

@@ -1,6 +1,7 @@
 package dev.rappel.cli.lab;
 
 import dev.rappel.cli.help.Examples;
+import dev.rappel.cli.terminal.Streams;
 import dev.rappel.engine.platform.LocalCommand;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.lab.LabLifecycle;
@@ -37,11 +38,11 @@ final class EtcdctlCommand implements Callable<Integer>, PassThroughCommand {
     public Integer call() throws Failure, InterruptedException {
         LocalCommand.Result result =
                 LabLifecycle.ofThisUser().open(lab.name()).etcdctl(arguments.toArray(String[]::new));
-        PrintWriter out = spec.commandLine().getOut();
+        PrintWriter out = Streams.out(spec);
         out.print(result.out());
         out.flush();
-        spec.commandLine().getErr().print(result.err());
-        spec.commandLine().getErr().flush();
+        Streams.err(spec).print(result.err());
+        Streams.err(spec).flush();
         return result.status();
     }
 }

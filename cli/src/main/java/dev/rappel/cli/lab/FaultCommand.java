@@ -2,6 +2,7 @@ package dev.rappel.cli.lab;
 
 import dev.rappel.cli.help.Examples;
 import dev.rappel.cli.progress.CommandProgress;
+import dev.rappel.cli.terminal.Streams;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.lab.LabFault;
 import dev.rappel.lab.LabFaults;
@@ -71,12 +72,12 @@ final class FaultCommand implements Callable<Integer> {
         }
         LabFaults faults = new LabFaults(LabLifecycle.ofThisUser().open(lab.name()));
         String what = host + ": " + fault.map(LabFault::shown).orElse("all faults") + (undo ? ", undone" : "");
-        try (CommandProgress view = CommandProgress.open(spec.commandLine().getErr());
+        try (CommandProgress view = CommandProgress.open(Streams.err(spec));
                 ProgressListener.Step step = view.progress().start(what)) {
             apply(faults, fault);
             step.done();
         }
-        PrintWriter out = spec.commandLine().getOut();
+        PrintWriter out = Streams.out(spec);
         out.println(what);
         out.flush();
         return 0;

@@ -2,6 +2,7 @@ package dev.rappel.cli.lab;
 
 import dev.rappel.cli.help.Examples;
 import dev.rappel.cli.progress.CommandProgress;
+import dev.rappel.cli.terminal.Streams;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.text.QuantityText;
 import dev.rappel.lab.LabLifecycle;
@@ -37,11 +38,11 @@ final class LabDownCommand implements Callable<Integer> {
     @Override
     public Integer call() throws Failure, InterruptedException {
         LabLifecycle labs = LabLifecycle.ofThisUser();
-        PrintWriter out = spec.commandLine().getOut();
+        PrintWriter out = Streams.out(spec);
         List<String> names = all ? labs.names() : List.of(lab.name());
         for (String name : names) {
             LabLifecycle.Removed removed;
-            try (CommandProgress view = CommandProgress.open(spec.commandLine().getErr())) {
+            try (CommandProgress view = CommandProgress.open(Streams.err(spec))) {
                 removed = labs.down(name, view.progress());
             }
             out.println(

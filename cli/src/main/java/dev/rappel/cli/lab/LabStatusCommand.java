@@ -1,6 +1,7 @@
 package dev.rappel.cli.lab;
 
 import dev.rappel.cli.help.Examples;
+import dev.rappel.cli.terminal.Streams;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.text.TextColumns;
 import dev.rappel.lab.LabFault;
@@ -39,7 +40,7 @@ final class LabStatusCommand implements Callable<Integer> {
     @Override
     public Integer call() throws Failure, InterruptedException {
         LabLifecycle labs = LabLifecycle.ofThisUser();
-        PrintWriter out = spec.commandLine().getOut();
+        PrintWriter out = Streams.out(spec);
         List<String> names = name == null ? labs.names() : List.of(name);
         if (names.isEmpty()) {
             out.println("no lab is running; create one with rappel lab up");

@@ -4,6 +4,7 @@ import dev.rappel.cli.help.Examples;
 import dev.rappel.cli.help.OptionGroup;
 import dev.rappel.cli.help.OptionGroup.Heading;
 import dev.rappel.cli.progress.CommandProgress;
+import dev.rappel.cli.terminal.Streams;
 import dev.rappel.engine.platform.LocalCommand;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.lab.LabLifecycle;
@@ -122,11 +123,11 @@ final class LabUpCommand implements Callable<Integer> {
         LabSpec labSpec = labSpec();
         long started = System.nanoTime();
         RunningLab up;
-        try (CommandProgress view = CommandProgress.open(spec.commandLine().getErr())) {
+        try (CommandProgress view = CommandProgress.open(Streams.err(spec))) {
             up = LabLifecycle.ofThisUser().up(labSpec, view.progress());
         }
         double seconds = (System.nanoTime() - started) / 1e9;
-        PrintWriter out = spec.commandLine().getOut();
+        PrintWriter out = Streams.out(spec);
         LabText.print(up, out);
         if (up.cluster().isPresent()) {
             LocalCommand.Result status = up.requireCluster().etcdctl("endpoint", "status", "-w", "json");

@@ -3,6 +3,7 @@ package dev.rappel.cli.lab;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.rappel.cli.help.Examples;
 import dev.rappel.cli.progress.CommandProgress;
+import dev.rappel.cli.terminal.Streams;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.lab.LabLifecycle;
 import dev.rappel.lab.RunningLab;
@@ -119,10 +120,10 @@ final class LoadCommand implements Callable<Integer> {
         RunningLab runningLab = LabLifecycle.ofThisUser().open(lab.name());
         new MemberReachabilityCheck(runningLab).check();
         Reports reports;
-        try (CommandProgress view = CommandProgress.open(spec.commandLine().getErr())) {
+        try (CommandProgress view = CommandProgress.open(Streams.err(spec))) {
             reports = run(runningLab, new Timing(time, warmUpTime), view.progress());
         }
-        PrintWriter out = spec.commandLine().getOut();
+        PrintWriter out = Streams.out(spec);
         out.print(json ? reports.json() + "\n" : reports.text());
         out.flush();
         return reports.ok() ? 0 : EXIT_CHECK_FAILED;

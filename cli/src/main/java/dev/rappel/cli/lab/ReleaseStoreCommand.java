@@ -2,6 +2,7 @@ package dev.rappel.cli.lab;
 
 import dev.rappel.cli.help.Examples;
 import dev.rappel.cli.progress.CommandProgress;
+import dev.rappel.cli.terminal.Streams;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.text.TextColumns;
 import dev.rappel.lab.process.CacheDirectory;
@@ -50,10 +51,10 @@ final class ReleaseStoreCommand implements Callable<Integer> {
         for (String version : requested) {
             versions.add(EtcdVersion.parse(version));
         }
-        try (CommandProgress view = CommandProgress.open(spec.commandLine().getErr())) {
+        try (CommandProgress view = CommandProgress.open(Streams.err(spec))) {
             get(store, versions, view.progress());
         }
-        PrintWriter out = spec.commandLine().getOut();
+        PrintWriter out = Streams.out(spec);
         TextColumns table = new TextColumns().row("etcd", "arch", "size", "origin");
         List<StoredArchive> archives = store.list();
         for (StoredArchive archive : archives) {

@@ -1,6 +1,9 @@
 package dev.rappel.cli.progress;
 
+import dev.rappel.cli.terminal.LiveLines;
+import dev.rappel.cli.terminal.OutputCapabilities;
 import dev.rappel.engine.platform.Threads;
+import dev.rappel.engine.secret.KnownSecrets;
 import dev.rappel.lab.process.ProgressListener;
 import java.io.Console;
 import java.io.IOException;
@@ -38,8 +41,11 @@ public final class CommandProgress implements AutoCloseable {
                 close(screen);
             });
         }
-        PlainCommandProgress plain =
-                new PlainCommandProgress(err, StepLineFormat.in(System.err.charset()), System::nanoTime);
+        PlainCommandProgress plain = new PlainCommandProgress(
+                err,
+                StepLineFormat.in(
+                        OutputCapabilities.err(new KnownSecrets()).terminal().charset()),
+                System::nanoTime);
         return new CommandProgress(plain, plain::tick, () -> {});
     }
 

@@ -1,6 +1,10 @@
 package dev.rappel.cli.progress;
 
+import dev.rappel.cli.terminal.LiveLines;
+import dev.rappel.cli.terminal.SafeWriter;
+import dev.rappel.cli.terminal.Streams;
 import dev.rappel.engine.module.Step;
+import dev.rappel.engine.secret.KnownSecrets;
 import dev.rappel.lab.process.ProgressListener;
 import java.util.ArrayList;
 import java.util.List;
@@ -16,6 +20,7 @@ import org.jspecify.annotations.Nullable;
 final class LiveCommandProgress implements ProgressListener, RunningStep.View {
     private final Terminal terminal;
     private final Display display;
+    private final SafeWriter out;
     private final StepLineFormat lines;
     private final LongSupplier nanoTime;
     private final List<RunningStep> running = new ArrayList<>();
@@ -23,6 +28,7 @@ final class LiveCommandProgress implements ProgressListener, RunningStep.View {
     LiveCommandProgress(Terminal terminal, StepLineFormat lines, LongSupplier nanoTime) {
         this.terminal = terminal;
         this.display = new Display(terminal, false);
+        this.out = Streams.of(terminal, new KnownSecrets());
         this.lines = lines;
         this.nanoTime = nanoTime;
     }
@@ -56,14 +62,14 @@ final class LiveCommandProgress implements ProgressListener, RunningStep.View {
     }
 
     private void show(List<String> shown) {
-        LiveLines.show(terminal, display, shown);
+        LiveLines.show(terminal, display, out, shown);
     }
 
     @Override
     public synchronized void ended(RunningStep step, @Nullable String outcome) {
         running.remove(step);
         show(List.of());
-        terminal.writer().println(step.ended(lines, outcome, nanoTime.getAsLong()));
+        out.println(step.ended(lines, outcome, nanoTime.getAsLong()));
         terminal.flush();
         display.reset();
         draw();

@@ -85,11 +85,11 @@ public record RunExecution(
         try {
             PlanRunner runner = runner(made, files, live, plain);
             running.add(runner);
-            signals.trackUnfinished(runner::unfinishedChanges);
+            signals.trackUnfinished(runner::unfinishedChanges, made.session().secrets());
             return runner.run(made.plan(), made.session().loaded().playbooks(), signals::cause);
         } finally {
             debugLog.ifPresent(DebugLog::close);
-            signals.trackUnfinished(List::of);
+            signals.trackUnfinished(List::of, made.session().secrets());
             live.ifPresent(LiveRunView::close);
         }
     }

@@ -18,7 +18,6 @@ import dev.rappel.engine.text.DiagnosticJson;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.text.QuantityText;
 import java.io.PrintWriter;
-import java.io.Writer;
 import java.time.Instant;
 import java.util.List;
 import java.util.SequencedMap;
@@ -32,27 +31,34 @@ import picocli.CommandLine.Model.CommandSpec;
  * @param json whether to print JSON
  * @param secrets the values to mask
  */
-public record CommandOutput(PrintWriter out, PrintWriter err, boolean json, KnownSecrets secrets) {
+public record CommandOutput(SafeWriter out, SafeWriter err, boolean json, KnownSecrets secrets) {
+
+    public CommandOutput {
+        out = out.hiding(secrets);
+        err = err.hiding(secrets);
+    }
+
+    public CommandOutput(PrintWriter out, PrintWriter err, boolean json, KnownSecrets secrets) {
+        this(SafeWriter.of(out), SafeWriter.of(err), json, secrets);
+    }
 
     public static CommandOutput of(CommandSpec command, boolean json, KnownSecrets secrets) {
-        return new CommandOutput(
-                command.commandLine().getOut(), command.commandLine().getErr(), json, secrets);
+        return new CommandOutput(Streams.out(command), Streams.err(command), json, secrets);
     }
 
     /** Returns an output that discards everything but learns the same secrets. */
     public CommandOutput silent() {
-        PrintWriter discarded = new PrintWriter(Writer.nullWriter());
+        SafeWriter discarded = Streams.discarding();
         return new CommandOutput(discarded, discarded, true, secrets);
     }
 
     public void problems(DiagnosticCollector problems) {
         if (json) {
             for (Diagnostic diagnostic : problems.sorted()) {
-                out.println(secrets.mask(DiagnosticJson.line(diagnostic)));
+                line(DiagnosticJson.of(diagnostic));
             }
-            out.flush();
         } else {
-            DiagnosticsView.print(problems, err, secrets);
+            DiagnosticsView.print(problems, err);
         }
     }
 
@@ -130,8 +136,7 @@ public record CommandOutput(PrintWriter out, PrintWriter err, boolean json, Know
     }
 
     public void line(JsonNode node) {
-        out.println(node);
-        out.flush();
+        out.json(node);
     }
 
     public void text(Iterable<String> lines) {

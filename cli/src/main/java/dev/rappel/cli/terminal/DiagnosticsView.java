@@ -1,6 +1,5 @@
 package dev.rappel.cli.terminal;
 
-import dev.rappel.engine.secret.KnownSecrets;
 import dev.rappel.engine.text.DiagnosticCollector;
 import dev.rappel.engine.text.DiagnosticPrinter;
 import java.io.PrintWriter;
@@ -9,9 +8,9 @@ import java.io.PrintWriter;
 public final class DiagnosticsView {
     private DiagnosticsView() {}
 
-    public static void print(DiagnosticCollector problems, PrintWriter err, KnownSecrets secrets) {
+    public static void print(DiagnosticCollector problems, PrintWriter err) {
         if (!problems.isEmpty()) {
-            err.print(secrets.mask(new DiagnosticPrinter(OutputCapabilities.err()).print(problems.sorted())));
+            err.print(new DiagnosticPrinter(OutputCapabilities.err()).print(problems.sorted()));
             err.flush();
         }
     }

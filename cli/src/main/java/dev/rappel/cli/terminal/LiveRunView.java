@@ -1,6 +1,5 @@
 package dev.rappel.cli.terminal;
 
-import dev.rappel.cli.progress.LiveLines;
 import dev.rappel.engine.event.Event;
 import dev.rappel.engine.event.EventListener;
 import dev.rappel.engine.ledger.Place;
@@ -56,6 +55,7 @@ public final class LiveRunView implements EventListener, AutoCloseable {
 
     private final Terminal terminal;
     private final Display display;
+    private final SafeWriter out;
     private final RunText text;
     private final OutputSanitizer style;
     private final Supplier<Map<String, String>> backgroundStatus;
@@ -74,6 +74,7 @@ public final class LiveRunView implements EventListener, AutoCloseable {
             EventListener fallback) {
         this.terminal = terminal;
         this.display = new Display(terminal, false);
+        this.out = Streams.of(terminal, style.secrets());
         this.text = text;
         this.style = style;
         this.backgroundStatus = backgroundStatus;
@@ -122,7 +123,7 @@ public final class LiveRunView implements EventListener, AutoCloseable {
             tryDraw(() -> {
                 if (!lines.isEmpty()) {
                     show(List.of());
-                    lines.forEach(terminal.writer()::println);
+                    lines.forEach(out::println);
                     terminal.flush();
                     display.reset();
                 }
@@ -199,7 +200,7 @@ public final class LiveRunView implements EventListener, AutoCloseable {
     }
 
     private void show(List<String> lines) {
-        LiveLines.show(terminal, display, lines);
+        LiveLines.show(terminal, display, out, lines);
     }
 
     private synchronized void tick() {

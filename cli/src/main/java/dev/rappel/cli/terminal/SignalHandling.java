@@ -3,6 +3,8 @@ package dev.rappel.cli.terminal;
 import dev.rappel.engine.event.NextCommand;
 import dev.rappel.engine.platform.Threads;
 import dev.rappel.engine.run.control.StopCause;
+import dev.rappel.engine.secret.KnownSecrets;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -28,6 +30,7 @@ public final class SignalHandling {
     private volatile CompletableFuture<Void> listening = CompletableFuture.completedFuture(null);
     private volatile boolean terminated;
     private volatile Supplier<List<String>> unfinished = List::of;
+    private volatile KnownSecrets secrets = new KnownSecrets();
     private volatile Optional<NextCommand> resume = Optional.empty();
 
     /**
@@ -67,8 +70,9 @@ public final class SignalHandling {
      *
      * @param unfinished supplies one line per change that was started but neither finished nor rolled back
      */
-    public void trackUnfinished(Supplier<List<String>> unfinished) {
+    public void trackUnfinished(Supplier<List<String>> unfinished, KnownSecrets known) {
         listening.join();
+        this.secrets = known;
         this.unfinished = unfinished;
     }
 
@@ -124,18 +128,14 @@ public final class SignalHandling {
 
     private int reportAbort() {
         List<String> changes = unfinished.get();
-        StringBuilder text = new StringBuilder("\nrappel: aborted\n");
+        List<String> lines = new ArrayList<>(List.of("", "rappel: aborted"));
         if (!changes.isEmpty()) {
-            text.append("  why:  started but neither finished nor rolled back:\n");
-            changes.forEach(line -> text.append("        ").append(line).append('\n'));
-            text.append("        commands may still be running on these hosts\n");
+            lines.add("  why:  started but neither finished nor rolled back:");
+            changes.forEach(line -> lines.add("        " + line));
+            lines.add("        commands may still be running on these hosts");
         }
-        resume.ifPresent(command ->
-                text.append("  help: resume: ").append(command.line()).append('\n'));
-        TimedWrite.attempt(() -> {
-            System.err.print(text);
-            System.err.flush();
-        });
+        resume.ifPresent(command -> lines.add("  help: resume: " + command.line()));
+        TimedWrite.attempt(() -> lines.forEach(Streams.standardError().hiding(secrets)::println));
         return (changes.isEmpty() ? ExitCode.INTERRUPTED : ExitCode.NEEDS_A_PERSON).number();
     }
 

@@ -116,7 +116,7 @@ final class TerminalInput {
     }
 
     private static void print(String text) {
-        byte[] bytes = text.getBytes(CHARSET);
+        byte[] bytes = Streams.discarding().sanitize(text).getBytes(CHARSET);
         write(bytes, 0, bytes.length);
     }
 

@@ -5,22 +5,20 @@ import dev.rappel.engine.secret.KnownSecrets;
 import dev.rappel.engine.ssh.config.LoginConsole;
 import java.time.Duration;
 import java.util.Optional;
-import java.util.Set;
-import java.util.concurrent.CopyOnWriteArraySet;
 
 /** Asks the questions of a login on the terminal, and prints its notes on standard error. */
 public final class TerminalLogin implements LoginConsole {
-    private final Set<KnownSecrets> secrets = new CopyOnWriteArraySet<>();
+    private final SafeWriter err = Streams.standardError();
 
     /** Masks the secrets of one more session, since the programs of a login may print their arguments. */
     public void hide(KnownSecrets known) {
-        secrets.add(known);
+        var _ = err.hiding(known);
     }
 
     @Override
     public void tell(String line) {
         try (WaitLine.Pause _ = WaitLine.pause()) {
-            System.err.println("note: " + printable(line));
+            printable(line).lines().forEach(part -> err.println("note: " + part));
         }
     }
 
@@ -36,10 +34,6 @@ public final class TerminalLogin implements LoginConsole {
 
     private String printable(String text) {
         // Sign-on programs colour their instructions.
-        String plain = OutputSanitizer.uncoloured(text);
-        for (KnownSecrets known : secrets) {
-            plain = known.mask(plain);
-        }
-        return OutputCapabilities.err().safe(plain.replace("\r", "").replace('\t', ' '));
+        return err.sanitize(OutputSanitizer.uncoloured(text).replace("\r", "").replace('\t', ' '));
     }
 }

@@ -2,10 +2,10 @@ package dev.rappel.cli.terminal;
 
 import dev.rappel.engine.platform.Threads;
 import dev.rappel.engine.report.OutputSanitizer;
-import java.io.PrintWriter;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Says what a command is waiting for, unless the wait is short. A terminal gets one line, which closing erases. Otherwise
@@ -15,7 +15,6 @@ public final class WaitLine implements AutoCloseable {
     private static final Duration DELAY = Duration.ofMillis(500);
     private static final Duration TICK = Duration.ofMillis(250);
     private static final Duration LOG_INTERVAL = Duration.ofSeconds(30);
-    private static final String ERASE = "\r\033[K";
 
     /** How many prompts have the terminal. Every line is drawn under this lock. */
     private static final AtomicInteger PROMPTS = new AtomicInteger();
@@ -23,9 +22,10 @@ public final class WaitLine implements AutoCloseable {
     /** Several short waits in a row count together. */
     private static final long FIRST_WAIT = System.nanoTime();
 
-    private static boolean drawn;
+    /** The output on which a line is drawn, if any. */
+    private static @Nullable SafeWriter drawn;
 
-    private final PrintWriter out;
+    private final SafeWriter out;
     private final Thread ticker;
     private final boolean live;
     private boolean closed;
@@ -54,10 +54,9 @@ public final class WaitLine implements AutoCloseable {
     public static Pause pause() {
         synchronized (PROMPTS) {
             PROMPTS.incrementAndGet();
-            if (drawn) {
-                System.out.print(ERASE);
-                System.out.flush();
-                drawn = false;
+            if (drawn != null) {
+                drawn.replaceLine("");
+                drawn = null;
             }
         }
         return PROMPTS::decrementAndGet;
@@ -95,9 +94,8 @@ public final class WaitLine implements AutoCloseable {
     private void draw(String line) {
         synchronized (PROMPTS) {
             if (!closed && PROMPTS.get() == 0) {
-                out.print(ERASE + line);
-                out.flush();
-                drawn = true;
+                out.replaceLine(line);
+                drawn = out;
             }
         }
     }

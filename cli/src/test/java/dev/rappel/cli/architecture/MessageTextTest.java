@@ -36,8 +36,10 @@ import org.junit.jupiter.api.Test;
 final class MessageTextTest {
     /** The views, and the classes whose results do not depend on the wording. */
     private static final DescribedPredicate<JavaClass> VIEWS = resideInAnyPackage("dev.rappel.engine.report..")
-            // Searches any text for secrets.
+            // Search any text for secrets and control characters.
             .or(simpleName("SecretMasker"))
+            .or(simpleName("KnownSecrets"))
+            .or(simpleName("SafeWriter"))
             // Writes "and 2 others" for hosts whose failures read the same.
             .or(simpleName("HostFailure"))
             // Puts the caret at the argument that a diagnostic names.

@@ -1,4 +1,4 @@
-package dev.rappel.cli.progress;
+package dev.rappel.cli.terminal;
 
 import java.io.IOException;
 import java.util.List;
@@ -19,12 +19,13 @@ public final class LiveLines {
     }
 
     /** Replaces the current lines, truncating each to the terminal width. */
-    public static void show(Terminal terminal, Display display, List<String> lines) {
+    public static void show(Terminal terminal, Display display, SafeWriter out, List<String> lines) {
         Size size = Size.of(width(terminal) + 1, Math.max(2, terminal.getSize().getRows()));
         display.resize(size);
         display.update(
                 lines.stream()
-                        .map(line -> new AttributedString(line).columnSubSequence(0, size.getColumns() - 1))
+                        .map(line -> new AttributedString(out.sanitizeLine(line))
+                                .columnSubSequence(0, size.getColumns() - 1))
                         .toList(),
                 0);
         terminal.flush();
