@@ -148,8 +148,7 @@ final class SecretsIT {
     }
 
     @Test
-    void a_value_that_is_only_named_like_a_secret_is_in_no_process_list_and_only_in_the_secrets_file()
-            throws Exception {
+    void a_value_that_is_only_named_like_a_secret_is_in_no_process_list_and_in_no_file() throws Exception {
         site.write("named.yml", """
                 - hosts: host1
                   become: true
@@ -180,7 +179,7 @@ final class SecretsIT {
         assertThat(leftBehind())
                 .filteredOn(file ->
                         contentOf(file.toFile(), StandardCharsets.ISO_8859_1).contains("made-up"))
-                .containsExactly(site.lastRun().resolve("journal.jsonl.secrets"));
+                .isEmpty();
     }
 
     /** The second is cut where it is shown, in the middle of the secret. */
