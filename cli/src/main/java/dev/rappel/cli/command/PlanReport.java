@@ -12,7 +12,6 @@ import dev.rappel.engine.report.PlanText;
 import dev.rappel.engine.report.UnknownHostsText;
 import dev.rappel.engine.text.Failure;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Optional;
 
 /** Prints a plan that the command does not run. Shared by {@code plan} and {@code run --check}. */
@@ -30,7 +29,7 @@ record PlanReport(CommandOutput output, ConnectingCommandOptions options) {
             PlanText text = options.planText(style);
             output.text(text.lines(made.plan(), made.took()));
             output.text(UnknownHostsText.lines(style, made.warnings()));
-            output.text(List.of(text.end(made.plan(), saved.map(Path::toString))));
+            output.text(text.end(made.plan(), saved.map(Path::toString)));
         }
 
         if (made.plan().blocked()) {

@@ -108,6 +108,6 @@ public final class ShowCommand implements Callable<Integer> {
                                             .orElse(input.sha256()) + "  " + input.path()))
                     .toList());
         }
-        output.text(List.of(text.end(plan, Optional.empty())));
+        output.text(text.end(plan, Optional.empty()));
     }
 }

@@ -76,8 +76,8 @@ final class GuideScreensTest {
         if (record.endsWith(".json")) {
             Plan plan = PlanFile.read(file).orElseThrow();
             PlanText text = new PlanText(style, false, ZoneOffset.UTC);
-            return String.join("\n", text.lines(plan, Duration.ofSeconds(1))) + "\n" + text.end(plan, Optional.empty())
-                    + "\n";
+            return String.join("\n", text.lines(plan, Duration.ofSeconds(1))) + "\n"
+                    + String.join("\n", text.end(plan, Optional.empty())) + "\n";
         }
         StringWriter out = new StringWriter();
         RunText text = record.startsWith("health") ? new ResultText(style) : new EventText(style, false);

@@ -67,7 +67,7 @@ public final class FleetPlanText {
             lines.add(style.line("They have the same changes. This is the plan of " + clusters.getFirst() + ":"));
         }
         lines.addAll(planText.plays(first));
-        lines.add(planText.end(first, Optional.empty()));
+        lines.addAll(planText.end(first, Optional.empty()));
         return lines;
     }
 

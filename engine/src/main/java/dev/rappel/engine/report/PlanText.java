@@ -196,45 +196,43 @@ public final class PlanText {
      *
      * @param saved the plan file; empty if the plan was not saved
      */
-    public String end(Plan plan, Optional<String> saved) {
+    public List<String> end(Plan plan, Optional<String> saved) {
         long blocked =
                 plan.outcomes().filter(PlannedOutcome.Blocked.class::isInstance).count()
                         + HazardText.of(plan.openHazards()).size();
-        if (blocked == 0 && !plan.hasPendingWork() && plan.resumed().isUndo()) {
-            return style.paint(TextStyle.BOLD, "Nothing to revert")
-                    + style.text(" on " + QuantityText.count(hosts(plan), "host") + ".");
-        } else if (blocked == 0 && !plan.hasPendingWork()) {
-            String hosts = QuantityText.count(hosts(plan), "host");
-            // If every task was skipped, nothing was checked, so do not claim "up to date".
-            return plan.outcomes().anyMatch(o -> !(o instanceof PlannedOutcome.Skipped))
-                    ? style.paint(TextStyle.ADDED, "No changes.") + style.text(" " + hosts + " up to date.")
-                    : style.paint(TextStyle.BOLD, "Nothing to do.")
-                            + style.text(" No task applies to the " + hosts + ".");
+        if (blocked == 0 && !plan.hasPendingWork()) {
+            return List.of(noWork(plan));
         }
+        List<String> lines = new ArrayList<>();
         if (showsOnlyCauses(plan)) {
-            return style.paint(TextStyle.BOLD, "Plan: " + blocked + " blocked.") + " -v shows the other tasks."
-                    + saved.map(file -> "\nSaved: " + style.text(file)).orElse("");
+            lines.add(style.paint(TextStyle.BOLD, "Plan: " + blocked + " blocked.") + " -v shows the other tasks.");
+        } else {
+            String counts = "Plan: %s to change, %s, %d blocked."
+                    .formatted(QuantityText.count(changing(plan), "host"), restarts(plan), blocked);
+            style.wrap(0, "", counts + acceptedHazards(plan) + commandsOnMembers(plan) + uncertainties(plan))
+                    .forEach(line -> lines.add(style.paint(TextStyle.BOLD, line)));
+            if (plan.plays().stream().anyMatch(PlayPlan::risksOutage)) {
+                lines.add(lines.removeLast() + "  " + style.paint(TextStyle.ERROR, "OUTAGE ALLOWED."));
+            }
         }
-        StringBuilder end = new StringBuilder("Plan: ");
-        end.append(QuantityText.count(changing(plan), "host")).append(" to change, ");
-        end.append(restarts(plan)).append(", ");
-        end.append(blocked).append(" blocked.");
-        end.append(acceptedHazards(plan)).append(commandsOnMembers(plan)).append(uncertainties(plan));
-        StringBuilder line =
-                new StringBuilder(style.paint(TextStyle.BOLD, String.join("\n", style.wrap(0, "", end.toString()))));
-        if (plan.plays().stream().anyMatch(PlayPlan::risksOutage)) {
-            line.append("  ").append(style.paint(TextStyle.ERROR, "OUTAGE ALLOWED."));
+        saved.map(file -> blocked == 0
+                        ? "Saved. Run it: "
+                                + PlanDirectory.runCommand(file, plan.request().access())
+                        : "Saved: " + ShellWords.quote(file))
+                .map(style::text)
+                .ifPresent(lines::add);
+        return lines;
+    }
+
+    private String noWork(Plan plan) {
+        String hosts = QuantityText.count(hosts(plan), "host");
+        if (plan.resumed().isUndo()) {
+            return style.paint(TextStyle.BOLD, "Nothing to revert") + style.text(" on " + hosts + ".");
         }
-        saved.ifPresent(file -> {
-            line.append("\n")
-                    .append(blocked == 0 ? "Saved. Run it: " : "Saved: ")
-                    .append(style.text(
-                            blocked == 0
-                                    ? PlanDirectory.runCommand(
-                                            file, plan.request().access())
-                                    : ShellWords.quote(file)));
-        });
-        return line.toString();
+        // If every task was skipped, nothing was checked, so do not claim "up to date".
+        return plan.outcomes().anyMatch(o -> !(o instanceof PlannedOutcome.Skipped))
+                ? style.paint(TextStyle.ADDED, "No changes.") + style.text(" " + hosts + " up to date.")
+                : style.paint(TextStyle.BOLD, "Nothing to do.") + style.text(" No task applies to the " + hosts + ".");
     }
 
     private static String acceptedHazards(Plan plan) {

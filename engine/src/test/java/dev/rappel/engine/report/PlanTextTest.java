@@ -53,7 +53,8 @@ final class PlanTextTest {
 
     private static String text(OutputSanitizer style, Plan plan) {
         PlanText text = new PlanText(style, false, ZoneOffset.UTC);
-        return String.join("\n", text.lines(plan, Duration.ZERO)) + "\n" + text.end(plan, Optional.empty());
+        return String.join("\n", text.lines(plan, Duration.ZERO)) + "\n"
+                + String.join("\n", text.end(plan, Optional.empty()));
     }
 
     @Test

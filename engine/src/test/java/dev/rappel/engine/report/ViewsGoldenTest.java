@@ -23,7 +23,7 @@ final class ViewsGoldenTest {
         PlanText text = new PlanText(style, all, ZoneOffset.UTC);
         return String.join("\n", text.lines(Samples.plan(), Duration.ofMillis(812)))
                 + "\n"
-                + text.end(Samples.plan(), Optional.of("plan-7K3.json"))
+                + String.join("\n", text.end(Samples.plan(), Optional.of("plan-7K3.json")))
                 + "\n";
     }
 

@@ -63,7 +63,8 @@ final class HazardTest {
     private String planText() {
         PlanText text =
                 new PlanText(new OutputSanitizer(TerminalCapabilities.PLAIN, trial.secrets), false, ZoneOffset.UTC);
-        return String.join("\n", text.lines(plan(), Duration.ZERO)) + text.end(plan(), Optional.empty());
+        return String.join("\n", text.lines(plan(), Duration.ZERO))
+                + String.join("\n", text.end(plan(), Optional.empty()));
     }
 
     @ParameterizedTest

@@ -44,7 +44,8 @@ final class MoreWorkTest {
     private String planText() {
         PlanText text =
                 new PlanText(new OutputSanitizer(TerminalCapabilities.PLAIN, trial.secrets), false, ZoneOffset.UTC);
-        return String.join("\n", text.lines(plan(), Duration.ZERO)) + text.end(plan(), Optional.empty());
+        return String.join("\n", text.lines(plan(), Duration.ZERO))
+                + String.join("\n", text.end(plan(), Optional.empty()));
     }
 
     private Failure assertRefused(String playbook) throws Exception {
