@@ -20,12 +20,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedMap;
+import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Builds the one act of a task that ansible-core executes. */
 record FallbackActs(String module, FallbackArguments args) {
     private static final int MAX_SHOWN_LENGTH = 60;
+    private static final Set<String> OPEN_ARGUMENTS =
+            Set.of("path", "dest", "src", "name", "state", "mode", "owner", "group", "user");
 
     /** Returns the act of a task whose changes are known only afterwards. */
     Act unknown() {
@@ -70,7 +73,7 @@ record FallbackActs(String module, FallbackArguments args) {
     /** Adds the arguments, and what the task may interrupt. */
     private Act describe(Act act) {
         List<Effect> effects = new ArrayList<>(List.of(HiddenContent.ARGUMENTS));
-        Act noted = act.withNote(shownArguments()).withDetails(details());
+        Act noted = act.withNote(shownArguments(HiddenContent.hidesFile(act))).withDetails(details());
         if (!args.disrupts().equals(Optional.of(FallbackArguments.NONE))) {
             effects.add(new UndeclaredDisruption());
             if (args.disrupts().isPresent()) {
@@ -84,8 +87,9 @@ record FallbackActs(String module, FallbackArguments args) {
     }
 
     /** Returns what a run reports once the task has ended. */
-    String outcome() {
-        return ("through Ansible" + (args.checkMode() ? ", in check mode  " : "  ") + shownArguments()).strip();
+    String outcome(boolean isPrivate) {
+        return ("through Ansible" + (args.checkMode() ? ", in check mode  " : "  ") + shownArguments(isPrivate))
+                .strip();
     }
 
     private SequencedMap<String, String> details() {
@@ -94,9 +98,13 @@ record FallbackActs(String module, FallbackArguments args) {
         return details;
     }
 
-    private String shownArguments() {
+    /** Any argument but a path may be what the module writes into a private file. */
+    private String shownArguments(boolean isPrivate) {
         return details().entrySet().stream()
-                .map(argument -> argument.getKey() + "=" + abbreviated(argument.getValue()))
+                .map(argument -> argument.getKey() + "="
+                        + (isPrivate && !OPEN_ARGUMENTS.contains(argument.getKey())
+                                ? "…"
+                                : abbreviated(argument.getValue())))
                 .collect(Collectors.joining(" "));
     }
 

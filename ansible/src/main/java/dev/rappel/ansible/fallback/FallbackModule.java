@@ -6,6 +6,7 @@ import dev.rappel.engine.module.Act;
 import dev.rappel.engine.module.Change;
 import dev.rappel.engine.module.CommandLike;
 import dev.rappel.engine.module.GuardVerdict;
+import dev.rappel.engine.module.HiddenContent;
 import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.module.Module;
 import dev.rappel.engine.module.ModuleCall;
@@ -141,7 +142,7 @@ public record FallbackModule(
     public Value.MapValue act(HostAccess host, ModuleCall<FallbackArguments> call, Act act)
             throws Failure, InterruptedException {
         Value.MapValue result = execution(host, call).run();
-        host.reportOutcome(new FallbackActs(installed.name(), call.args()).outcome());
+        host.reportOutcome(new FallbackActs(installed.name(), call.args()).outcome(HiddenContent.hidesFile(act)));
         return result;
     }
 

@@ -47,8 +47,8 @@ public record FallbackReader(InstalledModule installed, Optional<HostScope> vari
 
     @Override
     public Change<Optional<Value.MapValue>> diff(Optional<Value.MapValue> result, ModuleCall<FallbackArguments> call) {
-        Act check =
-                Act.quiet(Act.Kind.CHECK, installed.name(), new FallbackActs(installed.name(), call.args()).outcome());
+        Act check = Act.quiet(
+                Act.Kind.CHECK, installed.name(), new FallbackActs(installed.name(), call.args()).outcome(false));
         return result.isPresent()
                 ? new Change.None<>()
                 : new Change.Some<>(List.of(check), result, Set.of("the result"));

@@ -5,7 +5,10 @@ import dev.rappel.engine.module.Act;
 import dev.rappel.engine.module.HiddenContent;
 import dev.rappel.engine.module.Script;
 import dev.rappel.engine.module.Step;
+import dev.rappel.engine.plan.AdHocTask;
 import dev.rappel.engine.plan.Plan;
+import dev.rappel.engine.plan.PlannedOutcome;
+import dev.rappel.engine.plan.TaskPlan;
 import dev.rappel.engine.playbook.read.ExtraVariables;
 import dev.rappel.engine.secret.KnownSecrets;
 import dev.rappel.engine.text.DiagnosticCollector;
@@ -17,21 +20,22 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Takes the value of an {@code -e} argument for a secret if it ends up only in data that the plan hides, such as a
+ * Takes the value of an {@code -e} or {@code -a} argument for a secret if it ends up only in data that the plan hides, such as a
  * private file. The plan would otherwise store it among its arguments.
  */
 final class PrivateInputs {
-    /** Short texts, words, versions, addresses, paths and URLs, which would be masked wherever they occur by chance. */
+    /** Short texts, words, names such as {@code web-01}, versions, addresses, paths and URLs, which would be masked wherever they occur by chance. */
     private static final Pattern ORDINARY = Pattern.compile(
             ".{0,7}|[\\p{L}_ -]{0,15}|v?[0-9]+(?:\\.\\w+)+(?:[-+~:].*)?|[a-z0-9-]+(?:\\.[a-z0-9-]+)+(?::[0-9]+)?"
-                    + "|[~.]*(?:/[\\w.@-]+){2,}/?|\\w+://.*");
+                    + "|[~.]*(?:/[\\w.@-]+){2,}/?|\\w+://.*|[a-z]{3,}(?:-(?:[a-z]+|[a-z]?[0-9]+))+");
 
     private PrivateInputs() {}
 
     static void register(Plan plan, KnownSecrets secrets) {
-        List<String> inline = plan.request().extra().stream()
-                .filter(argument -> !argument.startsWith("@"))
-                .toList();
+        Stream<String> given = Stream.concat(
+                plan.request().extra().stream(), plan.request().task().map(AdHocTask::arguments).stream());
+        List<String> inline =
+                given.filter(argument -> !argument.startsWith("@")).toList();
         for (InventoryVariable variable : ExtraVariables.parseAll(inline, new DiagnosticCollector())) {
             var _ = UntypedDecoder.map(variable.value(), leaf -> {
                 if (leaf instanceof Value.Text(String text) && isPrivate(text, plan)) {
@@ -45,7 +49,18 @@ final class PrivateInputs {
     private static boolean isPrivate(String text, Plan plan) {
         return !ORDINARY.matcher(text).matches()
                 && acts(plan).anyMatch(act -> hiddenValues(act).anyMatch(value -> contains(value, text)))
-                && acts(plan).noneMatch(act -> shows(act, text));
+                && acts(plan).noneMatch(act -> shows(act, text))
+                && printed(plan).noneMatch(line -> line.contains(text));
+    }
+
+    /** Returns the titles and messages, in which an author shows a value on purpose. */
+    private static Stream<String> printed(Plan plan) {
+        return Stream.concat(
+                plan.plays().stream().flatMap(play -> play.tasks().stream()).map(TaskPlan::title),
+                plan.outcomes()
+                        .flatMap(outcome -> outcome instanceof PlannedOutcome.Same(var message)
+                                ? message.stream()
+                                : Stream.empty()));
     }
 
     private static Stream<Act> acts(Plan plan) {

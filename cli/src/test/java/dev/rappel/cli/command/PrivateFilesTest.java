@@ -67,7 +67,9 @@ final class PrivateFilesTest {
         StringBuilder all = new StringBuilder();
         try (Stream<Path> files = Files.walk(home)) {
             for (Path stored : files.filter(Files::isRegularFile).toList()) {
-                all.append(stored.startsWith(home.resolve(".rappel-backup")) ? "" : Files.readString(stored));
+                boolean isBackup =
+                        Stream.of("undo", ".rappel-backup").map(home::resolve).anyMatch(stored::startsWith);
+                all.append(isBackup ? "" : Files.readString(stored));
             }
         }
         return all.toString();
@@ -113,6 +115,36 @@ final class PrivateFilesTest {
         String close = "{file: {path: @/etc, state: directory, mode: '0700'}}";
 
         assertThat(plan("", close, edit("", "")).out() + stored()).doesNotContain("neighbour");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"etc/app.env, mode: '0600'", "etc, state: directory, mode: '0700'"})
+    void a_file_that_a_later_task_makes_private_is_hidden(String arguments) throws Exception {
+        String printed =
+                plan("", edit("", ""), "{file: {path: @/" + arguments + "}}").out();
+        assertThat(printed).endsWith("\nSaved. Run it: rappel run " + home.resolve("plan.json") + "\n");
+        printed += rappel("run -y -v ~/plan.json").expect(0).text();
+
+        assertThat(file).hasContent(NEIGHBOUR + "added=1");
+        assertThat(printed + stored()).doesNotContain("neighbour");
+    }
+
+    @Test
+    void what_an_ad_hoc_task_writes_to_a_private_file_is_not_stored() throws Exception {
+        String task = "content=Zx81-kkQp2 mode=0600 dest=" + file;
+        Outcome run = LocalRuns.rappel(home, "exec", "one", "-i", site + "/hosts.ini", "-y", "-m", "copy", "-a", task);
+
+        assertThat(run.expect(0).text() + stored()).doesNotContain("Zx81");
+        assertThat(file).hasContent("Zx81-kkQp2");
+    }
+
+    @Test
+    void a_value_that_is_a_name_or_is_shown_on_purpose_is_not_masked() throws Exception {
+        String copy = "{copy: {dest: @/etc/app.env, mode: '0600', content: '{{a}} {{b}}'}}";
+
+        plan("-e a=Rel7-2027xQ -e b=build-20270110-a1", copy, "{debug: {msg: 'release {{a}}'}}");
+
+        assertThat(home.resolve("plan.json")).content().contains("a=Rel7-2027xQ", "b=build-20270110-a1");
     }
 
     @Test

@@ -59,8 +59,9 @@ final class SealedFields {
             case "parameters" ->
                 value.isEmpty() ? value : Codec.JSON.arrayNode().add(MASK);
             case "text" -> isPrinted(parent) ? value : MASK;
+            // Whatever its act's mark: one that a resume copies from an earlier format has none.
             case "difference" ->
-                parent.has(PrivateContentJson.FIELD)
+                value.isObject()
                         ? Codec.JSON
                                 .objectNode()
                                 .<ObjectNode>set("before", MASK)

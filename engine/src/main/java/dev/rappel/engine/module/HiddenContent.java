@@ -6,6 +6,8 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
@@ -20,6 +22,7 @@ public record HiddenContent(Scope scope, Optional<Saved> saved) implements Effec
     private static final HiddenContent BY_REQUEST = new HiddenContent(Scope.BY_REQUEST, Optional.empty());
 
     private static final int READ_BY_OTHERS = 0004;
+    private static final Pattern WORD = Pattern.compile("(?:\"[^\"\n]*+\"|\\S)++");
 
     /** What is hidden, from the least to the most. */
     public enum Scope {
@@ -42,6 +45,11 @@ public record HiddenContent(Scope scope, Optional<Saved> saved) implements Effec
 
     /** @param digest keyed, and equal for acts whose hidden data is equal */
     public record Saved(String digest, Optional<ChangedLines> lines) {}
+
+    /** An effect after which other users may no longer be able to read files. */
+    public interface Restriction extends Effect {
+        boolean hides(String path);
+    }
 
     /** Returns the act's mark that hides the most. */
     public static Optional<HiddenContent> of(Act act) {
@@ -71,17 +79,33 @@ public record HiddenContent(Scope scope, Optional<Saved> saved) implements Effec
     }
 
     private static Act.Difference withoutContext(Act.Difference whole) {
-        return whole.before() instanceof Value.Text(String before) && whole.after() instanceof Value.Text(String after)
-                ? new Act.Difference(linesOnlyIn(before, after), linesOnlyIn(after, before))
-                : whole;
+        if (!(whole.before() instanceof Value.Text(String before)
+                && whole.after() instanceof Value.Text(String after))) {
+            return whole;
+        }
+        String removed = linesOnlyIn(before, after);
+        String added = linesOnlyIn(after, before);
+        return new Act.Difference(wordsOnlyIn(removed, added), wordsOnlyIn(added, removed));
     }
 
-    private static Value linesOnlyIn(String text, String other) {
+    private static String linesOnlyIn(String text, String other) {
         Set<String> common = other.lines().collect(Collectors.toSet());
-        return new Value.Text(text.lines()
+        return text.lines()
                 .filter(line -> !common.contains(line))
                 .map(line -> line + "\n")
-                .collect(Collectors.joining()));
+                .collect(Collectors.joining());
+    }
+
+    /** One line can hold several settings, as a unit's {@code Environment=} does. Those that stay are left out. */
+    private static Value wordsOnlyIn(String text, String other) {
+        Set<String> common = WORD.matcher(other)
+                .results()
+                .map(MatchResult::group)
+                .filter(word -> word.contains("="))
+                .collect(Collectors.toSet());
+        return new Value.Text(WORD.matcher(text)
+                .replaceAll(word -> common.contains(word.group()) ? "…" : "$0")
+                .replaceAll("…(?: …)+", "…"));
     }
 
     /** Returns how many lines of its file an act changes, if that is known. */
@@ -95,6 +119,26 @@ public record HiddenContent(Scope scope, Optional<Saved> saved) implements Effec
         return change instanceof Change.Some<S> some
                 ? new Change.Some<>(
                         some.acts().stream().map(act -> apply(act, request)).toList(), some.promised(), some.unknown())
+                : change;
+    }
+
+    /** Hides the files that the planned acts hide. A plan also knows which files later tasks make private. */
+    public static <S> Change<S> asPlanned(Change<S> change, List<Act> planned) {
+        Set<String> hidden = planned.stream()
+                .filter(act -> scopeOf(act).equals(Optional.of(Scope.PRIVATE_FILE)))
+                .map(Act::subject)
+                .collect(Collectors.toSet());
+        return change instanceof Change.Some<S>(var acts, var promised, var unknown)
+                ? new Change.Some<>(
+                        acts.stream()
+                                .map(act -> act.difference().isPresent()
+                                                && !hidesFile(act)
+                                                && hidden.contains(act.subject())
+                                        ? act.withAddedEffects(List.of(PRIVATE_FILE))
+                                        : act)
+                                .toList(),
+                        promised,
+                        unknown)
                 : change;
     }
 

@@ -15,15 +15,20 @@ public final class UrlSecrets {
     private static final Pattern SIGNATURE = Pattern.compile("(?i)sig|jwt|hmac|.*(?:signature|credential)");
 
     /** Unlike {@link #URL}, this allows for a password with characters that should have been escaped. */
-    private static final Pattern CREDENTIALS_IN_TEXT = Pattern.compile("(?<=[a-zA-Z0-9])://([^/\\s\"]{1,512})@");
+    private static final Pattern CREDENTIALS_IN_TEXT =
+            Pattern.compile("(?<=[a-zA-Z0-9]):(?://|\\\\/\\\\/)([^/\\s\"]{1,512})@");
+
+    /** A password with a slash, as Base64 has them. What follows a host's colon otherwise is a port. */
+    private static final Pattern SLASHED_CREDENTIALS_IN_TEXT =
+            Pattern.compile("(?<=[a-zA-Z0-9])://([\\w.-]{1,64}:(?![0-9]*/|\\$)[^@\\s\"]{1,512})@(?!sha256:)");
 
     private static final Pattern QUERY_IN_TEXT = Pattern.compile("(?<=[a-zA-Z0-9])://[^?\\s]{1,2048}+\\?([^\\s\"']++)");
 
     /** A password that a shell fills in, which a reviewer needs to see. */
     private static final Pattern SHELL_VARIABLE = Pattern.compile("[^:]*:\\$(?:[A-Z_]+|\\{\\w+})");
 
-    /** A user name without a password is taken for a token from this length on. */
-    private static final int MIN_TOKEN_LENGTH = 16;
+    /** A user name without a password is taken for a token if it is long, or mixes digits in with its letters. */
+    private static final Pattern TOKEN = Pattern.compile(".{16,}|(?=.{8}).*[0-9][a-zA-Z].*");
 
     private UrlSecrets() {}
 
@@ -55,18 +60,21 @@ public final class UrlSecrets {
             return;
         }
         Stream.concat(
-                        CREDENTIALS_IN_TEXT.matcher(text).results().filter(url -> isCredential(url.group(1))),
+                        Stream.of(CREDENTIALS_IN_TEXT, SLASHED_CREDENTIALS_IN_TEXT)
+                                .flatMap(
+                                        credentials -> credentials.matcher(text).results())
+                                .filter(url -> isCredential(url.group(1))),
                         QUERY_IN_TEXT.matcher(text).results().filter(url -> grantsAccess(url.group(1))))
                 .filter(url -> !url.group(1).contains("{{"))
                 .forEach(url -> place.accept(url.start(1), url.end(1)));
     }
 
     private static boolean mayOccurIn(String text) {
-        return text.contains("://") && (text.contains("@") || text.contains("?"));
+        return (text.contains("://") || text.contains(":\\/")) && (text.contains("@") || text.contains("?"));
     }
 
     private static boolean isCredential(String userInfo) {
-        return (userInfo.contains(":") || userInfo.length() >= MIN_TOKEN_LENGTH)
+        return (userInfo.contains(":") || TOKEN.matcher(userInfo).matches())
                 && !SHELL_VARIABLE.matcher(userInfo).matches();
     }
 

@@ -2,6 +2,7 @@ package dev.rappel.engine.text;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.rappel.engine.secret.KnownSecrets;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -13,6 +14,18 @@ final class UrlSecretsTest {
         assertThat(UrlSecrets.in("HTTP://0123456789abcdef@a.example")).containsExactly("0123456789abcdef");
         for (String query : List.of("sv=1&sig=abc", "private_token=abc", "jwt=abc", "api_key=abc")) {
             assertThat(UrlSecrets.in("https://a.example/f?" + query)).containsExactly(query);
+        }
+    }
+
+    @Test
+    void credentials_are_found_in_any_text() {
+        KnownSecrets none = new KnownSecrets();
+        assertThat(none.mask("see https://me:ab/cd+e@a.example/f")).doesNotContain("ab", "cd");
+        assertThat(none.mask("{\"u\":\"https:\\/\\/me:hunter2@a.example\"}")).doesNotContain("hunter2");
+        assertThat(none.mask("git clone https://x9k2m4q7@a.example/f")).doesNotContain("x9k2m4q7");
+        for (String text :
+                List.of("https://a.example:8443/a@b", "docker://etcd:v3/x@sha256:00", "ssh://deploy01@a.example")) {
+            assertThat(none.mask(text)).isEqualTo(text);
         }
     }
 

@@ -190,6 +190,7 @@ public final class Planner {
         this.clients = new ClientForecaster(parallel, disruptions);
         this.interruptions = new InterruptionForecast(calls, parallel, disruptions);
         this.reviews = List.of(
+                new LaterPrivateFiles(),
                 new ProcessRestrictionReview(calls, hosts, parallel),
                 new GuardReview(new TurnPlanner(calls, parallel), disruptions),
                 new LockstepReview(calls, parallel),

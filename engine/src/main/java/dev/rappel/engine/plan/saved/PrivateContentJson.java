@@ -22,6 +22,7 @@ import java.util.SequencedMap;
 import java.util.TreeMap;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -37,6 +38,9 @@ public final class PrivateContentJson {
 
     /** Shorter details are permissions, sizes and versions, which a machine with another key should still compare. */
     private static final int MAX_OPEN_DETAIL_LENGTH = 40;
+
+    /** The details that cannot be a part of a file's content. */
+    private static final Pattern FILE_DETAIL = Pattern.compile("permissions.*|emptied_.*");
 
     private static final Codec<HiddenContent.Scope> SCOPE = Codec.ofEnum(HiddenContent.Scope.class);
 
@@ -70,7 +74,9 @@ public final class PrivateContentJson {
             return act;
         }
         Map<String, String> details = act.details();
-        details.replaceAll((_, value) -> isOpenDetail(value) ? value : SecretMasker.MASK);
+        boolean isPrivate = mark.scope() == HiddenContent.Scope.PRIVATE_FILE;
+        details.replaceAll((name, value) ->
+                isOpenDetail(value) && (!isPrivate || FILE_DETAIL.matcher(name).matches()) ? value : SecretMasker.MASK);
         return with(act, details, PrivateContentJson::withOnlyCommand);
     }
 

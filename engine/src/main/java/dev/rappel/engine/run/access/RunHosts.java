@@ -5,14 +5,17 @@ import dev.rappel.engine.host.Hosts;
 import dev.rappel.engine.host.RunAs;
 import dev.rappel.engine.ledger.Entry;
 import dev.rappel.engine.ledger.Place;
+import dev.rappel.engine.module.Act;
 import dev.rappel.engine.module.BackgroundTask;
 import dev.rappel.engine.module.Change;
+import dev.rappel.engine.module.HiddenContent;
 import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.module.Module;
 import dev.rappel.engine.module.ModuleCall;
 import dev.rappel.engine.module.Probe;
 import dev.rappel.engine.plan.ClientImpact;
 import dev.rappel.engine.plan.PlannedOutcome;
+import dev.rappel.engine.plan.TaskPlan;
 import dev.rappel.engine.plan.observe.HostAccessWithPeers;
 import dev.rappel.engine.plan.observe.HostObserver;
 import dev.rappel.engine.plan.observe.ImpliedDisruptions;
@@ -174,9 +177,18 @@ public final class RunHosts {
             change = new Change.Some<>(ClientImpact.withoutPrecautions(some.acts()), some.promised(), some.unknown());
         }
         return ImpliedDisruptions.addTo(
-                attempt.ready().withHiddenContent(change),
+                HiddenContent.asPlanned(attempt.ready().withHiddenContent(change), plannedActs(attempt.place())),
                 playbook.guards(attempt.place().play(), attempt.on()),
                 () -> open(attempt));
+    }
+
+    private List<Act> plannedActs(Place place) {
+        List<TaskPlan> tasks = playbook.plan().plays().get(place.play()).tasks();
+        return place.task() == Place.REMOVED
+                ? List.of()
+                : tasks.get(place.task()).iterations(place.host()).stream()
+                        .flatMap(outcome -> outcome.changingActs().stream())
+                        .toList();
     }
 
     /** Returns what the ledger and the host say must be done with a call. */

@@ -2,11 +2,11 @@
 # Runs as the login user, and leaves its standard input and output to the sudo command that follows. The inner
 # directory's name is known only to this process and that command, and is never on a command line.
 outer=$(mktemp -d -p /dev/shm rappel.XXXXXXXX 2>/dev/null || mktemp -d -t rappel.XXXXXXXX) || exit
-pipes=$(mktemp -d -p "$outer" XXXXXXXXXXXXXXXXXXXXXXXX) &&
-  (cd "$pipes" && mkfifo -m 666 in out err log && chmod 711 . ..) || {
+if ! pipes=$(mktemp -d -p "$outer" XXXXXXXXXXXXXXXXXXXXXXXX) ||
+  ! (cd "$pipes" && mkfifo -m 666 in out err log && chmod 711 . ..); then
   rm -rf -- "$outer"
   exit 1
-}
+fi
 exec 3<&0
 (
   trap 'rm -rf -- "$outer"' EXIT

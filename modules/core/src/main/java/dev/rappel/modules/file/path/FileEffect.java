@@ -1,6 +1,7 @@
 package dev.rappel.modules.file.path;
 
 import dev.rappel.engine.module.Effect;
+import dev.rappel.engine.module.HiddenContent;
 import java.util.Set;
 
 /** Describes how a planned action changes files, directories and links. */
@@ -34,7 +35,16 @@ public sealed interface FileEffect extends Effect permits FileEffect.OnPath, Pla
         }
     }
 
-    record PermissionsSet(HostPath path, PathEntry.Owned permissions) implements OnPath {}
+    record PermissionsSet(HostPath path, PathEntry.Owned permissions) implements OnPath, HiddenContent.Restriction {
+        private static final int ENTERED_BY_OTHERS = 0001;
+
+        @Override
+        public boolean hides(String file) {
+            return file.equals(path.text())
+                    ? HiddenContent.isPrivate(permissions.mode())
+                    : file.startsWith(path.text() + "/") && (permissions.mode() & ENTERED_BY_OTHERS) == 0;
+        }
+    }
 
     /**
      * Permissions were set recursively in a directory.
