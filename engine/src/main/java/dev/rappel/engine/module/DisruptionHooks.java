@@ -48,6 +48,14 @@ public interface DisruptionHooks<A extends Record, S> {
     }
 
     /**
+     * Whether a task that has nothing to do in the plan may declare a {@link Disruption} once a command or a package has
+     * changed its host. The plan then counts a possible restart, without which the run would refuse it.
+     */
+    default boolean mayDisruptAfterSideEffect(Map<String, String> arguments) {
+        return mayDisrupt(arguments);
+    }
+
+    /**
      * Whether a task with these arguments, given as source text, may have an act with an {@link UndeclaredDisruption}.
      * Used to order the hosts, and to plan a task that cannot be evaluated yet.
      */

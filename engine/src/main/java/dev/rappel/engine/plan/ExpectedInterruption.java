@@ -4,7 +4,7 @@ import dev.rappel.engine.module.Act;
 import java.util.List;
 
 /**
- * An interruption that a task causes, or may cause, on one host. It is only shown: the run consults the guards again.
+ * An interruption that a task causes, or may cause, on one host. The run makes no other, and consults the guards again.
  *
  * @param certain false if it depends on a result, a failure, a side effect or a branch of a script
  * @param targets the names of units, {@code container NAME}, or {@link #HOST}

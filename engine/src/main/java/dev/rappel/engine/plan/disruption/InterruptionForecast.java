@@ -85,7 +85,9 @@ public final class InterruptionForecast implements PlayReview {
             add(new Entry(step, step.knownTarget(), commandTargets(step.ignoringConditions(calls)), Optional.empty()));
         } else if (mayRun
                 ? step.mayChangeHost(calls)
-                : afterSideEffect && !isCommand && module instanceof UnitController<?, ?>) {
+                : afterSideEffect
+                        && !isCommand
+                        && module.mayDisruptAfterSideEffect(step.task().argumentSources())) {
             add(new Entry(step, step.knownTarget(), moduleTargets(step, module), writtenFile(step)));
         }
     }

@@ -34,7 +34,12 @@ final class SideEffectWork {
      */
     boolean add(PlannedStep step, PlannedOutcome outcome, List<Play> plays, List<TaskIndex> follows) {
         boolean found = switch (outcome) {
-            case PlannedOutcome.Same _ -> hostsWithSideEffects.contains(step.host()) && step.mayChangeHost(calls);
+            case PlannedOutcome.Same _ ->
+                (hostsWithSideEffects.contains(step.host())
+                                || step.knownTarget()
+                                        .filter(hostsWithSideEffects::contains)
+                                        .isPresent())
+                        && step.mayChangeHost(calls);
             case PlannedOutcome.Skipped _ ->
                 follows.stream().anyMatch(task -> mayWork.contains(new HostTask(step.host(), task)))
                         && !FollowUps.assumingChanges(plays, step.evaluation(), calls)
@@ -46,6 +51,7 @@ final class SideEffectWork {
                     step.host(), new TaskIndex(step.place().play(), step.place().task())));
         } else if (step.onPath() && outcome.isUnpredictable() && step.mayChangeHost(calls) && !onlyControlsUnit(step)) {
             hostsWithSideEffects.add(step.host());
+            step.knownTarget().ifPresent(hostsWithSideEffects::add);
         }
         return found;
     }

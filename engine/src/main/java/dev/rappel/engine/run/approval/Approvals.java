@@ -4,7 +4,9 @@ import dev.rappel.engine.event.Event;
 import dev.rappel.engine.ledger.Entry;
 import dev.rappel.engine.ledger.Place;
 import dev.rappel.engine.module.Act;
+import dev.rappel.engine.module.CommandLike;
 import dev.rappel.engine.module.Notices;
+import dev.rappel.engine.plan.TaskPlan;
 import dev.rappel.engine.plan.allowance.Allowance;
 import dev.rappel.engine.plan.allowance.Evidence;
 import dev.rappel.engine.plan.resolve.CallResolution;
@@ -43,15 +45,17 @@ public final class Approvals {
 
     /** @throws Failure if one of the acts was not approved */
     public void require(Place place, CallResolution.Ready<?, ?> call, List<Act> needed) throws Failure {
-        Allowance allowance = playbook.plan(place.play())
-                .tasks()
-                .get(place.task())
-                .allowanceOn(place.host())
-                .forIteration(place.iteration());
+        TaskPlan task = playbook.plan(place.play()).tasks().get(place.task());
+        Allowance allowance = task.allowanceOn(place.host()).forIteration(place.iteration());
         // A task that is known later is allowed anything, but this run may hold no lock.
         List<Act> unapproved = log.scope().includes(WriteScope.of(call))
                 ? unapproved(allowance, place, call, needed)
                 : Allowance.NONE.unapproved(needed, Evidence.UNCHANGED);
+        // The tasks that handle a failure find a state that no plan has predicted, as a rollback does.
+        if (unapproved.isEmpty() && failure(place).isEmpty() && task.hook().isEmpty()) {
+            unapproved =
+                    ShownInterruptions.missing(task, place.host(), call.module() instanceof CommandLike<?, ?>, needed);
+        }
         if (!unapproved.isEmpty()) {
             throw new ApprovalRefusal(allowance, log.secrets())
                     .of(call.title(), unapproved, log.ledger().hasChangedHosts());

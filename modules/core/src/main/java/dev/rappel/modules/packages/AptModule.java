@@ -14,7 +14,6 @@ import dev.rappel.engine.module.StepRunner;
 import dev.rappel.engine.module.Undo;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.value.Value;
-import dev.rappel.modules.DisruptingModule;
 import dev.rappel.modules.NameValueParser;
 import dev.rappel.modules.ResultBuilder;
 import dev.rappel.modules.ScriptFactory;
@@ -28,7 +27,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /** Ansible's {@code apt}. It starts apt only if dpkg's database cannot tell that nothing is left to do. */
-public final class AptModule implements Remover<AptArguments, AptState>, DisruptingModule<AptArguments, AptState> {
+public final class AptModule implements Remover<AptArguments, AptState>, PackageTask<AptArguments, AptState> {
     private static final String CACHE_UPDATED = "cache_updated";
     private static final String STDOUT = "stdout";
     private static final String CLEANED = "cleaned";

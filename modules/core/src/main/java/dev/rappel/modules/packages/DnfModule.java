@@ -11,13 +11,11 @@ import dev.rappel.engine.module.Undo;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.value.Value;
 import dev.rappel.modules.DelegatedCalls;
-import dev.rappel.modules.DisruptingModule;
 import dev.rappel.modules.ResultBuilder;
 import java.util.List;
 
 /** Ansible's {@code dnf} and {@code yum}, on top of the native module. */
-public final class DnfModule
-        implements Remover<DnfArguments, PackagePlan>, DisruptingModule<DnfArguments, PackagePlan> {
+public final class DnfModule implements Remover<DnfArguments, PackagePlan>, PackageTask<DnfArguments, PackagePlan> {
     public static final ModuleSpec<DnfArguments> SPEC =
             ModuleSpec.of("ansible.builtin.dnf", DnfArguments.class, """
         Installs, upgrades or removes packages with dnf or yum.\

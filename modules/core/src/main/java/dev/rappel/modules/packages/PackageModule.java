@@ -13,7 +13,6 @@ import dev.rappel.engine.module.StepRunner;
 import dev.rappel.engine.module.Undo;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.value.Value;
-import dev.rappel.modules.DisruptingModule;
 import dev.rappel.modules.Outputs;
 import dev.rappel.modules.ResultBuilder;
 import dev.rappel.modules.ScriptFactory;
@@ -25,7 +24,7 @@ import java.util.stream.Stream;
 
 /** Installs, updates or removes packages. */
 public final class PackageModule
-        implements Remover<PackageArguments, PackagePlan>, DisruptingModule<PackageArguments, PackagePlan> {
+        implements Remover<PackageArguments, PackagePlan>, PackageTask<PackageArguments, PackagePlan> {
     private static final Duration QUERY_TIMEOUT = Duration.ofMinutes(1);
     private static final Duration SIMULATION_TIMEOUT = Duration.ofMinutes(10);
     private static final String CHANGES = "changes";
