@@ -2,6 +2,7 @@ package dev.rappel.engine.registry;
 
 import dev.rappel.engine.module.AnsibleModule;
 import dev.rappel.engine.module.AnsibleModuleSource;
+import dev.rappel.engine.module.DeclaredArgument;
 import dev.rappel.engine.module.DeclaredOutput;
 import dev.rappel.engine.module.HazardKind;
 import dev.rappel.engine.module.HazardSource;
@@ -323,6 +324,16 @@ public final class Modules {
 
     public Collection<String> names() {
         return byName.keySet();
+    }
+
+    /** Returns the name of the first module that publishes a fact and needs no argument. */
+    public Optional<String> publisherOf(String fact) {
+        return all().stream()
+                .filter(spec -> spec.facts().stream()
+                        .anyMatch(published -> published.name().equals(fact)))
+                .filter(spec -> spec.arguments().stream().noneMatch(DeclaredArgument::required))
+                .map(ModuleSpec::name)
+                .findFirst();
     }
 
     /** The facts of all modules, in the order of the modules' names. */

@@ -141,7 +141,7 @@ final class PlayReader {
                 hosts.isEmpty() ? inventory.map(i -> List.copyOf(i.hosts())).orElse(List.of()) : hosts;
         ScopeBuilder builder = new ScopeBuilder(secrets);
         builder.inventory(VariableLayers.empty().with(variables.defaults()));
-        inventory.ifPresent(i -> withVariables.forEach(h -> builder.inventory(i.vars(h))));
+        inventory.ifPresent(i -> withVariables.forEach(h -> builder.inventory(i.vars(h), variables.defaults())));
         variables.layers().forEach(builder::layer);
         known.variables().addAll(builder.scope().names());
         variables.defaults().variables().keySet().forEach(known::addSetting);
@@ -290,7 +290,7 @@ final class PlayReader {
                 draft.hooks());
     }
 
-    private static YamlNode.Entry entry(String name, String value, SourceSpan place) {
+    static YamlNode.Entry entry(String name, String value, SourceSpan place) {
         return new YamlNode.Entry(
                 new YamlNode.Scalar(name, YamlNode.Style.PLAIN, false, place),
                 new YamlNode.Scalar(value, YamlNode.Style.PLAIN, false, place));

@@ -86,7 +86,12 @@ public final class PlaybookReader {
         KnownTagsAndVariables known = new KnownTagsAndVariables();
         PlayReader reader = new PlayReader(request, known, this::ansible, new HookReader(files, found), found);
         for (PlayDraft draft : drafts) {
-            reader.read(draft).ifPresent(plays::add);
+            reader.read(draft).ifPresent(play -> {
+                OrderFacts.before(draft, play, plays, request.modules())
+                        .flatMap(reader::read)
+                        .ifPresent(plays::add);
+                plays.add(play);
+            });
         }
         if (plays.isEmpty()) {
             reader.leftOut().stream().limit(1).forEach(found::add);
