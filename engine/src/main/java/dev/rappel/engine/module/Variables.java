@@ -5,6 +5,7 @@ import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.text.SourceSpan;
 import dev.rappel.engine.text.SourceText;
 import dev.rappel.engine.value.RecordSchema;
+import dev.rappel.engine.value.SecretTexts;
 import dev.rappel.engine.value.Value;
 import dev.rappel.engine.value.YamlNodes;
 import java.util.ArrayList;
@@ -26,6 +27,12 @@ public interface Variables {
      */
     <R extends Record> R read(Class<R> type) throws Failure;
 
+    /** Whether a variable's value counts as unset where it would be a default. Roles often declare a variable as empty. */
+    static boolean isEmpty(Value value) {
+        Value plain = SecretTexts.reveal(value);
+        return plain instanceof Value.Nothing || plain.equals(new Value.Text(""));
+    }
+
     /** @param lookup returns the value of a component's variable, if it is set */
     static Variables of(Function<RecordSchema.Component, Optional<Value>> lookup, SourceSpan span, String host) {
         return new Variables() {
@@ -35,7 +42,7 @@ public interface Variables {
                 SequencedMap<String, Value> given = new LinkedHashMap<>();
                 List<String> variables = new ArrayList<>();
                 for (RecordSchema.Component component : schema.components()) {
-                    lookup.apply(component).ifPresent(value -> {
+                    lookup.apply(component).filter(value -> !isEmpty(value)).ifPresent(value -> {
                         given.put(component.name(), value);
                         variables.add(component.variable().orElseThrow());
                     });

@@ -12,6 +12,7 @@ import dev.rappel.engine.module.Module;
 import dev.rappel.engine.module.ModuleCall;
 import dev.rappel.engine.module.ModuleSpec;
 import dev.rappel.engine.module.Sha256;
+import dev.rappel.engine.module.Variables;
 import dev.rappel.engine.playbook.model.Task;
 import dev.rappel.engine.playbook.model.TaskScope;
 import dev.rappel.engine.playbook.model.TemplatedValue;
@@ -68,6 +69,10 @@ public final class CallBuilder<A extends Record> {
     private final Map<String, FileContent> contents = new HashMap<>();
     private final Set<String> secret = new HashSet<>();
     private final SequencedSet<String> unknown = new TreeSet<>();
+    /** The variable that has supplied an omitted argument, by the argument's name. */
+    private final SequencedMap<String, String> fromVariables = new LinkedHashMap<>();
+
+    private final Map<String, SourceSpan> definitions = new HashMap<>();
     private Optional<Diagnostic> error = Optional.empty();
 
     /**
@@ -96,7 +101,9 @@ public final class CallBuilder<A extends Record> {
 
     void add(String name, Optional<DeclaredArgument> declared, TemplatedValue input) {
         if (input instanceof TemplatedValue.Fallback(String variable, TemplatedValue value)) {
-            if (!(names.find(variable) instanceof NameBindings.Absent)) {
+            if (!isUnset(names.find(variable))) {
+                fromVariables.put(name, variable);
+                definitions.put(name, value.span());
                 add(name, declared, value);
             }
             return;
@@ -124,6 +131,11 @@ public final class CallBuilder<A extends Record> {
                     given.put(name, new Value.Text(written(input)));
                 });
         }
+    }
+
+    private static boolean isUnset(NameBindings.Bound variable) {
+        return variable instanceof NameBindings.Absent
+                || (variable instanceof NameBindings.Known(Value value) && Variables.isEmpty(value));
     }
 
     private static boolean isOmitted(TemplatedValue input, Value value) {
@@ -283,6 +295,24 @@ public final class CallBuilder<A extends Record> {
         return unknown.isEmpty() && error.isEmpty() ? decode(span, new DiagnosticCollector()) : Optional.empty();
     }
 
+    /** Points an error at the variable that causes it, if the arguments are valid without that one. */
+    private Diagnostic atVariable(Diagnostic wrong, SourceSpan span) {
+        for (Map.Entry<String, String> supplied : fromVariables.entrySet()) {
+            SequencedMap<String, Value> rest = new LinkedHashMap<>(given);
+            rest.remove(supplied.getKey());
+            if (spec.schema()
+                    .decode(YamlNodes.of(new Value.MapValue(rest), span), new DiagnosticCollector())
+                    .isPresent()) {
+                return wrong.at(definitions.getOrDefault(supplied.getKey(), span))
+                        .note("the variable `%s` supplies the argument `%s` of `%s`"
+                                .formatted(supplied.getValue(), supplied.getKey(), spec.name()))
+                        .help("correct the variable; if it is meant for something else, unset it with -e "
+                                + supplied.getValue() + "=");
+            }
+        }
+        return wrong;
+    }
+
     private Optional<A> decode(SourceSpan span, DiagnosticCollector problems) {
         spec.anyName().ifPresent(any -> given.put(any, new Value.MapValue(others)));
         // Compare the written form: values such as versions can be equal but written differently.
@@ -316,7 +346,7 @@ public final class CallBuilder<A extends Record> {
         DiagnosticCollector problems = new DiagnosticCollector();
         Optional<A> args = decode(span, problems);
         if (args.isEmpty()) {
-            return new CallResolution.Invalid(problems.sorted().getFirst());
+            return new CallResolution.Invalid(atVariable(problems.sorted().getFirst(), span));
         }
         // Safe: a module source always pairs a module with its own spec.
         @SuppressWarnings("unchecked")

@@ -147,8 +147,10 @@ public final class PlayNames {
     }
 
     private VariableLayers layers(Host host) {
-        VariableLayers vars =
-                inventory.map(i -> i.vars(host)).orElse(VariableLayers.empty()).over(defaults);
+        VariableLayers vars = inventory
+                .map(i -> DefaultTypes.convert(i.vars(host), defaults))
+                .orElse(VariableLayers.empty())
+                .over(defaults);
         for (VariableLayers.Layer layer : play) {
             vars = vars.with(layer);
         }

@@ -6,11 +6,9 @@ import dev.rappel.engine.text.Diagnostic;
 import dev.rappel.engine.text.DiagnosticCollector;
 import dev.rappel.engine.text.SourceSpan;
 import dev.rappel.engine.value.NameScope;
-import dev.rappel.engine.value.NodeDecoder;
 import dev.rappel.engine.value.TypeNames;
 import dev.rappel.engine.value.Value;
 import dev.rappel.engine.value.ValueType;
-import dev.rappel.engine.value.YamlNode;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;
@@ -46,6 +44,16 @@ public final class ScopeBuilder {
                 layer.variables().values().forEach(this::add);
             }
         });
+    }
+
+    /** Like {@link #inventory(VariableLayers)}, with strings converted to the types of the play's defaults. */
+    public void inventory(VariableLayers vars, VariableLayers.Layer defaults) {
+        vars.layers().stream()
+                .filter(seen::add)
+                .forEach(layer -> DefaultTypes.convert(layer, defaults)
+                        .variables()
+                        .values()
+                        .forEach(this::add));
     }
 
     private void add(InventoryVariable variable) {
@@ -93,14 +101,8 @@ public final class ScopeBuilder {
 
     private InventoryVariable fit(InventoryVariable variable, DiagnosticCollector problems) {
         ValueType known = TypeInference.open(types.getOrDefault(variable.name(), ValueType.Simple.ANY));
-        boolean fits =
-                known == ValueType.Simple.WHOLE || known == ValueType.Simple.DECIMAL || known == ValueType.Simple.BOOL;
-        if (!fits || !(variable.value() instanceof Value.Text(String text))) {
-            return variable;
-        }
-        YamlNode.Scalar scalar = new YamlNode.Scalar(text, YamlNode.Style.PLAIN, false, variable.span());
-        Optional<Value> value = NodeDecoder.decode(scalar, known, new DiagnosticCollector());
-        if (value.isEmpty()) {
+        Optional<InventoryVariable> converted = DefaultTypes.convert(variable, known);
+        if (converted.isEmpty() && DefaultTypes.applyTo(known, variable)) {
             Diagnostic wrong = Diagnostic.error(
                             PlaybookErrorCode.EXTRA_VARIABLE,
                             "`-e` sets `" + variable.name() + "` to a value that is not " + TypeNames.name(known),
@@ -108,9 +110,8 @@ public final class ScopeBuilder {
                     .note("the variable is defined as " + TypeNames.name(known));
             SourceSpan place = places.get(variable.name());
             problems.add(place == null ? wrong : wrong.related(place, "defined here"));
-            return variable;
         }
-        return new InventoryVariable(variable.name(), value.get(), variable.span());
+        return converted.orElse(variable);
     }
 
     public NameScope scope() {
