@@ -15,6 +15,7 @@ import dev.rappel.cli.session.RunExecution;
 import dev.rappel.cli.session.RunFiles;
 import dev.rappel.cli.session.RunHistory;
 import dev.rappel.cli.session.RunOptions;
+import dev.rappel.cli.session.SavedPlan;
 import dev.rappel.cli.session.StateDirectory;
 import dev.rappel.cli.terminal.CommandOutput;
 import dev.rappel.cli.terminal.ExitCode;
@@ -23,6 +24,7 @@ import dev.rappel.cli.terminal.SignalHandling;
 import dev.rappel.cli.terminal.TerminalQuestions;
 import dev.rappel.engine.event.Event;
 import dev.rappel.engine.event.NextCommand;
+import dev.rappel.engine.event.RunOrigin;
 import dev.rappel.engine.journal.EventJson;
 import dev.rappel.engine.journal.NextCommands;
 import dev.rappel.engine.ledger.Ledger;
@@ -32,6 +34,7 @@ import dev.rappel.engine.module.NoteKind;
 import dev.rappel.engine.module.Notices;
 import dev.rappel.engine.plan.Plan;
 import dev.rappel.engine.plan.planner.ObservedResult;
+import dev.rappel.engine.plan.saved.PlanDifference;
 import dev.rappel.engine.report.BlockedPlanText;
 import dev.rappel.engine.report.NextCommandText;
 import dev.rappel.engine.report.OutputSanitizer;
@@ -92,6 +95,8 @@ final class PlanAndRun {
 
     /** The saved plan that the command runs. */
     private Optional<Plan> savedPlan = Optional.empty();
+
+    private Optional<RunOrigin.PlanFileId> planFile = Optional.empty();
 
     /**
      * Creates an instance for one invocation of a command.
@@ -164,11 +169,21 @@ final class PlanAndRun {
         }
     }
 
+    private RunOrigin origin(Plan plan, Optional<RunHistory.Entry> resumed) {
+        return new RunOrigin(
+                spec.root().commandLine().getParseResult().originalArgs(),
+                planFile,
+                resumed.map(earlier -> PlanDifference.editedFiles(earlier.run().plan(), plan, secrets()))
+                        .orElse(List.of()));
+    }
+
     /**
      * Declares that the command runs a saved plan. If that is approved, the run starts with what is observed to check
      * it, and so locks first. Only a plan that interrupts a member is certain to need the locks.
      */
-    void applies(Plan saved) {
+    void applies(SavedPlan file) throws Failure {
+        Plan saved = file.plan();
+        planFile = Optional.of(file.id());
         savedPlan = Optional.of(saved);
         reviewWith(now -> AppliedPlanMarker.review(saved, now));
         if (runOptions.yes()
@@ -306,7 +321,7 @@ final class PlanAndRun {
         if (!output.json() && !resultsOnly && (!brief || needsApproval(plan))) {
             output.text(text.lines(plan, made.took()));
             output.text(UnknownHostsText.lines(style, made.warnings()));
-            output.text(List.of(text.end(plan, Optional.empty())));
+            output.text(text.end(plan, Optional.empty()));
         } else if (plan.isReadOnly() || brief || resultsOnly) {
             if (!output.json()) {
                 PlanText.inferred(plan)
@@ -338,7 +353,14 @@ final class PlanAndRun {
             reviewed.requireUnchanged();
         }
         RunExecution execution = new RunExecution(
-                output, work.verbose(), interruption(), reconnect, runOptions.rollsBack(), metrics, pace);
+                output,
+                work.verbose(),
+                interruption(),
+                reconnect,
+                runOptions.rollsBack(),
+                metrics,
+                pace,
+                origin(plan, resumed));
         Event.RunEnded ended;
         try (RunFiles files =
                 RunFiles.create(StateDirectory.ofThisUser(), lockedAt.orElseGet(Instant::now), made, resumed)) {
@@ -349,7 +371,7 @@ final class PlanAndRun {
             ended = resultsOnly || brief ? execution.runForResults(made, files) : execution.run(made, files);
         }
         if (resultsOnly && !plan.isReadOnly() && ended.failure().isEmpty()) {
-            output.text(List.of(text.end(plan, Optional.empty())));
+            output.text(text.end(plan, Optional.empty()));
         }
         if (ended.failure().map(Failure::kind).filter(DIAGNOSED::contains).isPresent()) {
             RepairAdvice.of(made, ended.failure().orElseThrow().reason(), output)

@@ -80,6 +80,10 @@ record RecordedRunText(OutputSanitizer style, ZoneId zone) {
                     "  ",
                     style.line(verb + RecordedRun.time(part.began(), zone) + " by "
                             + part.start().by())));
+            part.start()
+                    .origin()
+                    .describe()
+                    .forEach((label, text) -> lines.add("  " + style.line(label + ": " + text)));
         }
         PlanDirectory.original(run.plan())
                 .ifPresent(directory -> lines.add("  " + style.line("directory " + directory)));

@@ -74,6 +74,9 @@ public final class ResumeCommand implements Callable<Integer> {
     private boolean dryRun;
 
     @Mixin
+    private MetricsOption metrics = new MetricsOption();
+
+    @Mixin
     private ContinuationOptions inputs = new ContinuationOptions();
 
     @Mixin
@@ -96,7 +99,8 @@ public final class ResumeCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws Failure, InterruptedException {
-        return new PlanAndRun(spec, connectionOptions, runOptions).reportingFailures(this::call);
+        return new PlanAndRun(spec, connectionOptions, runOptions)
+                .reportingFailures(run -> metrics.around(run, dryRun, () -> call(run)));
     }
 
     private ExitCode call(PlanAndRun run) throws Failure, InterruptedException {

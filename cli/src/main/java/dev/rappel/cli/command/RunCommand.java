@@ -65,7 +65,6 @@ import picocli.CommandLine.Spec;
     rappel run etcd-defrag -i fleet.yml --each cluster --waves 1,25%
     """)
 public final class RunCommand implements Callable<Integer> {
-    private static final NoteKind METRICS_NOT_WRITTEN = new NoteKind("metrics-not-written");
     private static final NoteKind DRY_RUN_AFRESH = new NoteKind("dry-run-afresh");
 
     @Spec
@@ -107,26 +106,14 @@ public final class RunCommand implements Callable<Integer> {
     private @Nullable String name;
 
     @OptionGroup(Heading.OUTPUT)
-    @Option(
-            names = "--metrics",
-            paramLabel = "FILE",
-            description = "Write the outcome and the tasks' figures to this file in Prometheus's text format.")
-    private @Nullable Path metricsFile;
+    @Mixin
+    private MetricsOption metrics = new MetricsOption();
 
     @Override
     public Integer call() throws Failure, InterruptedException {
-        return new PlanAndRun(spec, connectionOptions, runOptions).reportingFailures(this::callWithMetrics);
-    }
-
-    private ExitCode callWithMetrics(PlanAndRun run) throws Failure, InterruptedException {
-        if (metricsFile == null) {
-            return call(run);
-        } else if (previewOptions.mode() != PreviewOptions.Mode.RUN) {
-            // Monitoring would take the preview for a successful run.
-            run.output().note(METRICS_NOT_WRITTEN.of(metricsFile + " is not written, because nothing is run"));
-            return call(run);
-        }
-        return run.metrics().exportAfter(() -> call(run), metricsFile, run.output());
+        return new PlanAndRun(spec, connectionOptions, runOptions)
+                .reportingFailures(
+                        run -> metrics.around(run, previewOptions.mode() != PreviewOptions.Mode.RUN, () -> call(run)));
     }
 
     private ExitCode call(PlanAndRun run) throws Failure, InterruptedException {
@@ -164,7 +151,7 @@ public final class RunCommand implements Callable<Integer> {
                     .why("--each and --cluster apply when the plan is created")
                     .help(SavedPlan.runCommand(plan.file()) + ", or plan again");
         }
-        run.applies(plan.plan());
+        run.applies(plan);
         return runPlaybooks(
                 run,
                 plan.playbooks(),

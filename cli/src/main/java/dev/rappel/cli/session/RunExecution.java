@@ -10,6 +10,7 @@ import dev.rappel.cli.terminal.TerminalPrompter;
 import dev.rappel.cli.terminal.TerminalQuestions;
 import dev.rappel.engine.event.Event;
 import dev.rappel.engine.event.EventListener;
+import dev.rappel.engine.event.RunOrigin;
 import dev.rappel.engine.journal.EventJson;
 import dev.rappel.engine.report.AdHocResultView;
 import dev.rappel.engine.report.EventText;
@@ -42,11 +43,11 @@ public record RunExecution(
         Duration reconnect,
         boolean rollsBack,
         CommandMetrics metrics,
-        Pace pace) {
-
+        Pace pace,
+        RunOrigin origin) {
     public RunExecution(
             CommandOutput output, boolean verbose, SignalHandling signals, Duration reconnect, boolean rollsBack) {
-        this(output, verbose, signals, reconnect, rollsBack, new CommandMetrics(), Pace.NONE);
+        this(output, verbose, signals, reconnect, rollsBack, new CommandMetrics(), Pace.NONE, RunOrigin.UNKNOWN);
     }
 
     /**
@@ -84,6 +85,7 @@ public record RunExecution(
                 files.directory().map(directory -> DebugLog.open(directory.resolve("debug.log"), secrets));
         try {
             PlanRunner runner = runner(made, files, live, plain);
+            runner.recordOrigin(origin);
             running.add(runner);
             signals.trackUnfinished(runner::unfinishedChanges, made.session().secrets());
             return runner.run(made.plan(), made.session().loaded().playbooks(), signals::cause);

@@ -1,11 +1,13 @@
 package dev.rappel.cli.session;
 
 import dev.rappel.cli.terminal.CommandOutput;
+import dev.rappel.engine.event.RunOrigin;
 import dev.rappel.engine.fleet.ClusterPlans;
 import dev.rappel.engine.inventory.InventoryVariable;
 import dev.rappel.engine.journal.RecordedRun;
 import dev.rappel.engine.module.NoteKind;
 import dev.rappel.engine.module.ServiceGuard;
+import dev.rappel.engine.module.Sha256;
 import dev.rappel.engine.plan.Acceptances;
 import dev.rappel.engine.plan.AdHocTask;
 import dev.rappel.engine.plan.Plan;
@@ -24,6 +26,7 @@ import dev.rappel.engine.text.DiagnosticCollector;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.text.LocalPaths;
 import dev.rappel.engine.text.syntax.ShellWords;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -58,6 +61,15 @@ public record SavedPlan(Path file, Plan plan) {
             }
         }
         return Optional.empty();
+    }
+
+    /** Identifies the file for the record of its run. */
+    public RunOrigin.PlanFileId id() throws Failure {
+        try {
+            return new RunOrigin.PlanFileId(file.toAbsolutePath().normalize().toString(), plan.id(), Sha256.of(file));
+        } catch (IOException e) {
+            throw Failure.of(Failure.Kind.INVALID, "cannot read " + file).because(e);
+        }
     }
 
     /** Returns the command line that runs the plan in a file. */

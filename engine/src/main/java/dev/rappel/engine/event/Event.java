@@ -44,7 +44,12 @@ public sealed interface Event {
      * @param by the user, machine and process that started the run
      * @param process the process ID
      */
-    record RunStarted(Instant at, String run, Plan plan, String journal, String by, long process) implements Event {}
+    record RunStarted(Instant at, String run, Plan plan, String journal, String by, long process, RunOrigin origin)
+            implements Event {
+        public RunStarted(Instant at, String run, Plan plan, String journal, String by, long process) {
+            this(at, run, plan, journal, by, process, RunOrigin.UNKNOWN);
+        }
+    }
 
     record PlayStarted(Instant at, int play, String title, List<String> hosts, boolean rolls) implements Event {
         public PlayStarted {

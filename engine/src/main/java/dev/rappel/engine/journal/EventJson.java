@@ -12,6 +12,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.rappel.engine.event.EndState;
 import dev.rappel.engine.event.Event;
 import dev.rappel.engine.event.NextCommand;
+import dev.rappel.engine.event.RunOrigin;
 import dev.rappel.engine.json.Codec;
 import dev.rappel.engine.json.Encoding;
 import dev.rappel.engine.json.Schema;
@@ -67,7 +68,17 @@ public final class EventJson {
     }
 
     private static void declareRunEvents() {
-        event("run_started", Event.RunStarted.class, "run", field("plan").after("journal"), "journal", "by", "process");
+        SCHEMA.record(RunOrigin.PlanFileId.class, "file", unmasked("id"), unmasked("sha256"));
+        SCHEMA.record(RunOrigin.class, omitEmpty("command"), "saved_plan", omitEmpty("edited_files"));
+        event(
+                "run_started",
+                Event.RunStarted.class,
+                "run",
+                field("plan").after("journal"),
+                "journal",
+                "by",
+                "process",
+                inline("origin"));
         event("play_started", Event.PlayStarted.class, "play", "title", "hosts", "rolls");
         event("order_decided", Event.OrderDecided.class, "play", "part", "hosts", "last");
         event("batch_confirmed", Event.BatchConfirmed.class, "play", "hosts", "yes");

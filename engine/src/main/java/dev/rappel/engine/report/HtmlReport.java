@@ -19,6 +19,7 @@ import java.time.Instant;
 import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -86,6 +87,8 @@ public final class HtmlReport {
 
     private record LogLine(String at, String text) {}
 
+    record OriginLine(String label, String text) {}
+
     private String html() {
         Optional<Failure> failure =
                 run.failure(zone).map(f -> NextCommandText.appendTo(f, rehearsal.isPresent() ? List.of() : run.next()));
@@ -102,6 +105,14 @@ public final class HtmlReport {
                         EndStateText.sections(run.endState()),
                         "hazards",
                         hazards(),
+                        "origin",
+                        Stream.concat(earlier.stream(), Stream.of(run))
+                                .flatMap(part -> part.start().origin().describe().entrySet().stream())
+                                .map(line -> new OriginLine(
+                                        line.getKey().substring(0, 1).toUpperCase(Locale.ROOT)
+                                                + line.getKey().substring(1),
+                                        line.getValue()))
+                                .toList(),
                         "undoes",
                         run.isUndo()),
                 header(failure),

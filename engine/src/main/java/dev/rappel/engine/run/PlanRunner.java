@@ -4,6 +4,7 @@ import dev.rappel.engine.event.EndState;
 import dev.rappel.engine.event.Event;
 import dev.rappel.engine.event.EventListener;
 import dev.rappel.engine.event.NextCommand;
+import dev.rappel.engine.event.RunOrigin;
 import dev.rappel.engine.host.Hosts;
 import dev.rappel.engine.inventory.Inventory;
 import dev.rappel.engine.journal.EventLog;
@@ -81,6 +82,7 @@ public final class PlanRunner {
     private final Hosts connections;
     private final EventLog events;
     private final RunSettings settings;
+    private RunOrigin origin = RunOrigin.UNKNOWN;
     private final RunControl control;
     private final BackgroundTasks background;
 
@@ -213,7 +215,8 @@ public final class PlanRunner {
                     plan,
                     journal,
                     settings.holder(),
-                    ProcessHandle.current().pid()));
+                    ProcessHandle.current().pid(),
+                    origin));
             control.setExemptions(new StopExemptions(log.ledger(), new PendingStarts(log.ledger(), plan)));
             playbook = new RunPlaybook(inventory, calls, plays, plan);
             RunHosts hosts = new RunHosts(log, control, playbook, connections, machines, background);
@@ -441,5 +444,10 @@ public final class PlanRunner {
                     .filter(command -> events.journal().file().isPresent() || !command.needsJournal())
                     .toList();
         }
+    }
+
+    /** Sets what the journal records about the run's origin. Must precede the run. */
+    public void recordOrigin(RunOrigin known) {
+        origin = known;
     }
 }

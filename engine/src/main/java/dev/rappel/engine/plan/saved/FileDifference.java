@@ -34,6 +34,7 @@ final class FileDifference {
     private final Set<Entry> unused;
     private final Set<Entry> added;
     private final List<String> lines = new ArrayList<>();
+    private final List<String> edited = new ArrayList<>();
 
     /** @param masking masks the paths of both plans alike */
     FileDifference(Plan saved, Plan now, UnaryOperator<String> masking, DigestKey key) {
@@ -70,6 +71,12 @@ final class FileDifference {
         return lines;
     }
 
+    /** Returns the paths of the files whose content has changed. */
+    List<String> edited() {
+        var _ = find(_ -> false, _ -> true, _ -> true);
+        return List.copyOf(edited);
+    }
+
     private void pairBy(Function<Entry, String> name, Predicate<Plan.FileHash> mayDiffer) {
         Map<String, List<Entry>> byName = unused.stream().collect(Collectors.groupingBy(name));
         List<Pair> pairs = added.stream()
@@ -86,6 +93,7 @@ final class FileDifference {
                 unused.remove(pair.saved());
                 if (!mayDiffer.test(pair.now().hash())
                         && !hasSameContent(pair.saved().hash(), pair.now().hash())) {
+                    edited.add(pair.now().path());
                     lines.add(pair.now().path() + " has changed");
                 }
             }

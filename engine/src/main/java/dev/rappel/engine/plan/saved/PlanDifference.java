@@ -60,6 +60,11 @@ public final class PlanDifference {
         return new PlanDifference(true, true).compare(approved, now, secrets);
     }
 
+    /** Returns the input files that both plans use, and whose content differs. */
+    public static List<String> editedFiles(Plan earlier, Plan now, KnownSecrets secrets) {
+        return new FileDifference(earlier, now, secrets::unseal, secrets.key()).edited();
+    }
+
     private List<String> compare(Plan saved, Plan now, KnownSecrets secrets) {
         JsonNode sealed = new PlanJson(secrets.sealing()).write(saved);
         // A plan without any mark has the content itself, as older versions saved it.
