@@ -147,7 +147,7 @@ final class ConfigFileRewriter {
     }
 
     Optional<Refusal> refusal() {
-        return refusal;
+        return refusal.or(() -> EditCheck.of(config, outcomes, files()));
     }
 
     private void change(ConfigTranslator.Outcome outcome) {

@@ -56,10 +56,7 @@ public sealed interface SettingLocation {
     record Flag(String path, String text, int start, int end, String raw, boolean literal) implements SettingLocation {
         List<TextEdit> rewrite(List<ReplacementOption> instead) {
             if (instead.isEmpty()) {
-                int from = start;
-                while (from > 0 && isGap(text.charAt(from - 1))) {
-                    from--;
-                }
+                int from = startOfGap();
                 // The first flag in a variable has no leading space, so remove the trailing one.
                 int to = end;
                 if (from == start) {
@@ -79,6 +76,26 @@ public sealed interface SettingLocation {
                 return literal ? flag : UnitWordSplitter.quoted(flag);
             }
             return "--" + given.name() + (raw.isEmpty() ? "" : "=" + raw);
+        }
+
+        /**
+         * Returns the end of the word before. Comment lines in between describe this flag, and go with it. If they stayed,
+         * the backslash above them would continue the command to whatever follows.
+         */
+        private int startOfGap() {
+            int from = start;
+            while (true) {
+                while (from > 0 && isGap(text.charAt(from - 1))) {
+                    from--;
+                }
+                int line = text.lastIndexOf('\n', from - 1) + 1;
+                boolean isComment = text.substring(from, start).contains("\n")
+                        && text.substring(line, from).stripLeading().matches("(?s)[#;].*");
+                if (!isComment) {
+                    return from;
+                }
+                from = line;
+            }
         }
 
         private static boolean isGap(char c) {
