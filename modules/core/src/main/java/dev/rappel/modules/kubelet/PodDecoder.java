@@ -29,6 +29,10 @@ import java.util.regex.Pattern;
  */
 final class PodDecoder {
 
+    /** The fields that name a secret or a ConfigMap, which the kubelet cannot resolve for a static pod. */
+    private static final List<String> API_REFERENCES =
+            List.of("secretKeyRef", "secretRef", "configMapKeyRef", "configMapRef", "configMap", "secret");
+
     private static final JsonMapper JSON = JsonMapper.builder()
             .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
             .build();
@@ -120,7 +124,13 @@ final class PodDecoder {
         }
         Set<String> volumes = new HashSet<>();
         items(root.path("spec").path("volumes"), "spec.volumes")
-                .forEach(volume -> volumes.add(text(volume.path("name"), "a volume's name")));
+                .forEach(volume -> require(
+                        volumes.add(text(volume.path("name"), "a volume's name")), "two volumes have one name"));
+        for (String field : API_REFERENCES) {
+            require(
+                    root.path("spec").findValue(field) == null,
+                    "a static pod cannot refer to an object of the API server, as " + field + " does");
+        }
         List<PodDefinition.Container> containers =
                 items(root.path("spec").path("containers"), "spec.containers").stream()
                         .map(container -> container(container, volumes))
@@ -140,7 +150,9 @@ final class PodDecoder {
             require(variable.isObject(), "an item of env has no name");
             var _ = text(variable.path("value"), "a value in env");
         }
+        Set<String> mountPaths = new HashSet<>();
         for (JsonNode mount : items(container.path("volumeMounts"), "volumeMounts")) {
+            require(mountPaths.add(mount.path("mountPath").asText()), "two items of volumeMounts have one mountPath");
             require(
                     volumes.contains(mount.path("name").asText()),
                     "an item of volumeMounts names no volume of the pod");
@@ -153,6 +165,18 @@ final class PodDecoder {
                         "a value in resources." + field + " is not a quantity such as 512Mi or 100m");
             }
         }
+        container
+                .path("resources")
+                .path("requests")
+                .forEachEntry((resource, request) -> require(
+                        !Quantity.exceeds(
+                                request.asText(),
+                                container
+                                        .path("resources")
+                                        .path("limits")
+                                        .path(resource)
+                                        .asText()),
+                        "resources.requests." + resource + " is above its limit"));
         for (String probe : List.of("startupProbe", "livenessProbe", "readinessProbe")) {
             container
                     .path(probe)

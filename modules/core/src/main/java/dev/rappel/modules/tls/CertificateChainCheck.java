@@ -1,5 +1,7 @@
 package dev.rappel.modules.tls;
 
+import java.io.IOException;
+import java.security.AlgorithmParameters;
 import java.security.GeneralSecurityException;
 import java.security.cert.CertPathBuilder;
 import java.security.cert.CertStore;
@@ -9,9 +11,13 @@ import java.security.cert.PKIXBuilderParameters;
 import java.security.cert.TrustAnchor;
 import java.security.cert.X509CertSelector;
 import java.security.cert.X509Certificate;
+import java.security.spec.PSSParameterSpec;
 import java.time.Instant;
+import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /** Checks whether a certificate chains to a trusted CA. */
@@ -25,7 +31,45 @@ public final class CertificateChainCheck {
     private static final String ANY_USAGE = "2.5.29.37.0";
     private static final int KEY_CERT_SIGN = 5;
 
+    /** RSA and ECDSA with SHA-256, SHA-384 or SHA-512, and Ed25519. */
+    private static final Pattern GO_SIGNATURES = Pattern.compile(
+            "1\\.2\\.840\\.113549\\.1\\.1\\.1[123]|1\\.2\\.840\\.10045\\.4\\.3\\.[234]|1\\.3\\.101\\.112");
+
+    private static final String RSA_PSS = "1.2.840.113549.1.1.10";
+    private static final Map<String, Integer> PSS_SALT_BYTES = Map.of("SHA-256", 32, "SHA-384", 48, "SHA-512", 64);
+
     private CertificateChainCheck() {}
+
+    /** Applies the rules in which Go is stricter than Java to a path, leaf first, that Java has validated. */
+    private static boolean isAcceptedByGo(List<X509Certificate> path, X509Certificate root) {
+        for (int i = 0; i < path.size(); i++) {
+            X509Certificate issuer = i + 1 < path.size() ? path.get(i + 1) : root;
+            // Go compares the encoded names, in which a PrintableString differs from a UTF8String.
+            boolean sameName = Arrays.equals(
+                    path.get(i).getIssuerX500Principal().getEncoded(),
+                    issuer.getSubjectX500Principal().getEncoded());
+            if (!sameName || !hasGoSignature(path.get(i))) {
+                return false;
+            }
+        }
+        // Java ignores the path length of an anchor. A version 1 certificate has none.
+        return root.getVersion() < 3 || root.getBasicConstraints() >= path.size() - 1;
+    }
+
+    /** Go supports RSA-PSS only with a salt as long as the hash, which is not OpenSSL's default. */
+    private static boolean hasGoSignature(X509Certificate certificate) {
+        if (!certificate.getSigAlgOID().equals(RSA_PSS)) {
+            return GO_SIGNATURES.matcher(certificate.getSigAlgOID()).matches();
+        }
+        try {
+            AlgorithmParameters encoded = AlgorithmParameters.getInstance("RSASSA-PSS");
+            encoded.init(certificate.getSigAlgParams());
+            PSSParameterSpec pss = encoded.getParameterSpec(PSSParameterSpec.class);
+            return pss.getSaltLength() == PSS_SALT_BYTES.getOrDefault(pss.getDigestAlgorithm(), -1);
+        } catch (GeneralSecurityException | IOException unreadable) {
+            return false;
+        }
+    }
 
     /**
      * Whether any currently valid path leads from the certificate to a trusted CA.
@@ -58,8 +102,12 @@ public final class CertificateChainCheck {
                     wanted);
             parameters.setRevocationEnabled(false);
             parameters.addCertStore(CertStore.getInstance("Collection", new CollectionCertStoreParameters(chain)));
-            var _ = CertPathBuilder.getInstance("PKIX").build(parameters);
-            return true;
+            List<X509Certificate> path =
+                    CertPathBuilder.getInstance("PKIX").build(parameters).getCertPath().getCertificates().stream()
+                            .map(X509Certificate.class::cast)
+                            .toList();
+            // Java finds no path to validate if the leaf has the name and the key of an anchor.
+            return path.isEmpty() || caCertificates.stream().anyMatch(root -> isAcceptedByGo(path, root));
         } catch (GeneralSecurityException refused) {
             return false;
         }

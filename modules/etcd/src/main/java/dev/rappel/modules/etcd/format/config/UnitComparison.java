@@ -1,5 +1,6 @@
 package dev.rappel.modules.etcd.format.config;
 
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -14,6 +15,9 @@ public final class UnitComparison {
     private static final Pattern UNKNOWN_SPECIFIER = Pattern.compile("%[A-Za-z]");
     private static final Pattern VARIABLE = Pattern.compile("(?:^|[ \"'])(ETCD_\\w+)=");
 
+    private static final Pattern UNPRINTABLE = Pattern.compile("\\[unprintable]");
+    private static final Pattern WHITE_SPACE = Pattern.compile("\\s");
+
     private UnitComparison() {}
 
     /**
@@ -26,7 +30,19 @@ public final class UnitComparison {
             return Optional.of("ExecStart");
         }
         List<String> variables = read.list("Service", "Environment");
-        if (!names(String.join(" ", variables)).equals(names(loaded.apply("Environment")))) {
+        Set<String> own = names(String.join(" ", variables));
+        Set<String> shown = names(loaded.apply("Environment"));
+        // systemd 239 to 245 print this in place of a variable with white space in its value.
+        long unnamed =
+                UNPRINTABLE.matcher(loaded.apply("Environment")).results().count();
+        Set<String> missing = new HashSet<>(own);
+        missing.removeAll(shown);
+        boolean explained = missing.size() <= unnamed
+                && missing.stream()
+                        .allMatch(name -> WHITE_SPACE
+                                .matcher(read.variables(List.of()).getOrDefault(name, " "))
+                                .find());
+        if (!own.containsAll(shown) || !explained) {
             return Optional.of("Environment");
         }
         // systemd quotes any other value, in a way that depends on its version.

@@ -41,6 +41,17 @@ final class UnitComparisonTest {
         assertThat(difference(command + "Environment=ETCD_A=1", "ETCD_A=12")).contains("Environment");
     }
 
+    /** As in systemd 239, which RHEL 8 has. */
+    @Test
+    void a_value_with_spaces_may_be_unprintable() {
+        String command = "[Service]\nExecStart=/bin/etcd --name a b --data-dir=/d/$X\nEnvironment=ETCD_A=1 ";
+
+        assertThat(difference(command + "\"ETCD_B=x y\"", "ETCD_A=1 [unprintable]"))
+                .isEmpty();
+        assertThat(difference(command + "ETCD_B=x", "ETCD_A=1 [unprintable]")).contains("Environment");
+        assertThat(difference(command + "\"ETCD_B=x y\"", "ETCD_A=1")).contains("Environment");
+    }
+
     @Test
     void a_credential_is_a_copy_of_its_file_or_of_one_in_its_directory() {
         UnitCredentials credentials = new UnitCredentials(
