@@ -37,6 +37,7 @@ import dev.rappel.modules.etcd.cluster.diagnosis.SplitCheck;
 import dev.rappel.modules.etcd.guard.UnqueriedClusterRules.Cause;
 import dev.rappel.modules.etcd.member.peer.PeerConnections;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.EnumSet;
 import java.util.HashSet;
 import java.util.List;
@@ -79,6 +80,7 @@ record GuardedMember(
         boolean mustServe,
         boolean hangs)
         implements ServiceMember {
+    private static final Duration NOTIFICATION_DELAY = Duration.ofSeconds(3);
     private static final Duration POLL_INTERVAL = Duration.ofMillis(200);
     private static final Duration RETRY_INTERVAL = Duration.ofSeconds(1);
     private static final Duration READ_TIMEOUT = Duration.ofSeconds(5);
@@ -498,6 +500,14 @@ record GuardedMember(
         }
     }
 
+    /** systemd never sees a member ready behind a shell that keeps its notification back, so the member is asked. */
+    private boolean mayServeUnnoticed(HostMembers.Server now, Countdown time) {
+        return now.kind() == HostMembers.Kind.UNIT
+                && now.hasProcess()
+                && Collections.disjoint(now.pids(), pids)
+                && time.elapsed().compareTo(NOTIFICATION_DELAY) >= 0;
+    }
+
     @Override
     public boolean awaitBack(HostAccess host) throws Failure, InterruptedException {
         Countdown time = new Countdown(host, settings.startDeadline());
@@ -514,7 +524,7 @@ record GuardedMember(
             if (state == HostMembers.State.STOPPED) {
                 return false;
             }
-            Optional<String> problem = state == HostMembers.State.ACTIVE
+            Optional<String> problem = state == HostMembers.State.ACTIVE || mayServeUnnoticed(found.orElseThrow(), time)
                     ? whyNotBack(host, first)
                     : Optional.of(crashes.map(CrashLoopWatch::describe).orElse("it") + " is starting or stopping");
             if (problem.isEmpty()) {

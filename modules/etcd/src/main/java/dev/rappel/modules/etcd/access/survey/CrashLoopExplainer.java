@@ -6,6 +6,7 @@ import dev.rappel.modules.BestEffortQuery;
 import dev.rappel.modules.ScriptFactory;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Pattern;
 
 /**
  * Explains a failed query of a member that systemd keeps restarting. Depending on the moment, such a query finds no
@@ -13,6 +14,8 @@ import java.util.Optional;
  */
 final class CrashLoopExplainer {
     private static final String SCRIPT = ScriptFactory.text(CrashLoopExplainer.class, "crash-loop.sh");
+
+    private static final Pattern START_TIMEOUT = Pattern.compile("(?i): start(?:-pre|-post)? operation timed out");
 
     private CrashLoopExplainer() {}
 
@@ -35,6 +38,12 @@ final class CrashLoopExplainer {
         if (lines.isEmpty() || !lines.getFirst().equals("crashing")) {
             return Optional.empty();
         }
+        if (hasStartTimedOut(lines)) {
+            return Optional.of(Failure.of(failure.kind(), "etcd is not running on " + host.name())
+                    .reason(failure.reason())
+                    .why("each start of " + unit + " has timed out: systemd ends it after TimeoutStartSec")
+                    .help("raise TimeoutStartSec: systemctl edit " + unit));
+        }
         Optional<String> cause = JournalExplainer.reason(lines.subList(1, lines.size()));
         return Optional.of(Failure.of(failure.kind(), "etcd is not running on " + host.name())
                 .reason(failure.reason())
@@ -42,6 +51,16 @@ final class CrashLoopExplainer {
                         + cause.map(text -> ": " + text).orElse(""))
                 .help(cause.flatMap(ExitExplainer::help)
                         .orElse("fix the cause of the crashes; see journalctl -u " + unit)));
+    }
+
+    /** Whether systemd's journal gives a timeout as the result of the last start that has failed. */
+    private static boolean hasStartTimedOut(List<String> journal) {
+        return journal.reversed().stream()
+                        .filter(line -> line.contains(": Failed with result '"))
+                        .findFirst()
+                        .filter(line -> line.contains("'timeout'"))
+                        .isPresent()
+                && journal.stream().anyMatch(START_TIMEOUT.asPredicate());
     }
 
     private static boolean mayBeCrash(MemberReason reason) {

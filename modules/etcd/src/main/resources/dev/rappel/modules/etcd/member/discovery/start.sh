@@ -122,7 +122,10 @@ case $keep/$active in yes/active | yes/activating) do=restart ;; esac
 [ "$do" = stop ] || systemctl reset-failed "$u" 2>/dev/null
 # A short timeout would be over before the loop below extends it.
 span "$start_timeout"
-if [ -n "$launch" ]; then endless_patience
+# A unit that systemd never sees ready, as behind a shell that keeps etcd's notification from it, stays "activating" while
+# its member serves. The caller then asks the member.
+[ "$do/$active/$sub/$seconds" != restart/activating/start/0 ] || launch=unready
+if [ "$launch" = yes ]; then endless_patience
 elif [ "$do" != stop ] && [ "$seconds" -gt 0 ] && [ "$seconds" -lt 15 ]; then extend "$2"; fi
 case $do/$active in restart/active | stop/active) close_clients_after_stop ;; esac
 now
@@ -176,7 +179,7 @@ while :; do
       ;;
     activating/start/*)
       if [ -n "$launch" ]; then
-        trap - EXIT
+        [ "$launch" = unready ] || trap - EXIT
         # shellcheck disable=SC2046 # several units
         ! has_dependents "$ran" || { systemctl --no-block start $(list_dependents "$ran") && forget_dependents "$ran"; }
         exit
