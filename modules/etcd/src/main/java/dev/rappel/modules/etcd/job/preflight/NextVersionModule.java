@@ -288,7 +288,11 @@ public record NextVersionModule(MemberDiscovery discovery, ReleaseArchives archi
     public Notices notices(State state, ModuleCall<NextVersionArguments> call) {
         VersionNumber target = call.args().target();
         if (state.planned()) { // A later step's preflight, which reports them, cannot be planned yet.
-            return Notices.of(RemovedMetrics.between(state.from(), state.to(target)).note().stream()
+            return Notices.of(Stream.of(
+                            RemovedMetrics.between(state.from(), state.to(target))
+                                    .note(),
+                            RemovedCommands.between(state.from(), state.to(target)))
+                    .flatMap(Optional::stream)
                     .toList());
         }
         List<ReleaseDirectory.Archive> releases = state.remainingMinors(target)

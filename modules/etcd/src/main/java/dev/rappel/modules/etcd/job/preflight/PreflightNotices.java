@@ -155,6 +155,7 @@ record PreflightNotices(PreflightContext context, PreflightArguments args) {
         List<Note> notes = new ArrayList<>();
 
         RemovedMetrics.between(step.from(), step.to()).note().ifPresent(notes::add);
+        RemovedCommands.between(step.from(), step.to()).ifPresent(notes::add);
         if (EtcdVersions.RANGE_STREAM.includes(step.from()) && !EtcdVersions.RANGE_STREAM.includes(step.to())) {
             notes.add(MISSING_CALL.of(step.to() + " lacks the call RangeStream; its clients must use Range"));
         }

@@ -20,6 +20,12 @@ if [ ! -e "$to" ]; then
     mkdir -p -- "${placed%/*}" "${to%/*}" && printf '%s %s\n' "$digest" "$to" >> $placed && flush $placed || exit
   fi
 fi
+# A versioned directory may have an etcdutl that no link leads to. A restore needs it in the new one too.
+if [ ! -d "$top" ] && [ -f "${top%/*}/etcdutl" ] && [ -f "${2%/*}/etcdutl" ] && [ ! -e "${to%/*}/etcdutl" ] &&
+  [ "$(command -v etcdutl | xargs -r readlink -f)" != "${top%/*}/etcdutl" ]; then
+  printf '%s %s\n' "$(sha256sum < "${2%/*}/etcdutl")" "${to%/*}/etcdutl" >> /var/lib/rappel/etcd/placed &&
+    flush /var/lib/rappel/etcd/placed && copy_file "${2%/*}/etcdutl" "${to%/*}/etcdutl" || exit
+fi
 target=$to${real#"$top"}
 # Beside the program, however its name leads there.
 kept=$3

@@ -17,4 +17,8 @@ else
   # A half-deleted directory would pass for the operator's.
   replace_files "$to" "$removed" && rm -rf -- "$removed" || exit
 fi
+# The etcdutl that place.sh has put beside a single program goes with etcd.
+tool=${to%/*}/etcdutl
+if [ "${to##*/}" = etcd ] && [ ! -e "$to" ] && [ -f "$tool" ] &&
+  grep -qsxF -e "$(sha256sum < "$tool") $tool" /var/lib/rappel/etcd/placed; then rm -f -- "$tool"; fi
 flush "$3" "$to"
