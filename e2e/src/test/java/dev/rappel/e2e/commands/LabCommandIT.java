@@ -261,7 +261,7 @@ final class LabCommandIT {
 
         assertThat(List.of(members, version, config, name)).allMatch(result -> result.status() == 64);
         assertThat(members.err()).contains("cannot create a cluster of 0 members");
-        assertThat(version.err()).contains("3.7").contains("major.minor.patch");
+        assertThat(version.err()).contains("3.7").contains("3.7.5");
         assertThat(config.err()).contains("'ini'").contains("wrapper");
         assertThat(leftOf(LabName.of("wrong"))).isEmpty();
     }

@@ -27,7 +27,7 @@ public record EtcdVersion(int major, int minor, int patch) implements Comparable
                     Integer.parseInt(numbers.group(3)));
         }
         Failure invalid = Failure.of(Failure.Kind.USAGE, "`" + text + "` is not a valid etcd version")
-                .help("use major.minor.patch, such as 3.7.1");
+                .help("use major.minor.patch, such as 3.7.5");
         if (MINOR_ONLY.matcher(text).matches()) {
             throw invalid.why("the patch number is missing");
         }
