@@ -220,5 +220,6 @@
         members: "{{health.ids}}"
         revision: "{{health.revision}}"
         keys: "{{health.keys}}"
+        alarms: "{{health.alarms}}"
         values: false
       run_once: true

@@ -83,7 +83,7 @@ public final class EtcdModules implements ModuleSource {
                 new ModuleRegistration(AuthExportModule.SPEC, AuthExportModule::new),
                 new ModuleRegistration(PasswordWatchModule.SPEC, PasswordWatchModule::new),
                 new ModuleRegistration(CompareModule.SPEC, CompareModule::new),
-                new ModuleRegistration(HealthSpecs.VERIFY, VerifyModule::new),
+                new ModuleRegistration(HealthSpecs.VERIFY, () -> new VerifyModule(host.discovery())),
                 new ModuleRegistration(HealthSpecs.CERTIFICATES, CertificateExpiryModule::new),
                 new ModuleRegistration(LeaderStepDownModule.SPEC, LeaderStepDownModule::new),
                 new ModuleRegistration(DowngradeModule.SPEC, DowngradeModule::new),

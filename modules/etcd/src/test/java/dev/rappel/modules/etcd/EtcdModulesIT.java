@@ -36,6 +36,8 @@ import dev.rappel.modules.etcd.job.downgrade.DowngradeModule;
 import dev.rappel.modules.etcd.job.restore.HostTestRestore;
 import dev.rappel.modules.etcd.job.snapshot.SnapshotArguments;
 import dev.rappel.modules.etcd.job.snapshot.SnapshotModule;
+import dev.rappel.modules.etcd.member.discovery.BinaryVersionCache;
+import dev.rappel.modules.etcd.member.discovery.MemberDiscovery;
 import dev.rappel.testkit.LabName;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -181,8 +183,9 @@ final class EtcdModulesIT {
     @Test
     @Order(6)
     void verify_accepts_the_running_version_and_reports_another() throws Exception {
-        assertThat(converge(new VerifyModule(), first(), verify("3.7.5"))).isFalse();
-        VerifyModule module = new VerifyModule();
+        assertThat(converge(new VerifyModule(new MemberDiscovery(BinaryVersionCache.none())), first(), verify("3.7.5")))
+                .isFalse();
+        VerifyModule module = new VerifyModule(new MemberDiscovery(BinaryVersionCache.none()));
         ModuleCall<VerifyArguments> call = ModuleCall.of(verify("3.6.18"));
         VerifyModule.State state = observe(module, first(), call);
         // The version may still change, so the module waits for it and then times out.
@@ -209,7 +212,8 @@ final class EtcdModulesIT {
         assertThatThrownBy(() -> converge(snapshotModule(), first(), args))
                 .hasMessageContaining(damaged + ": its data differs from that of ");
         assertThat(directory.resolve("kept")).doesNotExist();
-        assertThatThrownBy(() -> converge(new VerifyModule(), first(), verify("3.7.5")))
+        assertThatThrownBy(() -> converge(
+                        new VerifyModule(new MemberDiscovery(BinaryVersionCache.none())), first(), verify("3.7.5")))
                 .hasMessageContaining(damaged + ": its data differs from that of ");
     }
 
@@ -247,6 +251,7 @@ final class EtcdModulesIT {
                 Duration.ofSeconds(3),
                 true,
                 Duration.ofMinutes(1),
+                Optional.empty(),
                 MemberAccess.DEFAULTS);
     }
 
@@ -262,7 +267,7 @@ final class EtcdModulesIT {
     }
 
     private static MemberFactsArguments memberArguments() {
-        return new MemberFactsArguments(true, MemberAccess.DEFAULTS);
+        return new MemberFactsArguments(true, Duration.ofSeconds(20), MemberAccess.DEFAULTS);
     }
 
     private static HealthArguments healthArguments() {

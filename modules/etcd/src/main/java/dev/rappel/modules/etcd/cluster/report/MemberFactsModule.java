@@ -11,11 +11,13 @@ import dev.rappel.engine.module.Undo;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.value.Value;
 import dev.rappel.engine.value.VersionNumber;
+import dev.rappel.modules.Countdown;
 import dev.rappel.modules.ResultBuilder;
 import dev.rappel.modules.ResultlessModule;
 import dev.rappel.modules.etcd.access.rpc.MemberStatus;
 import dev.rappel.modules.etcd.access.survey.ClusterQuery;
-import dev.rappel.modules.etcd.access.survey.MemberAccess;
+import dev.rappel.modules.etcd.access.survey.MemberReason;
+import java.time.Duration;
 import java.util.Optional;
 
 /** Gathers the status of a member and publishes it as host facts. */
@@ -28,6 +30,8 @@ public final class MemberFactsModule implements ResultlessModule<MemberFactsArgu
      */
     public record State(Optional<MemberStatus> status, String clusterVersion) {}
 
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(500);
+
     @Override
     public ModuleSpec<MemberFactsArguments> spec() {
         return HealthSpecs.MEMBER;
@@ -35,17 +39,28 @@ public final class MemberFactsModule implements ResultlessModule<MemberFactsArgu
 
     @Override
     public ObservationMethod<State> observe(ModuleCall<MemberFactsArguments> call) {
-        return new ObservationMethod.Direct<>(host -> {
-            MemberAccess access = call.args().access();
-            try (Parallel.Pending<String> version = Parallel.start(() -> ClusterQuery.clusterVersion(host, access))) {
-                return new State(Optional.of(ClusterQuery.status(host, access)), version.get());
+        return new ObservationMethod.Direct<>(host -> observe(host, call.args()));
+    }
+
+    private static State observe(HostAccess host, MemberFactsArguments args) throws Failure, InterruptedException {
+        Countdown countdown = new Countdown(host, args.timeout());
+        while (true) {
+            try (Parallel.Pending<String> version =
+                    Parallel.start(() -> ClusterQuery.clusterVersion(host, args.access()))) {
+                return new State(Optional.of(ClusterQuery.status(host, args.access())), version.get());
             } catch (Failure unavailable) {
-                if (call.args().mustAnswer() || unavailable.kind() != Failure.Kind.FAILED) {
+                if (!args.mustAnswer() && unavailable.kind() == Failure.Kind.FAILED) {
+                    return new State(Optional.empty(), "");
+                }
+                // A plan reports a stall at once. In a roll, giving up would leave the cluster half changed.
+                if (host.isPlanning() || MemberReason.of(unavailable) != MemberReason.TIMEOUT || countdown.isOver()) {
                     throw unavailable;
                 }
-                return new State(Optional.empty(), "");
             }
-        });
+            host.reportProgress("waiting for the member to answer " + countdown);
+            host.pause(POLL_INTERVAL);
+            ClusterQuery.anew(host);
+        }
     }
 
     @Override

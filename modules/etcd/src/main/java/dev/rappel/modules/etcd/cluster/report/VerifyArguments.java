@@ -6,9 +6,11 @@ import dev.rappel.engine.value.Doc;
 import dev.rappel.engine.value.ExampleValue;
 import dev.rappel.engine.value.FlattenedRecord;
 import dev.rappel.engine.value.VersionNumber;
+import dev.rappel.modules.etcd.access.rpc.MemberAlarm;
 import dev.rappel.modules.etcd.access.survey.MemberAccess;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Arguments of {@code etcd.verify}. */
 public record VerifyArguments(
@@ -46,4 +48,14 @@ public record VerifyArguments(
         @ExampleValue("30m")
         Duration hashTimeout,
 
-        @FlattenedRecord MemberAccess access) {}
+        @Doc("The alarms to tolerate, as `etcd.health` has returned them before the change.")
+        @ExampleValue("{{health.alarms}}")
+        Optional<String> alarms,
+
+        @FlattenedRecord MemberAccess access) {
+
+    /** An alarm is tolerated by its kind, since a full cluster may raise it for each member that restarts. */
+    boolean tolerates(MemberAlarm alarm) {
+        return Stream.of(alarms.orElse("").split(",", -1)).anyMatch(known -> known.endsWith(" " + alarm.kind()));
+    }
+}

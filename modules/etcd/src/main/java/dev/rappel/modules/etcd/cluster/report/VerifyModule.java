@@ -6,10 +6,12 @@ import dev.rappel.engine.module.Change;
 import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.module.ModuleCall;
 import dev.rappel.engine.module.ModuleSpec;
+import dev.rappel.engine.module.NoteKind;
 import dev.rappel.engine.module.ObservationMethod;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.text.QuantityText;
 import dev.rappel.engine.value.Value;
+import dev.rappel.modules.Countdown;
 import dev.rappel.modules.ReadOnlyModule;
 import dev.rappel.modules.ResultBuilder;
 import dev.rappel.modules.etcd.access.rpc.EtcdClient;
@@ -19,7 +21,6 @@ import dev.rappel.modules.etcd.access.survey.ClusterQuery;
 import dev.rappel.modules.etcd.access.survey.ClusterState;
 import dev.rappel.modules.etcd.access.survey.MemberAccessByHost;
 import dev.rappel.modules.etcd.access.survey.MemberConnector;
-import dev.rappel.modules.etcd.access.survey.Poller;
 import dev.rappel.modules.etcd.cluster.consistency.ComparisonRequest;
 import dev.rappel.modules.etcd.cluster.consistency.DataComparator;
 import dev.rappel.modules.etcd.cluster.consistency.DataComparison;
@@ -27,13 +28,13 @@ import dev.rappel.modules.etcd.cluster.consistency.HashSettings;
 import dev.rappel.modules.etcd.cluster.impact.ComparisonPurpose;
 import dev.rappel.modules.etcd.cluster.impact.HashCost;
 import dev.rappel.modules.etcd.cluster.impact.NoticeableStep;
+import dev.rappel.modules.etcd.member.discovery.MemberDiscovery;
 import dev.rappel.modules.etcd.member.peer.PeerConnections;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Collectors;
 import net.schmizz.sshj.common.Message;
 
@@ -57,6 +58,13 @@ public final class VerifyModule implements ReadOnlyModule<VerifyArguments, Verif
     }
 
     private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
+    private static final NoteKind ALARM_STAYS = new NoteKind("etcd-alarm-stays");
+
+    private final MemberDiscovery discovery;
+
+    public VerifyModule(MemberDiscovery discovery) {
+        this.discovery = discovery;
+    }
 
     @Override
     public ModuleSpec<VerifyArguments> spec() {
@@ -72,8 +80,7 @@ public final class VerifyModule implements ReadOnlyModule<VerifyArguments, Verif
                 : new ObservationMethod.Direct<>(host -> observe(host, call));
     }
 
-    private static State observe(HostAccess host, ModuleCall<VerifyArguments> call)
-            throws Failure, InterruptedException {
+    private State observe(HostAccess host, ModuleCall<VerifyArguments> call) throws Failure, InterruptedException {
         ClusterQuery.anew(host);
         ClusterState cluster = ClusterQuery.at(host, MemberAccessByHost.of(call, VerifyArguments::access));
         if (HashCost.isNegligible(cluster.answered())) {
@@ -86,11 +93,13 @@ public final class VerifyModule implements ReadOnlyModule<VerifyArguments, Verif
                 MemberVersionCheck.hostsNotRunning(cluster, call.args().version()));
     }
 
-    private static State inspect(HostAccess host, ModuleCall<VerifyArguments> call, ClusterState cluster)
+    private State inspect(HostAccess host, ModuleCall<VerifyArguments> call, ClusterState cluster)
             throws Failure, InterruptedException {
         VerifyArguments args = call.args();
         MemberAccessByHost connections = MemberAccessByHost.of(call, VerifyArguments::access);
         List<ClusterProblem> findings = new ArrayList<>(ClusterHealthCheck.findings(cluster));
+        List<ClusterProblem> tolerated = ClusterHealthCheck.alarms(cluster, args::tolerates);
+        findings.removeAll(tolerated);
         findings.addAll(MemberVersionCheck.findings(cluster, args.version()));
         args.members().ifPresent(before -> findings.addAll(MemberVersionCheck.others(cluster, before)));
         if (findings.isEmpty()) {
@@ -98,6 +107,9 @@ public final class VerifyModule implements ReadOnlyModule<VerifyArguments, Verif
         }
         if (!findings.isEmpty()) {
             return new State(findings, 0, MemberVersionCheck.hostsNotRunning(cluster, args.version()));
+        }
+        if (!host.isPlanning()) {
+            new NextStartCheck(discovery, connections).require(host, cluster);
         }
         // Hashing is expensive, so it runs only after all cheap checks pass.
         DataComparison data = new DataComparator(host, connections)
@@ -113,9 +125,12 @@ public final class VerifyModule implements ReadOnlyModule<VerifyArguments, Verif
         try (EtcdClient rpc = MemberConnector.open(cluster.voterHost(host), connections)) {
             keys = rpc.countKeys();
         }
-        host.reportOutcome("%s healthy on %s, %s (%s, revision %d)%s"
+        tolerated.forEach(alarm -> host.reportNote(
+                ALARM_STAYS.of(alarm.who() + ": " + alarm.seen() + " is still active; " + alarm.help())));
+        host.reportOutcome("%s %s on %s, %s (%s, revision %d)%s"
                 .formatted(
                         QuantityText.count(cluster.answered().size(), "member"),
+                        tolerated.isEmpty() ? "healthy" : "serving only reads",
                         cluster.answered().stream()
                                 .map(member -> member.status().version())
                                 .distinct()
@@ -164,21 +179,26 @@ public final class VerifyModule implements ReadOnlyModule<VerifyArguments, Verif
     public Value.MapValue act(HostAccess host, ModuleCall<VerifyArguments> call, Act act)
             throws Failure, InterruptedException {
         VerifyArguments args = call.args();
-        AtomicLong keys = new AtomicLong();
-        Poller.until(
-                host,
-                args.timeout(),
-                POLL_INTERVAL,
-                "a healthy cluster on " + args.version(),
-                "the cluster is not at " + args.version(),
-                () -> {
-                    ClusterQuery.anew(host);
-                    State now = inspect(
-                            host, call, ClusterQuery.at(host, MemberAccessByHost.of(call, VerifyArguments::access)));
-                    keys.set(now.keys());
-                    return now.findings();
-                });
-        return new ResultBuilder().put(KEYS, keys.get()).fields();
+        Countdown countdown = new Countdown(host, args.timeout());
+        while (true) {
+            ClusterQuery.anew(host);
+            State now =
+                    inspect(host, call, ClusterQuery.at(host, MemberAccessByHost.of(call, VerifyArguments::access)));
+            if (now.findings().isEmpty()) {
+                return new ResultBuilder().put(KEYS, now.keys()).fields();
+            } else if (countdown.isOver()) {
+                throw ClusterProblem.failure(Failure.Kind.FAILED, headline(now, args), now.findings());
+            }
+            host.reportProgress("waiting for a healthy cluster on %s %s: %s"
+                    .formatted(args.version(), countdown, ClusterProblem.seen(now.findings())));
+            host.pause(POLL_INTERVAL);
+        }
+    }
+
+    private static String headline(State state, VerifyArguments args) {
+        return state.outdated().isEmpty()
+                ? "the members that answer run " + args.version() + ", but the cluster has not passed its checks"
+                : "the cluster is not at " + args.version();
     }
 
     /**

@@ -21,6 +21,8 @@ import dev.rappel.modules.etcd.access.survey.MemberAccess;
 import dev.rappel.modules.etcd.access.survey.MemberReason;
 import dev.rappel.modules.etcd.access.survey.MemberReport;
 import dev.rappel.modules.etcd.access.survey.MembersOutsidePlay;
+import dev.rappel.modules.etcd.member.discovery.BinaryVersionCache;
+import dev.rappel.modules.etcd.member.discovery.MemberDiscovery;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -30,7 +32,7 @@ import org.junit.jupiter.api.Test;
 
 /** Normal and abnormal states of a cluster in use. */
 final class LivingClusterTest {
-    private final VerifyModule verify = new VerifyModule();
+    private final VerifyModule verify = new VerifyModule(new MemberDiscovery(BinaryVersionCache.none()));
 
     @Test
     void fewer_keys_are_reported_and_are_no_failure() {
@@ -173,6 +175,7 @@ final class LivingClusterTest {
                 Duration.ZERO,
                 true,
                 Duration.ZERO,
+                Optional.empty(),
                 MemberAccess.DEFAULTS));
     }
 
