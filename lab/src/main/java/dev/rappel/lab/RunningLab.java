@@ -4,12 +4,14 @@ import dev.rappel.engine.platform.LocalCommand;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.lab.cluster.ClusterStatus;
 import dev.rappel.lab.cluster.LabCluster;
+import dev.rappel.lab.cluster.LabMemberStatus;
 import dev.rappel.lab.host.LabHost;
 import dev.rappel.lab.host.LabHosts;
 import dev.rappel.lab.load.ClientPemFiles;
 import dev.rappel.lab.load.LoadSpec;
 import dev.rappel.lab.patroni.PatroniCluster;
 import dev.rappel.lab.twin.Twin;
+import java.net.URI;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -57,11 +59,17 @@ public record RunningLab(String name, LabHosts hosts, Optional<LabCluster> clust
     }
 
     /** Returns the default load, with the cluster's endpoints and credentials. */
-    public LoadSpec loadSpec() throws Failure {
+    public LoadSpec loadSpec() throws Failure, InterruptedException {
         if (twin.isPresent()) {
             return twin.get().loadSpec();
         }
-        LoadSpec load = LoadSpec.of(requireCluster().clientUrls());
+        // A learner refuses clients, and may have been added or promoted since the lab was created.
+        LoadSpec load = LoadSpec.of(requireCluster().status().members().stream()
+                .filter(now -> !now.answer()
+                        .map(LabMemberStatus.Answer::learner)
+                        .orElse(now.member().learner()))
+                .map(now -> URI.create(now.member().clientUrl()))
+                .toList());
         return requireCluster()
                 .pki()
                 .map(pki -> load.tls(ClientPemFiles.mutual(pki.ca(), pki.client(), pki.clientKey())))

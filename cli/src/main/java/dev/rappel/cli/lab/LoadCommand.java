@@ -149,7 +149,7 @@ final class LoadCommand implements Callable<Integer> {
         }
     }
 
-    private LoadSpec load(RunningLab runningLab) throws Failure {
+    private LoadSpec load(RunningLab runningLab) throws Failure, InterruptedException {
         LoadSpec load = runningLab
                 .loadSpec()
                 .threads(writers, readers)

@@ -4,6 +4,7 @@ import static dev.rappel.e2e.etcd.TestSite.NEW;
 import static dev.rappel.e2e.etcd.TestSite.OLD;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.rappel.cli.terminal.ExitCode;
 import dev.rappel.e2e.etcd.Command;
 import dev.rappel.e2e.etcd.TestRoll;
 import dev.rappel.e2e.etcd.TestSite;
@@ -17,6 +18,7 @@ import dev.rappel.lab.load.LoadReport;
 import dev.rappel.testkit.LabName;
 import dev.rappel.testkit.LabTest;
 import java.net.URI;
+import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -25,6 +27,35 @@ import org.junit.jupiter.api.Test;
 @Tag("versions")
 @Tag("slow")
 final class DowngradeLearner37IT {
+    @Test
+    void five_members_go_through_a_pause_and_back() throws Exception {
+        TestSite site = TestSite.up(LabName.of("learner5"), 5, TestSite.variedHosts());
+        try {
+            TestRoll roll = site.cluster(ClusterSpec.of(4, OLD).withLearner());
+            Path down = Command.PLAYBOOKS.resolve(TestRoll.DOWN);
+            String allow = "etcd_allow_learners=true";
+            assertThat(roll.plan().out()).contains("etcd-learner");
+
+            LocalCommand.Result paused = roll.rappel("run", down, "-y", "-e", allow, "--stop-after", "2");
+            assertThat(paused.status()).as(paused.out() + paused.err()).isEqualTo(ExitCode.PAUSED.number());
+            assertThat(paused.out()).contains("etcd5 is a learner");
+            LocalCommand.Result rest = roll.resume();
+            assertThat(rest.status()).as(rest.out() + rest.err()).isZero();
+            roll.assertAllOn(NEW.toString());
+
+            LocalCommand.Result back =
+                    roll.rappel("run", Command.PLAYBOOKS.resolve("etcd-back-to-3.7.yml"), "-y", "-e", allow);
+            assertThat(back.status()).as(back.out() + back.err()).isZero();
+            roll.assertAllOn(OLD.toString());
+            assertThat(roll.cluster().status().members())
+                    .filteredOn(m -> m.answer().orElseThrow().learner())
+                    .singleElement()
+                    .satisfies(m -> assertThat(m.member().name()).isEqualTo("etcd5"));
+        } finally {
+            site.down();
+        }
+    }
+
     @Test
     void a_learner_is_downgraded_with_the_voters_and_stays_a_learner() throws Exception {
         TestSite site = TestSite.up(LabName.of("learner37"), 4, TestSite.variedHosts());
