@@ -48,7 +48,7 @@ final class ViewsGoldenTest {
     void a_plan_without_changes_says_so() {
         PlanText text = new PlanText(Samples.plain(), false, ZoneOffset.UTC);
 
-        assertThat(text.end(Samples.nothing(), Optional.empty())).isEqualTo("No changes. 3 hosts up to date.");
+        assertThat(text.end(Samples.nothing(), Optional.empty())).containsExactly("No changes. 3 hosts up to date.");
         assertThat(text.lines(Samples.nothing(), Duration.ZERO)).anyMatch(line -> line.endsWith(": nothing to do"));
     }
 

@@ -117,6 +117,11 @@ final class ActionModule implements Module<ActionModule.Arguments, Boolean> {
     }
 
     @Override
+    public boolean mayDisrupt(Map<String, String> arguments) {
+        return arguments.getOrDefault("kind", "").matches("restart|stop");
+    }
+
+    @Override
     public boolean changesAnything(ModuleCall<Arguments> call, List<Act> acts) {
         return !call.args().kind().equals("role");
     }

@@ -83,6 +83,11 @@ public final class InterruptionForecast implements PlayReview {
             add(new Entry(step, step.knownTarget(), isCommand ? commandTargets(step) : List.of(), Optional.empty()));
         } else if (mayRun && isCommand) {
             add(new Entry(step, step.knownTarget(), commandTargets(step.ignoringConditions(calls)), Optional.empty()));
+        } else if ((mayRun || afterSideEffect) && calls.isFromPlugin(step.task()) && step.mayChangeHost(calls)) {
+            // A plug-in need not say beforehand whether it interrupts, and the run would refuse what the plan has not
+            // counted.
+            List<Disruption.Target> declared = moduleTargets(step, module);
+            add(new Entry(step, step.knownTarget(), declared.isEmpty() ? List.of(ANY) : declared, Optional.empty()));
         } else if (mayRun
                 ? step.mayChangeHost(calls)
                 : afterSideEffect
