@@ -1,9 +1,9 @@
 package dev.rappel.e2e.commands;
 
+import static dev.rappel.testkit.ExitCodes.INCOMPLETE;
 import static dev.rappel.testkit.ExitCodes.NEEDS_ATTENTION;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.rappel.cli.terminal.ExitCode;
 import dev.rappel.engine.platform.LocalCommand;
 import dev.rappel.testkit.LabName;
 import dev.rappel.testkit.LabTest;
@@ -198,7 +198,7 @@ final class SecretLeaksIT {
                         "environment",
                         "native-input");
         rappel(0, "report", "--out", "done.html");
-        rappel(ExitCode.INCOMPLETE.number(), words("undo -y --skip /srv/key.pem")); // The commands stay.
+        rappel(INCOMPLETE, words("undo -y --skip /srv/key.pem")); // The commands stay.
         assertThat(site.on("host1", "cat /srv/pgpass")).contains(secrets.of("private-file"), "workers=4");
 
         assertThat(Files.getPosixFilePermissions(directory.resolve("fetched.pem")))

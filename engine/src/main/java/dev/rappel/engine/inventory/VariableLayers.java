@@ -7,6 +7,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.SequencedMap;
+import java.util.function.UnaryOperator;
 
 /**
  * Layers of variables in ascending order of precedence. As in Ansible, a higher layer replaces a
@@ -73,6 +74,11 @@ public final class VariableLayers {
         List<Layer> extended = new ArrayList<>(layers);
         extended.addFirst(weaker);
         return of(extended);
+    }
+
+    /** Keeps the layers without variables too, which may stand for files that were not decrypted. */
+    public VariableLayers map(UnaryOperator<Layer> change) {
+        return of(layers.stream().map(change).toList());
     }
 
     public List<Layer> layers() {

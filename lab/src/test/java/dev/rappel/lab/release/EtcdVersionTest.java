@@ -38,7 +38,7 @@ final class EtcdVersionTest {
 
         assertThat(failure.kind()).isEqualTo(Failure.Kind.USAGE);
         assertThat(failure.what()).isEqualTo("`" + text + "` is not a valid etcd version");
-        assertThat(failure.help()).contains("3.7.1");
+        assertThat(failure.help()).contains("3.7.5");
     }
 
     @Test

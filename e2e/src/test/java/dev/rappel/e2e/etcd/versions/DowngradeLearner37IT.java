@@ -2,9 +2,9 @@ package dev.rappel.e2e.etcd.versions;
 
 import static dev.rappel.e2e.etcd.TestSite.NEW;
 import static dev.rappel.e2e.etcd.TestSite.OLD;
+import static dev.rappel.testkit.ExitCodes.PAUSED;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.rappel.cli.terminal.ExitCode;
 import dev.rappel.e2e.etcd.Command;
 import dev.rappel.e2e.etcd.TestRoll;
 import dev.rappel.e2e.etcd.TestSite;
@@ -28,29 +28,28 @@ import org.junit.jupiter.api.Test;
 @Tag("slow")
 final class DowngradeLearner37IT {
     @Test
-    void five_members_go_through_a_pause_and_back() throws Exception {
-        TestSite site = TestSite.up(LabName.of("learner5"), 5, TestSite.variedHosts());
+    void five_voters_and_a_learner_go_through_a_pause_and_back() throws Exception {
+        TestSite site = TestSite.up(LabName.of("learner5"), 6, TestSite.variedHosts());
         try {
-            TestRoll roll = site.cluster(ClusterSpec.of(4, OLD).withLearner());
+            TestRoll roll = site.cluster(ClusterSpec.of(5, OLD).withLearner());
             Path down = Command.PLAYBOOKS.resolve(TestRoll.DOWN);
             String allow = "etcd_allow_learners=true";
             assertThat(roll.plan().out()).contains("etcd-learner");
 
             LocalCommand.Result paused = roll.rappel("run", down, "-y", "-e", allow, "--stop-after", "2");
-            assertThat(paused.status()).as(paused.out() + paused.err()).isEqualTo(ExitCode.PAUSED.number());
-            assertThat(paused.out()).contains("etcd5 is a learner");
+            assertThat(paused.status()).as(paused.out() + paused.err()).isEqualTo(PAUSED);
+            assertThat(paused.out()).contains("etcd6 is a learner");
             LocalCommand.Result rest = roll.resume();
             assertThat(rest.status()).as(rest.out() + rest.err()).isZero();
             roll.assertAllOn(NEW.toString());
 
-            LocalCommand.Result back =
-                    roll.rappel("run", Command.PLAYBOOKS.resolve("etcd-back-to-3.7.yml"), "-y", "-e", allow);
+            LocalCommand.Result back = roll.rappel("run", Command.PLAYBOOKS.resolve("etcd-back-to-3.7.yml"), "-y");
             assertThat(back.status()).as(back.out() + back.err()).isZero();
             roll.assertAllOn(OLD.toString());
             assertThat(roll.cluster().status().members())
                     .filteredOn(m -> m.answer().orElseThrow().learner())
                     .singleElement()
-                    .satisfies(m -> assertThat(m.member().name()).isEqualTo("etcd5"));
+                    .satisfies(m -> assertThat(m.member().name()).isEqualTo("etcd6"));
         } finally {
             site.down();
         }

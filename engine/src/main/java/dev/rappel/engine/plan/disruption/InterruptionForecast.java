@@ -83,7 +83,9 @@ public final class InterruptionForecast implements PlayReview {
             add(new Entry(step, step.knownTarget(), isCommand ? commandTargets(step) : List.of(), Optional.empty()));
         } else if (mayRun && isCommand) {
             add(new Entry(step, step.knownTarget(), commandTargets(step.ignoringConditions(calls)), Optional.empty()));
-        } else if ((mayRun || afterSideEffect) && calls.isFromPlugin(step.task()) && step.mayChangeHost(calls)) {
+        } else if ((mayRun || afterSideEffect)
+                && calls.modules().isFromPlugin(step.task().module().name())
+                && step.mayChangeHost(calls)) {
             // A plug-in need not say beforehand whether it interrupts, and the run would refuse what the plan has not
             // counted.
             List<Disruption.Target> declared = moduleTargets(step, module);

@@ -662,8 +662,4 @@ public final class CallResolver {
                 RunAs.of(connection.map(ConnectionSettings::becomeUser).orElse(ROOT));
         };
     }
-
-    public boolean isFromPlugin(Task task) {
-        return modules.isFromPlugin(task.module().name());
-    }
 }

@@ -50,12 +50,4 @@ final class DefaultTypes {
         all.putAll(converted);
         return new VariableLayers.Layer(layer.origin(), all, layer.undecrypted());
     }
-
-    static VariableLayers convert(VariableLayers inventory, VariableLayers.Layer defaults) {
-        VariableLayers converted = VariableLayers.empty();
-        for (VariableLayers.Layer layer : inventory.layers()) {
-            converted = converted.with(convert(layer, defaults));
-        }
-        return converted;
-    }
 }

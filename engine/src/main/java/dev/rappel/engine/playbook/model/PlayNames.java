@@ -148,7 +148,7 @@ public final class PlayNames {
 
     private VariableLayers layers(Host host) {
         VariableLayers vars = inventory
-                .map(i -> DefaultTypes.convert(i.vars(host), defaults))
+                .map(i -> i.vars(host).map(layer -> DefaultTypes.convert(layer, defaults)))
                 .orElse(VariableLayers.empty())
                 .over(defaults);
         for (VariableLayers.Layer layer : play) {

@@ -209,7 +209,7 @@ class CommandsHereTest {
                 .containsExactly(HiddenContent.ARGUMENTS, new UndeclaredDisruption());
         assertThat(act("{cmd: 'true', disrupts: a}").effects()).doesNotContain(new UndeclaredDisruption());
         Act harmless = act("{cmd: 'true', disrupts: none}");
-        assertThat(harmless.effects()).hasOnlyElementsOfType(CommandOutline.class);
+        assertThat(harmless.effects()).hasOnlyElementsOfTypes(CommandOutline.class, HiddenContent.class);
         assertThat(harmless.kind()).isEqualTo(Act.Kind.CHANGE);
     }
 

@@ -18,7 +18,6 @@ import java.util.Set;
  */
 public final class QuorumRules {
     public static final NoteKind ONLY_VOTER = new NoteKind("etcd-only-voter");
-    private static final NoteKind LEARNER = new NoteKind("etcd-learner-turn");
 
     private QuorumRules() {}
 
@@ -43,11 +42,7 @@ public final class QuorumRules {
                 .fields();
         boolean votes = self.isEmpty() || voters.stream().anyMatch(voter -> voter.id() == self.get());
         if (!votes) {
-            boolean isLearner = state.listed().stream().anyMatch(member -> self.equals(Optional.of(member.id())));
-            return isLearner
-                    ? new GuardVerdict.Allowed(
-                            seen, true, Notices.of(LEARNER.of(host + " is a learner: the quorum does not need it")))
-                    : new GuardVerdict.Allowed(seen);
+            return new GuardVerdict.Allowed(seen);
         }
         if (voters.size() == 1) {
             return new GuardVerdict.Allowed(
