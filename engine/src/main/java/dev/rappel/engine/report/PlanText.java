@@ -220,8 +220,8 @@ public final class PlanText {
                                 + PlanDirectory.runCommand(file, plan.request().access())
                         : "Saved: " + ShellWords.quote(file))
                 .map(style::text)
-                .ifPresent(lines::add);
-        return lines;
+                                .ifPresent(lines::add);
+        return List.copyOf(lines);
     }
 
     private String noWork(Plan plan) {
