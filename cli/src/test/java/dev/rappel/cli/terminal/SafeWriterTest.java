@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import dev.rappel.engine.secret.KnownSecrets;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -27,7 +28,7 @@ final class SafeWriterTest {
         secrets.add("hunter2");
 
         out.printf("%s%n", "hunter2");
-        out.append("hunter2").println(new StringBuilder("hunter2"));
+        out.append("hunter2").println(List.of("hunter2"));
         new IllegalStateException("hunter2").printStackTrace(out);
         out.replaceLine("hunter2");
 

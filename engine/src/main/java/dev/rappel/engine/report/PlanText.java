@@ -220,7 +220,7 @@ public final class PlanText {
                                 + PlanDirectory.runCommand(file, plan.request().access())
                         : "Saved: " + ShellWords.quote(file))
                 .map(style::text)
-                                .ifPresent(lines::add);
+                .ifPresent(lines::add);
         return List.copyOf(lines);
     }
 

@@ -15,18 +15,16 @@ import java.nio.charset.StandardCharsets;
 final class SudoRelay {
     private static final String RELAY = ShellResource.compact(SudoRelay.class, "sudo-relay.sh");
 
-    /** Copies the audit record from sudo's input to its output, so that either kind of log has it. */
-    private static final String CONNECT = """
-        echo ok-%1$s >&2; read -r pipes || exit
-        exec 3<&0 5>&2; (cat <&3 2>/dev/null 5>&- &)
-        exec 4>"$pipes/log" <"$pipes/in" >"$pipes/out" 2>"$pipes/err" 3<&-
-        echo connected-%1$s >&5; exec %2$s 5>&-""";
-
     private SudoRelay() {}
 
     static RemoteCommand start(Connection connection, String user) throws Failure, IOException, InterruptedException {
         String nonce = SudoShell.nonce();
-        String connect = CONNECT.formatted(nonce, SudoShell.shellCommand(connection));
+        // Copies the audit record from sudo's input to its output, so that either kind of log has it.
+        String connect = """
+            echo ok-%1$s >&2; read -r pipes || exit
+            exec 3<&0 5>&2; (cat <&3 2>/dev/null 5>&- &)
+            exec 4>"$pipes/log" <"$pipes/in" >"$pipes/out" 2>"$pipes/err" 3<&-
+            echo connected-%1$s >&5; exec %2$s 5>&-""".formatted(nonce, SudoShell.shellCommand(connection));
         // One compound command, so that the shell has read all of it before anything else is sent.
         String script = "{\nnonce=%s\n%s%s\n}\n"
                 .formatted(nonce, RELAY, SudoShell.sudoCommand(user, nonce, ShellQuoting.quoted(connect), ""));
