@@ -100,7 +100,10 @@ final class ThroughAnsibleIT {
 
     @Test
     void a_plan_shows_the_diff_of_a_safe_check_mode_and_is_bound_to_the_version() throws Exception {
-        play("cron.yml", "cron: {name: nightly, user: nobody, hour: '3', job: /bin/false}");
+        String cron = "cron: {name: nightly, user: nobody, hour: '3', job: /bin/false}";
+        play("cron.yml", cron);
+        assertThat(rappel(0, "plan", "cron.yml")).as("a crontab is private").doesNotContain("/bin/false");
+        play("cron.yml", cron + ", diff: true");
 
         assertThat(rappel(0, "plan", "cron.yml", "--out", "cron.json"))
                 .contains("+* 3 * * * /bin/false", "1 change cannot be rolled back")
