@@ -6,6 +6,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -129,17 +130,17 @@ public record HiddenContent(Scope scope, Optional<Saved> saved) implements Effec
                 .map(Act::subject)
                 .collect(Collectors.toSet());
         return change instanceof Change.Some<S>(var acts, var promised, var unknown)
-                ? new Change.Some<>(
-                        acts.stream()
-                                .map(act -> act.difference().isPresent()
-                                                && !hidesFile(act)
-                                                && hidden.contains(act.subject())
-                                        ? act.withAddedEffects(List.of(PRIVATE_FILE))
-                                        : act)
-                                .toList(),
-                        promised,
-                        unknown)
+                ? new Change.Some<>(withPrivateFiles(acts, hidden::contains), promised, unknown)
                 : change;
+    }
+
+    /** Marks the acts that would show one of these files. */
+    public static List<Act> withPrivateFiles(List<Act> acts, Predicate<String> isPrivate) {
+        return acts.stream()
+                .map(act -> act.difference().isPresent() && !hidesFile(act) && isPrivate.test(act.subject())
+                        ? act.withAddedEffects(List.of(PRIVATE_FILE))
+                        : act)
+                .toList();
     }
 
     private static Act apply(Act act, Request request) {

@@ -46,10 +46,7 @@ final class DowngradeLearner37IT {
             LocalCommand.Result back = roll.rappel("run", Command.PLAYBOOKS.resolve("etcd-back-to-3.7.yml"), "-y");
             assertThat(back.status()).as(back.out() + back.err()).isZero();
             roll.assertAllOn(OLD.toString());
-            assertThat(roll.cluster().status().members())
-                    .filteredOn(m -> m.answer().orElseThrow().learner())
-                    .singleElement()
-                    .satisfies(m -> assertThat(m.member().name()).isEqualTo("etcd6"));
+            assertOnlyLearner(roll, "etcd6");
         } finally {
             site.down();
         }
@@ -84,12 +81,16 @@ final class DowngradeLearner37IT {
             assertThat(report.verdict()).as(report.text()).isEqualTo(LoadReport.Verdict.KEPT);
             assertThat(report.leadership().changes()).isEqualTo(1);
             assertThat(roll.rolled(1)).containsExactly("etcd4", "etcd1", "etcd3", "etcd2");
-            assertThat(roll.cluster().status().members())
-                    .filteredOn(m -> m.answer().orElseThrow().learner())
-                    .singleElement()
-                    .satisfies(m -> assertThat(m.member().name()).isEqualTo("etcd4"));
+            assertOnlyLearner(roll, "etcd4");
         } finally {
             site.down();
         }
+    }
+
+    private static void assertOnlyLearner(TestRoll roll, String name) throws Exception {
+        assertThat(roll.cluster().status().members())
+                .filteredOn(m -> m.answer().orElseThrow().learner())
+                .singleElement()
+                .satisfies(m -> assertThat(m.member().name()).isEqualTo(name));
     }
 }

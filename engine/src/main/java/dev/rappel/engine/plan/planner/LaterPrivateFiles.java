@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
 
 /** Hides the content of a file that a later task of the play makes private, as {@code file: mode=0600} after a copy does. */
 final class LaterPrivateFiles implements PlayReview {
@@ -25,27 +26,20 @@ final class LaterPrivateFiles implements PlayReview {
             }
             List<HiddenContent.Restriction> restrictions = later.computeIfAbsent(ready.on(), _ -> new ArrayList<>());
             Place at = step.place();
+            Predicate<String> isRestricted = file -> restrictions.stream().anyMatch(each -> each.hides(file));
             if (ready.diff() == HiddenContent.Request.NONE
-                    && step.acts().stream().anyMatch(act -> isRestricted(act, restrictions))
+                    && !step.acts().isEmpty()
                     && plan.outcomeAt(at) instanceof PlannedOutcome.Acts(var acts, var cannotUndo, var unknown)) {
-                List<Act> marked = acts.stream()
-                        .map(act -> isRestricted(act, restrictions)
-                                ? act.withAddedEffects(List.of(HiddenContent.PRIVATE_FILE))
-                                : act)
-                        .toList();
-                hidden.put(
-                        new Place(plan.number(), at.task(), at.iteration(), at.host(), ""),
-                        new PlannedOutcome.Acts(marked, cannotUndo, unknown));
+                List<Act> marked = HiddenContent.withPrivateFiles(acts, isRestricted);
+                if (!marked.equals(acts)) {
+                    hidden.put(
+                            new Place(plan.number(), at.task(), at.iteration(), at.host(), ""),
+                            new PlannedOutcome.Acts(marked, cannotUndo, unknown));
+                }
             }
             step.acts()
                     .forEach(act -> act.effects(HiddenContent.Restriction.class).forEach(restrictions::add));
         }
         return plan.withOutcomes(hidden);
-    }
-
-    private static boolean isRestricted(Act act, List<HiddenContent.Restriction> restrictions) {
-        return act.difference().isPresent()
-                && !HiddenContent.hidesFile(act)
-                && restrictions.stream().anyMatch(restriction -> restriction.hides(act.subject()));
     }
 }

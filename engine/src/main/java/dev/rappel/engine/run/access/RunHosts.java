@@ -183,7 +183,7 @@ public final class RunHosts {
     }
 
     private List<Act> plannedActs(Place place) {
-        List<TaskPlan> tasks = playbook.plan().plays().get(place.play()).tasks();
+        List<TaskPlan> tasks = playbook.plan(place.play()).tasks();
         return place.task() == Place.REMOVED
                 ? List.of()
                 : tasks.get(place.task()).iterations(place.host()).stream()
