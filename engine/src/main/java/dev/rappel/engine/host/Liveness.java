@@ -68,6 +68,8 @@ public enum Liveness {
             return RESPAWNED;
         } else if (now.isActive() && (!hasJob || now.hasProcesses())) {
             return before.map(instance -> ofActive(instance, now)).orElse(UP);
+        } else if (before.filter(instance -> isStillUnready(instance, now)).isPresent()) {
+            return UP;
         } else if (isOnDemand(now) && !state.equals("failed")) {
             return IDLE;
         } else if (hasJob || !state.equals("inactive")) {
@@ -76,6 +78,14 @@ public enum Liveness {
         boolean needNotRun = now.get("LoadState").matches("not-found|masked")
                 || now.get("Type").equals("oneshot");
         return before.isEmpty() && needNotRun ? IDLE : STOPPED;
+    }
+
+    /** A module has seen this very process serve, although systemd has never learned that it is ready. */
+    private static boolean isStillUnready(ServiceInstance before, UnitStatus now) {
+        return now.get("SubState").equals("start")
+                && now.instance().needsProcess()
+                && before.needsProcess()
+                && now.instance().invocation().equals(before.invocation());
     }
 
     private static Liveness ofActive(ServiceInstance before, UnitStatus now) {

@@ -10,7 +10,7 @@ import java.util.regex.Pattern;
 
 /**
  * Loads shell code from resources. A line {@code # include: FILE} stands for that library of this package, and {@code #
- * include: ./FILE} for one beside the script.
+ * include: ./FILE} for one beside the script. An absolute name is any resource.
  */
 public final class ShellResource {
     private static final Pattern INCLUDE = Pattern.compile("(?m)^# include: (\\S+)\n");

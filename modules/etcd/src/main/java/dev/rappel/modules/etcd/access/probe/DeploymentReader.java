@@ -45,10 +45,7 @@ public final class DeploymentReader {
         String id = properties.getOrDefault("Id", requested);
         return new Deployment.Unit(
                 id,
-                state(
-                        Activity.ofUnit(property.apply("ActiveState"), property.apply("SubState")),
-                        enablement(properties),
-                        !property.apply("Job").matches("0?")),
+                unitState(properties, property),
                 switch (property.apply("LoadState")) {
                     case "loaded" -> Load.LOADED;
                     case "masked" -> Load.MASKED;
@@ -62,6 +59,28 @@ public final class DeploymentReader {
                 ServiceSettings.of(property),
                 UnitRun.of(property),
                 Optional.empty());
+    }
+
+    private Deployment.State unitState(Map<String, String> properties, UnaryOperator<String> property) {
+        if (neverGetsReady(property)) {
+            return new Deployment.State(Activity.RUNNING, enablement(properties), false);
+        }
+        return state(
+                Activity.ofUnit(property.apply("ActiveState"), property.apply("SubState")),
+                enablement(properties),
+                !property.apply("Job").matches("0?"));
+    }
+
+    /**
+     * Whether systemd waits forever for a notification that it ignores, because etcd is not the unit's main process.
+     * The unit then says as little about the member as one of {@code Type=simple}.
+     */
+    private boolean neverGetsReady(UnaryOperator<String> property) {
+        boolean awaitsNotification = property.apply("Type").equals("notify")
+                && property.apply("SubState").equals("start")
+                && property.apply("TimeoutStartUSec").matches("infinity|0");
+        boolean isChild = facts.has("pid") && !facts.text("pid").equals(property.apply("MainPID"));
+        return awaitsNotification && isChild && !property.apply("NotifyAccess").equals("all");
     }
 
     private Deployment.Pod pod() {

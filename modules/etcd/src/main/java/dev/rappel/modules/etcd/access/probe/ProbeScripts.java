@@ -42,6 +42,9 @@ public final class ProbeScripts {
     public static final String MEMBER =
             probe("Discovers the member", FUNCTIONS + UnreadUnitFiles.SCRIPT + library("member.sh"));
 
+    /** Prints the last lines that the etcd of unit {@code $1} has logged, wherever it logs. */
+    public static final String UNIT_LOG = library("unit-log.sh");
+
     private ProbeScripts() {}
 
     private static String probe(String title, String text) {

@@ -17,6 +17,7 @@ import dev.rappel.modules.BestEffortQuery;
 import dev.rappel.modules.Countdown;
 import dev.rappel.modules.ReadOnlyModule;
 import dev.rappel.modules.ScriptFactory;
+import dev.rappel.modules.etcd.access.probe.ProbeScripts;
 import dev.rappel.modules.etcd.access.rpc.EtcdClient;
 import dev.rappel.modules.etcd.access.survey.JournalExplainer;
 import dev.rappel.modules.etcd.access.survey.MemberAccess;
@@ -107,8 +108,7 @@ public record FirstQuorumModule(MemberDiscovery discovery)
 
     /** Returns the failure of a first start, with the member's log. */
     static Failure failure(HostAccess host, String unit, String why) throws Failure, InterruptedException {
-        List<String> journal = BestEffortQuery.output(
-                        host, ScriptFactory.reading(ScriptFactory.text(FirstQuorumModule.class, "log.sh"), unit))
+        List<String> journal = BestEffortQuery.output(host, ScriptFactory.reading(ProbeScripts.UNIT_LOG, unit))
                 .lines()
                 .toList();
         // Earlier starts may have had other options.

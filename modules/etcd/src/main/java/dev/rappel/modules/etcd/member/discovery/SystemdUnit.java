@@ -16,6 +16,7 @@ import dev.rappel.modules.ScriptFactory;
 import dev.rappel.modules.etcd.access.probe.Activity;
 import dev.rappel.modules.etcd.access.probe.Deployment;
 import dev.rappel.modules.etcd.access.probe.MemberControls;
+import dev.rappel.modules.etcd.access.probe.ProbeScripts;
 import dev.rappel.modules.etcd.access.survey.JournalExplainer;
 import dev.rappel.modules.systemd.DependentUnits;
 import java.time.Duration;
@@ -123,8 +124,7 @@ public sealed class SystemdUnit implements Supervisor permits ContainerUnit {
     @Override
     public Failure crashFailure(HostAccess host, String name, String start, String why)
             throws Failure, InterruptedException {
-        String lines = BestEffortQuery.output(
-                host, ScriptFactory.reading("journalctl -q -o cat --no-pager -n 200 -u \"$1\"", name));
+        String lines = BestEffortQuery.output(host, ScriptFactory.reading(ProbeScripts.UNIT_LOG, name));
         return JournalExplainer.failure(
                 host.name(), name, log(name), new ScriptResult(1, "why " + why + "\n" + lines, ""));
     }

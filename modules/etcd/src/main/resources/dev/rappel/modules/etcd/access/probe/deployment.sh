@@ -9,7 +9,7 @@ kind=unit pid='' exe='' container='' engine_pids=''
 # Sets unit_properties to what systemd has loaded of unit $1, and a variable for each that the probes follow.
 show_unit() {
   unit_properties=$(systemctl show -p Id,LoadState,ActiveState,SubState,UnitFileState,Job,MainPID,ControlGroup,InvocationID,NRestarts \
-    -p Type,User,Group,WorkingDirectory,ExecStart,Environment,TimeoutStartUSec,TimeoutStopUSec,Result,Conflicts,ConflictedBy \
+    -p Type,NotifyAccess,User,Group,WorkingDirectory,ExecStart,Environment,TimeoutStartUSec,TimeoutStopUSec,Result,Conflicts,ConflictedBy \
     -p InactiveExitTimestampMonotonic,ExecMainStartTimestampMonotonic,ActiveEnterTimestampMonotonic \
     -p FragmentPath,SourcePath,DropInPaths,EnvironmentFiles,NeedDaemonReload \
     -p RequiredBy,RequisiteOf,BoundBy,ConsistsOf,PropagatesStopTo -- "$1") || {

@@ -61,7 +61,9 @@ report_running() {
   report_access "$pid"
 }
 
-# journal LINE           of a unit that has failed; one that was merely stopped has no error to show
+# include: ./log-files.sh
+
+# journal LINE            of a unit that has failed; one that was merely stopped has no error to show
 report_missing() {
   report_deployment
   if [ "$load_state" = not-found ]; then
@@ -73,7 +75,7 @@ report_missing() {
   else
     report_other_servers
     if [ "$active_state" != active ] && [ "$active_state" != inactive ]; then
-      journalctl -q -o cat --no-pager -n 200 -u "$unit_id" 2>/dev/null | sed 's/^/journal /'
+      { journalctl -q -o cat --no-pager -n 200 -u "$unit_id" 2>/dev/null; tail_log_files "$unit_id"; } | sed 's/^/journal /'
     fi
   fi
 }

@@ -1,6 +1,7 @@
 # shellcheck shell=sh
 # Prints "crashing" and the journal if systemd keeps restarting unit $1. Only the journal needs privileges.
 # NRestarts counts the automatic restarts since the last manual start; systemd before 235 lacks it.
+# include: /dev/rappel/modules/etcd/access/probe/log-files.sh
 active='' sub='' restarts=1 began=0
 while IFS='=' read -r key value; do
   case $key in
@@ -24,3 +25,4 @@ active | deactivating) # A process that has lasted for 30 seconds has recovered.
 esac
 echo crashing
 journalctl -q -o cat --no-pager -n 400 -u "$1" 2>/dev/null
+tail_log_files "$1" || :

@@ -5,6 +5,8 @@
 # leave it running whatever it does: there is nothing better to put in its place. $4 is the version that will start, for
 # those who must know before anything stops, and $5 seconds to stop. With launch as $3, it only waits for the process
 # include: ./close-clients.sh
+# include: /dev/rappel/modules/etcd/access/probe/log-files.sh
+
 u=$1 how=$3 keep= stops=${5:-$2}
 [ "$how" != back ] || how=start keep=yes
 launch=
@@ -66,7 +68,7 @@ calm() {
 trap calm EXIT
 # Sets active, sub, restarts, job (0 for none), and main: when the newest process was started.
 look() {
-  active='' sub='' restarts=0 job=0 main=0 reload=no fragment='' dropins='' start_timeout='' result=''
+  active='' sub='' restarts=0 job=0 main=0 reload=no fragment='' dropins='' start_timeout='' result='' main_pid=0 notify=''
   while IFS='=' read -r k v; do
     case $k in
     ActiveState) active=$v ;;
@@ -77,14 +79,22 @@ look() {
     NeedDaemonReload) reload=$v ;;
     FragmentPath) fragment=$v ;;
     TimeoutStartUSec) start_timeout=$v ;;
-    Result) result=$v ;;
+        Result) result=$v ;;
+    MainPID) main_pid=$v ;;
+    NotifyAccess) notify=$v ;;
     DropInPaths) dropins=$v ;;
     esac
   done <<X
 $(systemctl show "$u" -p ActiveState,SubState,NRestarts,Job,ExecMainStartTimestampMonotonic,NeedDaemonReload \
-  -p FragmentPath,DropInPaths,TimeoutStartUSec,Result)
+  -p FragmentPath,DropInPaths,TimeoutStartUSec,Result,MainPID,NotifyAccess)
 X
 }
+# systemd ignores the notification of an etcd that is not the main process, and the unit stays "activating" while its
+# member serves. The caller then asks the member.
+never_gets_ready() {
+  [ "$start_limit" = 0 ] && [ "$notify" != all ] && read -r name <"/proc/$main_pid/comm" || return
+  case $name in etcd*) return 1 ;; esac
+} 2>/dev/null
 # Those that systemd has started again, or is about to, are only waited for.
 again() {
   has_dependents "$ran" || return 0
@@ -122,9 +132,8 @@ case $keep/$active in yes/active | yes/activating) do=restart ;; esac
 [ "$do" = stop ] || systemctl reset-failed "$u" 2>/dev/null
 # A short timeout would be over before the loop below extends it.
 span "$start_timeout"
-# A unit that systemd never sees ready, as behind a shell that keeps etcd's notification from it, stays "activating" while
-# its member serves. The caller then asks the member.
-[ "$do/$active/$sub/$seconds" != restart/activating/start/0 ] || launch=unready
+start_limit=$seconds
+
 if [ "$launch" = yes ]; then endless_patience
 elif [ "$do" != stop ] && [ "$seconds" -gt 0 ] && [ "$seconds" -lt 15 ]; then extend "$2"; fi
 case $do/$active in restart/active | stop/active) close_clients_after_stop ;; esac
@@ -177,7 +186,8 @@ while :; do
       esac
       break
       ;;
-    activating/start/*)
+        activating/start/*)
+      [ -n "$launch" ] || [ "$t" -lt $((began + 2)) ] || ! never_gets_ready || launch=unready
       if [ -n "$launch" ]; then
         [ "$launch" = unready ] || trap - EXIT
         # shellcheck disable=SC2046 # several units
@@ -203,7 +213,8 @@ fi
 # may still be writing what a program said before it ended. One second more, for these are whole ones.
 timeout 10 journalctl --sync 2>/dev/null
 now
-log=$(journalctl -q -o cat --no-pager --since "@$(($(date +%s) - t + began - 1))" -u "$u" 2>/dev/null | tail -n 400)
+log=$(journalctl -q -o cat --no-pager --since "@$(($(date +%s) - t + began - 1))" -u "$u" 2>/dev/null | tail -n 400
+  tail_log_files "$u")
 if [ -z "$keep" ]; then systemctl --no-block stop "$u"
 elif [ "$active" = activating ]; then
   endless_patience
