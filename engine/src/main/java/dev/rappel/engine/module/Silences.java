@@ -38,6 +38,7 @@ public final class Silences {
     private final Map<String, Silence> silent = new ConcurrentHashMap<>();
     private final Map<Wait, Long> waits = new ConcurrentHashMap<>();
     private final Set<Thread> probes = ConcurrentHashMap.newKeySet();
+    private final Set<String> answered = ConcurrentHashMap.newKeySet();
     private final AtomicLong briefChecks = new AtomicLong();
 
     private record Wait(String name, Object identity) {}
@@ -46,11 +47,13 @@ public final class Silences {
 
     private static final class Silence {
         private final Failure failure;
+        private final long began;
         private Optional<Probe> probe = Optional.empty();
         private volatile long lastBriefCheck;
 
-        Silence(Failure failure) {
+        Silence(Failure failure, long began) {
             this.failure = failure;
+            this.began = began;
         }
     }
 
@@ -93,10 +96,11 @@ public final class Silences {
         try {
             T answer = query.run();
             silent.remove(peer);
+            answered.add(peer);
             return answer;
         } catch (Failure failure) {
             if (hasPassed(MIN_SILENCE, began)) {
-                silent.putIfAbsent(peer, new Silence(failure));
+                silent.putIfAbsent(peer, new Silence(failure, began));
                 LOG.debug("{}: silent {}", peer, blocks ? "for the full deadline" : "for a probe");
             } else {
                 silent.remove(peer);
@@ -127,6 +131,24 @@ public final class Silences {
         }
         silence.lastBriefCheck = briefChecks.incrementAndGet();
         return Optional.of(silence.failure);
+    }
+
+    /**
+     * Like {@link #await}, but asks a peer that has answered earlier again, until it has been silent for {@code
+     * maxStall}. That time is granted once for each silence, so a peer that hangs does not delay every query.
+     */
+    public <T> T awaitThroughStall(String peer, Duration maxStall, Parallel.Piece<T> query)
+            throws Failure, InterruptedException {
+        while (true) {
+            try {
+                return await(peer, query);
+            } catch (Failure failure) {
+                Silence silence = silent.get(peer);
+                if (silence == null || !answered.contains(peer) || hasPassed(maxStall, silence.began)) {
+                    throw failure;
+                }
+            }
+        }
     }
 
     private Probe startProbe(String peer, Parallel.Piece<?> query) {

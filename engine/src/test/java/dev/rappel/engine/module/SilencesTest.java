@@ -124,4 +124,26 @@ final class SilencesTest {
                 .containsExactly("h1");
         assertThat(silences.awaited()).isEmpty();
     }
+
+    @Test
+    void a_stall_is_outlasted_once_and_only_of_a_peer_that_has_answered() throws Exception {
+        Duration stall = Duration.ofSeconds(40);
+        assertThatThrownBy(() -> silences.awaitThroughStall("h2", stall, this::query))
+                .isInstanceOf(Failure.class);
+        assertThat(fullWaits).hasValue(1);
+
+        assertThat(silences.await("h1", () -> "an answer")).isEqualTo("an answer");
+        assertThat(silences.awaitThroughStall("h1", stall, () -> {
+                    back = fullWaits.get() == 3;
+                    return query();
+                }))
+                .isEqualTo("an answer");
+
+        back = false;
+        for (int query = 0; query < 2; query++) {
+            assertThatThrownBy(() -> silences.awaitThroughStall("h1", stall, this::query))
+                    .isInstanceOf(Failure.class);
+        }
+        assertThat(fullWaits).hasValue(3 + 3 + 1);
+    }
 }

@@ -28,6 +28,9 @@ public final class ClusterQuery {
 
     private static final Duration READ_TIMEOUT = Duration.ofSeconds(3);
 
+    /** As long as a guard waits by default. A defragmentation stalls a member for seconds. */
+    private static final Duration MAX_STALL = Duration.ofSeconds(20);
+
     private static final String NOT_RUNNING = "etcd is not running: ";
 
     private static final String REPORT = "report";
@@ -134,9 +137,21 @@ public final class ClusterQuery {
         ClusterState state = shared(hosts, connections, wait, LIFETIME);
         // Both kinds of query share their answers, so a full one may have found a brief one's.
         boolean insists = wait == Wait.FULL || !state.hasQuorum();
-        return insists && state.unresponsive().stream().anyMatch(MemberReport.Unresponsive::brief)
-                ? shared(hosts, connections, Wait.FULL, Duration.ZERO)
-                : state;
+        boolean askedBriefly = state.unresponsive().stream().anyMatch(MemberReport.Unresponsive::brief);
+        if ((insists && askedBriefly) || (wait == Wait.FULL && hasOutlastedLeaderStall(state))) {
+            return shared(hosts, connections, Wait.FULL, Duration.ZERO);
+        }
+        return state;
+    }
+
+    /** The followers' reads time out while their leader stalls, and its own answer may have come after that. */
+    private static boolean hasOutlastedLeaderStall(ClusterState state) {
+        List<Optional<MemberReport.ReadFailure>> reads = state.answered().stream()
+                .map(MemberReport.Answered::readFailure)
+                .toList();
+        return state.unresponsive().isEmpty()
+                && reads.stream().anyMatch(Optional::isEmpty)
+                && reads.stream().flatMap(Optional::stream).anyMatch(read -> read.reason() == MemberReason.TIMEOUT);
     }
 
     private static ClusterState shared(
@@ -181,8 +196,12 @@ public final class ClusterQuery {
             String what, HostAccess host, MemberAccessByHost connections, Parallel.Work<EtcdClient, T> call)
             throws Failure, InterruptedException {
         return host.share(Question.of(what, host, connections), LIFETIME, () -> {
-            try (EtcdClient rpc = MemberConnector.open(host, connections)) {
-                return call.of(rpc);
+            try {
+                return host.silences().awaitThroughStall(peer(host, connections), MAX_STALL, () -> {
+                    try (EtcdClient rpc = MemberConnector.open(host, connections)) {
+                        return call.of(rpc);
+                    }
+                });
             } catch (Failure failure) {
                 throw CrashLoopExplainer.explain(host, connections.of(host).unit(), failure)
                         .orElse(failure);
@@ -195,6 +214,10 @@ public final class ClusterQuery {
         if (!host.isPlanning()) {
             host.expireObservations();
         }
+    }
+
+    private static String peer(HostAccess host, MemberAccessByHost connections) {
+        return connections.of(host).unit() + " on " + host.name();
     }
 
     private record Question(String what, String host, MemberAccess access) {
@@ -210,13 +233,13 @@ public final class ClusterQuery {
                 () -> MemberConnector.open(host, connections),
                 rpc -> host.share(Question.of(STATUS, host, connections), Duration.ZERO, rpc::status),
                 rpc -> host.share(Question.of(VERSION, host, connections), Duration.ZERO, rpc::clusterVersion));
-        String peer = connections.of(host).unit() + " on " + host.name();
+
         return host.share(
                 Question.of(REPORT, host, connections),
                 lifetime,
                 () -> unlessSilent(
                         host.silences(),
-                        peer,
+                        peer(host, connections),
                         host.name(),
                         wait,
                         query,
@@ -251,7 +274,10 @@ public final class ClusterQuery {
             throws Failure, InterruptedException {
         Optional<Failure> silence = wait == Wait.BRIEF ? silences.checkBriefly(peer, query) : Optional.empty();
         try {
-            return silence.isPresent() ? unresponsive(host, silence.get(), true) : silences.await(peer, query);
+            if (silence.isPresent()) {
+                return unresponsive(host, silence.get(), true);
+            }
+            return silences.awaitThroughStall(peer, wait == Wait.FULL ? MAX_STALL : Duration.ZERO, query);
         } catch (Failure e) {
             return crashLoop
                     .of(e)
