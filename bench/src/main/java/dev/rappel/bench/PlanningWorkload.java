@@ -9,7 +9,6 @@ import dev.rappel.engine.inventory.connection.ConnectionSettings;
 import dev.rappel.engine.inventory.read.InventoryReader;
 import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.plan.PlayPlan;
-import dev.rappel.engine.plan.order.HostSorter;
 import dev.rappel.engine.plan.resolve.CallResolver;
 import dev.rappel.engine.playbook.model.Playbook;
 import dev.rappel.engine.playbook.read.PlaybookContext;
@@ -66,7 +65,7 @@ final class PlanningWorkload {
             connections.put(host.name(), ConnectionSettings.of(host, inventory.vars(host), new DiagnosticCollector()));
         }
         return new Session(inventory, new CallResolver(modules, connections, false, new KnownSecrets()), NOWHERE, FORKS)
-                .plan(List.of(playbook), HostSorter.AS_WRITTEN)
+                .plan(List.of(playbook))
                 .plays();
     }
 

@@ -15,8 +15,6 @@ import dev.rappel.engine.plan.PlayPlan;
 import dev.rappel.engine.plan.disruption.CrashReview;
 import dev.rappel.engine.plan.observe.AbandonedReservations;
 import dev.rappel.engine.plan.observe.RestartingMembers;
-import dev.rappel.engine.plan.order.HostSorter;
-import dev.rappel.engine.plan.order.StrategyHostSorter;
 import dev.rappel.engine.plan.planner.ObservedResult;
 import dev.rappel.engine.plan.planner.Planner;
 import dev.rappel.engine.plan.planner.TaskFiles;
@@ -64,23 +62,14 @@ public record Session(Inventory inventory, CallResolver calls, Hosts hosts, int 
 
     /** Plans the playbooks, observing the hosts in the order that a run would use now. */
     public Planned plan(List<Playbook> playbooks) throws Failure, InterruptedException {
-        return plan(playbooks, new StrategyHostSorter(inventory));
-    }
-
-    public Planned plan(List<Playbook> playbooks, HostSorter order) throws Failure, InterruptedException {
-        return plan(playbooks, order, List.of());
+        return plan(playbooks, List.of(), _ -> {});
     }
 
     /**
      * @param unreachable the hosts excluded from the plays because they are unreachable
+     * @param progress receives the title of each task before it is planned
      */
-    public Planned plan(List<Playbook> playbooks, HostSorter order, List<String> unreachable)
-            throws Failure, InterruptedException {
-        return plan(playbooks, order, unreachable, _ -> {});
-    }
-
-    /** @param progress receives the title of each task before it is planned */
-    public Planned plan(List<Playbook> playbooks, HostSorter order, List<String> unreachable, Consumer<String> progress)
+    public Planned plan(List<Playbook> playbooks, List<String> unreachable, Consumer<String> progress)
             throws Failure, InterruptedException {
         List<Play> written = playbooks.stream()
                 .flatMap(playbook -> playbook.plays().stream())
@@ -96,12 +85,12 @@ public record Session(Inventory inventory, CallResolver calls, Hosts hosts, int 
                     List.of());
         }
         Notices notBack = RestartingMembers.await(written, calls, hosts, progress);
-        Planner planner = new Planner(inventory, calls, hosts, order, forks, unreachable);
+        Planner planner = new Planner(inventory, calls, hosts, forks, unreachable);
         List<PlayPlan> plays = planner.plan(playbooks, progress);
         // Whether a resumed run may skip a call can depend on the work after it, which only a plan shows.
         Set<Place> needed = calls.needed(planner.skipped(), plays);
         if (!needed.isEmpty()) {
-            planner = new Planner(inventory, calls.needing(needed), hosts, order, forks, unreachable);
+            planner = new Planner(inventory, calls.needing(needed), hosts, forks, unreachable);
             plays = planner.plan(playbooks, progress).stream()
                     .map(play -> play.needing(needed))
                     .toList();

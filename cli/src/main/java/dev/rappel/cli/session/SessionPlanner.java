@@ -10,7 +10,6 @@ import dev.rappel.engine.plan.PlannedOutcome;
 import dev.rappel.engine.plan.PlayPlan;
 import dev.rappel.engine.plan.TaskPlan;
 import dev.rappel.engine.plan.observe.IdentityProbe;
-import dev.rappel.engine.plan.order.StrategyHostSorter;
 import dev.rappel.engine.plan.planner.ObservedResult;
 import dev.rappel.engine.plan.resolve.LearnedValues;
 import dev.rappel.engine.plan.resolve.WriteScope;
@@ -34,8 +33,7 @@ record SessionPlanner(PlaybookSession session, RunMachines ofEarlierRuns, Map<St
     Planned plan(String id, PlanRequest request, List<String> unreachable, Consumer<String> progress)
             throws Failure, InterruptedException {
         Instant createdAt = Instant.now();
-        Session.Planned planned = session.engine()
-                .plan(session.loaded().playbooks(), new StrategyHostSorter(session.inventory()), unreachable, progress);
+        Session.Planned planned = session.engine().plan(session.loaded().playbooks(), unreachable, progress);
         List<PlayPlan> plays = planned.plays();
         List<Plan.FileHash> files =
                 PlanInputHashes.of(session.loaded(), session.inventory(), plays, planned.files(), session.secrets());

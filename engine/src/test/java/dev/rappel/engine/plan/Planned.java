@@ -8,7 +8,6 @@ import dev.rappel.engine.inventory.Host;
 import dev.rappel.engine.inventory.Inventory;
 import dev.rappel.engine.inventory.connection.ConnectionSettings;
 import dev.rappel.engine.inventory.read.InventoryReader;
-import dev.rappel.engine.plan.order.HostSorter;
 import dev.rappel.engine.plan.resolve.CallResolver;
 import dev.rappel.engine.playbook.model.Playbook;
 import dev.rappel.engine.playbook.read.PlaybookContext;
@@ -37,7 +36,7 @@ public final class Planned {
         Map<String, ConnectionSettings> connections = inventory.hosts().stream()
                 .collect(Collectors.toMap(Host::name, h -> ConnectionSettings.of(h, inventory.vars(h), problems)));
         return new Session(inventory, new CallResolver(modules, connections, false, secrets), hosts, 4)
-                .plan(List.of(read), HostSorter.AS_WRITTEN)
+                .plan(List.of(read))
                 .plays();
     }
 }

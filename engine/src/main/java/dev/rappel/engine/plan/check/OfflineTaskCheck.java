@@ -1,5 +1,6 @@
 package dev.rappel.engine.plan.check;
 
+import dev.rappel.engine.expr.Expression;
 import dev.rappel.engine.inventory.Host;
 import dev.rappel.engine.inventory.Inventory;
 import dev.rappel.engine.module.ArgumentTextKind;
@@ -18,6 +19,7 @@ import dev.rappel.engine.playbook.model.TemplatedValueEvaluator;
 import dev.rappel.engine.registry.ModuleUseErrorCode;
 import dev.rappel.engine.secret.KnownSecrets;
 import dev.rappel.engine.text.Diagnostic;
+import dev.rappel.engine.value.EvaluationResult;
 import dev.rappel.engine.value.NameBindings;
 import dev.rappel.engine.value.PlannedFiles;
 import dev.rappel.engine.value.Value;
@@ -26,6 +28,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /**
  * Resolves tasks as far as possible offline, so that invalid ones are reported before any host is
@@ -74,6 +77,7 @@ public final class OfflineTaskCheck {
                     }
                     check.writesLocally |= calls.mayWriteLocally(play, task);
                 }
+                check.orderError(play).ifPresent(invalid::add);
                 play.strategy().guard().stream()
                         .flatMap(task -> check.changes(play, task).stream())
                         .forEach(invalid::add);
@@ -92,6 +96,25 @@ public final class OfflineTaskCheck {
                     .forEach(iteration -> task.scope()
                             .registerSecrets(task.scope().bindings(iteration.host(), iteration.learned(), secrets)));
         }
+    }
+
+    /** Returns an error if the strategy's {@code order} or {@code last} can never have a value on a host. */
+    private Optional<Diagnostic> orderError(Play play) {
+        if (!play.importConditions().isEmpty()) {
+            return Optional.empty(); // A host that skips the play needs no place in it.
+        }
+        for (String name : play.hosts().stream().limit(MAX_HOSTS).toList()) {
+            NameBindings names =
+                    play.names().bindings(inventory.host(name).orElseThrow(), List.of(), assigned.on(name));
+            for (Expression key : Stream.concat(play.strategy().order().stream(), play.strategy().last().stream())
+                    .toList()) {
+                if (key.evaluate(names) instanceof EvaluationResult.Failed(Diagnostic error)
+                        && !secrets.occurIn(error.title())) {
+                    return Optional.of(error.note("on `" + name + "`"));
+                }
+            }
+        }
+        return Optional.empty();
     }
 
     /** Returns an error if a guard task may change a host. */

@@ -9,22 +9,26 @@ import dev.rappel.engine.playbook.model.Play;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.value.DataSize;
 import dev.rappel.engine.value.EvaluationResult;
+import dev.rappel.engine.value.NameBindings;
 import dev.rappel.engine.value.Value;
 import dev.rappel.engine.value.VersionNumber;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Function;
 
 /**
  * Sorts hosts by the play's strategy: hosts matching {@code last} go at the end, then {@code order}
  * applies, and ties keep the play's order.
  */
-public record StrategyHostSorter(Inventory inventory) implements HostSorter {
-
-    @Override
-    public List<String> of(Play play, List<String> hosts, LearnedValues values) throws Failure {
-        return decide(play, hosts, values).hosts();
+public record StrategyHostSorter(Inventory inventory) {
+    /** Why an order that cannot be decided now may be decidable later. */
+    public enum Doubt implements Failure.Reason {
+        NOT_KNOWN_YET,
+        /** It has failed with a value from a task, which may be another one after a change. */
+        DEPENDS_ON_TASKS
     }
 
     /**
@@ -47,6 +51,24 @@ public record StrategyHostSorter(Inventory inventory) implements HostSorter {
      *     or not comparable
      */
     public Decided decide(Play play, List<String> hosts, LearnedValues values) throws Failure {
+        AtomicBoolean usesTasks = new AtomicBoolean();
+        Function<String, NameBindings> tracked = host -> name -> {
+            NameBindings.Bound found = values.bindings(host).find(name);
+            usesTasks.compareAndSet(false, !(found instanceof NameBindings.Absent));
+            return found;
+        };
+        try {
+            return sort(play, hosts, values, tracked);
+        } catch (Failure failure) {
+            throw usesTasks.get() && !failure.is(Doubt.NOT_KNOWN_YET)
+                    ? failure.reason(Doubt.DEPENDS_ON_TASKS)
+                    : failure;
+        }
+    }
+
+    private Decided sort(Play play, List<String> hosts, LearnedValues values, Function<String, NameBindings> learned)
+            throws Failure {
+
         List<Ranked> ranked = new ArrayList<>();
         List<String> skipped = new ArrayList<>();
         for (String host : hosts) {
@@ -56,10 +78,10 @@ public record StrategyHostSorter(Inventory inventory) implements HostSorter {
             }
             Optional<Value> rank = Optional.empty();
             if (play.strategy().order().isPresent()) {
-                rank = Optional.of(value(play.strategy().order().get(), play, host, values));
+                rank = Optional.of(value(play.strategy().order().get(), play, host, learned.apply(host)));
             }
             boolean last = play.strategy().last().isPresent()
-                    && value(play.strategy().last().get(), play, host, values)
+                    && value(play.strategy().last().get(), play, host, learned.apply(host))
                             instanceof Value.Bool(boolean truth, String _)
                     && truth;
             ranked.add(new Ranked(host, last, rank));
@@ -80,12 +102,13 @@ public record StrategyHostSorter(Inventory inventory) implements HostSorter {
         return inventory.host(name).orElseThrow(() -> new IllegalStateException("no host " + name));
     }
 
-    private Value value(Expression expression, Play play, String name, LearnedValues values) throws Failure {
-        return switch (expression.evaluate(play.names().bindings(host(name), List.of(), values.bindings(name)))) {
+    private Value value(Expression expression, Play play, String name, NameBindings learned) throws Failure {
+        return switch (expression.evaluate(play.names().bindings(host(name), List.of(), learned))) {
             case EvaluationResult.Known(Value.Secret hidden) -> hidden.reveal();
             case EvaluationResult.Known(Value value) -> value;
             case EvaluationResult.Unknown(var names) ->
-                throw orderFailure(expression, name, "undefined on this host: " + String.join(", ", names));
+                throw orderFailure(expression, name, "undefined on this host: " + String.join(", ", names))
+                        .reason(Doubt.NOT_KNOWN_YET);
             case EvaluationResult.Failed(var diagnostic) -> throw orderFailure(expression, name, diagnostic.title());
         };
     }

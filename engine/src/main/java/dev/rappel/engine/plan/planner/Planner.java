@@ -37,8 +37,8 @@ import dev.rappel.engine.plan.observe.HostObserver;
 import dev.rappel.engine.plan.observe.MemberFinder;
 import dev.rappel.engine.plan.observe.ReservationOutlook;
 import dev.rappel.engine.plan.order.HostOrder;
+import dev.rappel.engine.plan.order.HostOrderFactTasks;
 import dev.rappel.engine.plan.order.HostPartitions;
-import dev.rappel.engine.plan.order.HostSorter;
 import dev.rappel.engine.plan.order.StrategyHostSorter;
 import dev.rappel.engine.plan.resolve.CallHistory;
 import dev.rappel.engine.plan.resolve.CallResolution;
@@ -68,6 +68,7 @@ import dev.rappel.engine.value.Value;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -95,7 +96,7 @@ public final class Planner {
     private final Inventory inventory;
     private final CallResolver calls;
     private final Hosts hosts;
-    private final HostSorter ordering;
+
     private final int forks;
     private final List<String> unreachable;
     private final Parallel parallel;
@@ -159,22 +160,17 @@ public final class Planner {
     private boolean aborted;
 
     /**
-     * @param ordering determines the displayed host order of rolling plays
+     *
      * @param forks how many hosts are observed in parallel
      */
-    public Planner(
-            Inventory inventory,
-            CallResolver calls,
-            Hosts hosts,
-            HostSorter ordering,
-            int forks,
-            List<String> unreachable) {
+    public Planner(Inventory inventory, CallResolver calls, Hosts hosts, int forks, List<String> unreachable) {
+
         this.unreachable = List.copyOf(unreachable);
         this.inventory = inventory;
         this.calls = calls;
         this.hosts = hosts;
         this.localWrites = new LocalWrites(hosts, calls, values);
-        this.ordering = ordering;
+
         this.forks = forks;
         this.parallel = new Parallel(forks);
         this.predicted = new PredictedValues(calls, values);
@@ -204,7 +200,7 @@ public final class Planner {
 
     /**
      * @param progress receives the title of each task before it is planned
-     * @throws Failure of kind UNREACHABLE if a host becomes unreachable; task errors are recorded
+     * @throws Failure of kind UNREACHABLE if a host becomes unreachable, and REFUSED if a play cannot order its hosts; task errors are recorded
      *     in the plan instead
      */
     public List<PlayPlan> plan(List<Playbook> playbooks, Consumer<String> progress)
@@ -244,10 +240,15 @@ public final class Planner {
         notices.clear();
         HostPartitions partitions = HostPartitions.of(play, inventory, values);
         List<String> order = play.hosts();
+        Set<String> last = new HashSet<>();
+
         if (play.strategy().rolls()) {
             order = new ArrayList<>();
             for (String part : partitions.names()) {
-                List<String> sorted = order(play, partitions.hosts(part));
+                StrategyHostSorter.Decided decided = sort(play, partitions.hosts(part));
+                last.addAll(decided.last());
+                List<String> sorted = decided.hosts();
+
                 order.addAll(HostOrder.of(play.strategy(), sorted, calls.pinnedBatches(number))
                         .sort(new StrategyHostSorter.Decided(sorted, List.of())));
             }
@@ -280,7 +281,14 @@ public final class Planner {
         DisruptionPlanner.Access access = (host, user) ->
                 access(PrefetchedHost.empty(inventory.host(host).orElseThrow()), host, user, partitions);
         PlayReview.PlannedPlay reviewed = new PlayReview.PlannedPlay(
-                play, partitions, List.copyOf(steps), values, finder, access, partition -> tiers(play, partition));
+                play,
+                partitions,
+                List.copyOf(steps),
+                values,
+                finder,
+                access,
+                partition -> new StrategyHostSorter.Decided(
+                        partition, partition.stream().filter(last::contains).toList()));
         PlayPlan plan = new PlayPlan(
                         number,
                         play.title(),
@@ -297,25 +305,30 @@ public final class Planner {
         return plan;
     }
 
-    /** Finds the hosts that match the strategy's {@code last} condition, if that is known. */
-    private StrategyHostSorter.Decided tiers(Play play, List<String> ordered) {
+    /**
+     * Sorts the hosts as the run will, or keeps their order if that depends on values which only the run has.
+     *
+     * @throws Failure if the run would fail to sort them
+     */
+    private StrategyHostSorter.Decided sort(Play play, List<String> hosts) throws Failure {
         try {
-            return new StrategyHostSorter(inventory).decide(play, ordered, values);
-        } catch (Failure unknownYet) {
-            return new StrategyHostSorter.Decided(ordered, List.of());
+            return new StrategyHostSorter(inventory).decide(play, hosts, values);
+        } catch (Failure failure) {
+            boolean mayDiffer = failure.is(StrategyHostSorter.Doubt.DEPENDS_ON_TASKS)
+                    ? changes || unpredictable
+                    : isReadByRun(play, hosts);
+            if (mayDiffer || failure.is(StrategyHostSorter.Doubt.NOT_KNOWN_YET)) {
+                return new StrategyHostSorter.Decided(hosts, List.of());
+            }
+            throw failure;
         }
     }
 
-    /**
-     * Sorts the hosts, or keeps the play's order if the sort depends on values that are not known
-     * yet.
-     */
-    private List<String> order(Play play, List<String> hosts) {
-        try {
-            return ordering.of(play, hosts, values);
-        } catch (Failure unknownYet) {
-            return hosts;
-        }
+    /** Whether the run reads what the order depends on before each batch, on every host. */
+    private boolean isReadByRun(Play play, List<String> hosts) {
+        Set<String> names = HostOrderFactTasks.names(play.strategy());
+        return hosts.stream()
+                .noneMatch(host -> HostOrderFactTasks.of(names, plays, host).isEmpty());
     }
 
     private List<Host> hosts(List<String> names) {

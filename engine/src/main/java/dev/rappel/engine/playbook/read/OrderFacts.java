@@ -15,7 +15,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** Adds a play that reads the facts which a strategy orders its hosts by, unless the playbook has a task for that. */
+/** Adds a play that reads the facts which a strategy orders its hosts by, unless an earlier play has a task for that. */
 final class OrderFacts {
     /** What decides the hosts of a play, how they are reached, and the defaults of a module's arguments. */
     private static final Set<String> SHARED_KEYWORDS =
@@ -33,7 +33,7 @@ final class OrderFacts {
                         play.strategy().order(), play.strategy().last())
                 .flatMap(Optional::stream)
                 .flatMap(expression -> expression.names().stream())
-                .filter(name -> !isPublished(name, play, earlier))
+                .filter(name -> !isPublished(name, play.hosts(), earlier))
                 .flatMap(name -> modules.publisherOf(name).stream())
                 .distinct()
                 .map(module -> task(module, draft))
@@ -57,21 +57,31 @@ final class OrderFacts {
                 Map.of()));
     }
 
-    private static boolean isPublished(String name, Play play, List<Play> earlier) {
+    private static boolean isPublished(String name, List<String> hosts, List<Play> earlier) {
         Set<String> covered = new HashSet<>();
-        Stream.concat(earlier.stream(), Stream.of(play))
+        earlier.stream()
                 .filter(other -> other.tasks().stream()
                         .flatMap(task -> task.module().facts().stream())
                         .anyMatch(fact -> fact.name().equals(name)))
                 .forEach(other -> covered.addAll(other.hosts()));
-        return !covered.isEmpty() && covered.containsAll(play.hosts());
+        return !covered.isEmpty() && covered.containsAll(hosts);
     }
 
     /** As for {@code gather_facts}, it runs whichever tags are selected. */
     private static TaskDraft task(String module, PlayDraft draft) {
         SourceSpan place = draft.node().entry("strategy").orElseThrow().key().span();
-        YamlNode.Mapping node = new YamlNode.Mapping(
-                List.of(PlayReader.entry(module, "", place), PlayReader.entry("tags", "always", place)), place);
+        // The play's own task knows how to reach the service.
+        List<YamlNode.Entry> entries = new ArrayList<>(draft.tasks().stream()
+                .map(TaskDraft::node)
+                .filter(own -> own.entry(module).isPresent())
+                .findFirst()
+                .map(own -> own.entries().stream()
+                        .filter(entry -> entry.key().text().equals(module)
+                                || SHARED_KEYWORDS.contains(entry.key().text()))
+                        .toList())
+                .orElseGet(() -> List.of(PlayReader.entry(module, "", place))));
+        entries.add(PlayReader.entry("tags", "always", place));
+        YamlNode.Mapping node = new YamlNode.Mapping(entries, place);
         return new TaskDraft(node, draft.directory(), List.of(), List.of());
     }
 }
