@@ -25,6 +25,7 @@ final class TemplateRendering {
     private final SequencedSet<String> unknown = new TreeSet<>();
     private boolean secret;
     private long iterations;
+    private long inserted;
 
     TemplateRendering(NameScope scope, NameBindings bindings) {
         this.scope = scope;
@@ -153,7 +154,7 @@ final class TemplateRendering {
 
     String text(TemplatePart.Name name, Value value) {
         return switch (opened(value)) {
-            case Value.Scalar scalar -> scalar.written();
+            case Value.Scalar scalar -> counted(name, scalar.written());
             case Value.Nothing _ ->
                 throw new RenderFailure(
                         TemplateErrorCode.NO_VALUE,
@@ -164,6 +165,20 @@ final class TemplateRendering {
             case Value.MapValue _ -> throw notText(name, "a mapping");
             case Value.Secret inner -> text(name, inner);
         };
+    }
+
+    /** Variables that repeat each other grow exponentially without any section. */
+    private String counted(TemplatePart.Name name, String text) {
+        inserted += text.length();
+        // One large value is the user's own, however large it is.
+        if (inserted > MAX_OUTPUT && inserted > text.length()) {
+            throw new RenderFailure(
+                    TemplateErrorCode.UNFIT_VALUE,
+                    name,
+                    "the template's output exceeds " + QuantityText.bytes(MAX_OUTPUT),
+                    "check the variables that `" + name.path() + "` repeats");
+        }
+        return text;
     }
 
     private static RenderFailure notText(TemplatePart.Name name, String kind) {

@@ -18,6 +18,7 @@ import dev.rappel.engine.module.ServiceClient;
 import dev.rappel.engine.playbook.model.Task;
 import dev.rappel.engine.text.Diagnostic;
 import dev.rappel.engine.text.Failure;
+import dev.rappel.engine.value.NameBindings;
 import dev.rappel.engine.value.Value;
 import java.util.EnumSet;
 import java.util.List;
@@ -175,4 +176,13 @@ public sealed interface CallResolution {
 
     /** A call with an expression or argument that cannot be evaluated on this host. */
     record Invalid(Diagnostic diagnostic) implements CallResolution {}
+
+    /** Returns the resolution of a call that lacks these values. A variable whose own template fails never gets one. */
+    static CallResolution awaiting(SequencedSet<String> unknown, NameBindings names) {
+        return unknown.stream()
+                .flatMap(name -> names.error(name).stream())
+                .findFirst()
+                .<CallResolution>map(Invalid::new)
+                .orElseGet(() -> new Later(unknown));
+    }
 }

@@ -583,7 +583,7 @@ public final class CallResolver {
             return new CallResolution.Invalid(builder.error().get());
         }
         if (!unknown.isEmpty()) {
-            return new CallResolution.Later(unknown);
+            return CallResolution.awaiting(unknown, names);
         }
         Module<?, ?> module = module(task.module());
         String here = on;

@@ -29,7 +29,7 @@ public final class ConditionEvaluator {
                     }
                 }
                 case EvaluationResult.Unknown(var unknown) -> {
-                    return Optional.of(new CallResolution.Later(unknown));
+                    return Optional.of(CallResolution.awaiting(unknown, names));
                 }
                 case EvaluationResult.Failed(var diagnostic) -> {
                     return Optional.of(new CallResolution.Invalid(diagnostic));

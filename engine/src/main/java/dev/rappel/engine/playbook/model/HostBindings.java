@@ -105,7 +105,13 @@ final class HostBindings implements NameBindings {
                 definitions.registerSecrets(variable, value, mask);
                 yield new Known(value);
             }
-            case EvaluationResult.Unknown _ -> new Unknown();
+            case EvaluationResult.Unknown(var names) -> {
+                names.stream()
+                        .filter(errors::containsKey)
+                        .findFirst()
+                        .ifPresent(cause -> errors.put(variable.name(), errors.get(cause)));
+                yield new Unknown();
+            }
             case EvaluationResult.Failed(Diagnostic error) -> {
                 errors.put(variable.name(), error);
                 yield new Unknown();
