@@ -49,6 +49,12 @@ public final class LocalPaths {
         return directory.resolve(expandHome(written));
     }
 
+    /** Resolves a file to read: beside the file that names it, unless it exists only in the working directory. */
+    public static Path input(Path beside, String written) {
+        Path near = in(beside, written);
+        return !Files.exists(near) && Files.exists(of(written)) ? of(written) : near;
+    }
+
     /** Returns a path that names the same file in every directory. */
     public static String absolute(String written) {
         return of(written).toAbsolutePath().normalize().toString();

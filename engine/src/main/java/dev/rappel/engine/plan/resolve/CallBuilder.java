@@ -207,17 +207,13 @@ public final class CallBuilder<A extends Record> {
     }
 
     /**
-     * Resolves the path of a local file. A literal path was already resolved when the playbook was
-     * read. Other paths fall back to the current directory, as a user of {@code -e} expects.
+     * Resolves the path of a local file. A literal one was resolved by the same rule when the playbook was read.
      */
     public static Path local(Path file, TemplatedValue input) {
         if (input instanceof TemplatedValue.LocalFile) {
             return file;
         }
-        Path nextToPlaybook =
-                LocalPaths.in(LocalPaths.of(input.span().source().name()).resolveSibling(""), file.toString());
-        Path inWorkingDirectory = LocalPaths.of(file.toString());
-        return !Files.exists(nextToPlaybook) && Files.exists(inWorkingDirectory) ? inWorkingDirectory : nextToPlaybook;
+        return LocalPaths.input(LocalPaths.of(input.span().source().name()).resolveSibling(""), file.toString());
     }
 
     private void conditions(String name, TemplatedValue input) {

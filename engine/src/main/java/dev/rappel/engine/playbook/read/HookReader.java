@@ -16,8 +16,6 @@ import dev.rappel.engine.text.SourceSpan;
 import dev.rappel.engine.value.Value;
 import dev.rappel.engine.value.YamlNode;
 import dev.rappel.engine.value.YamlNodes;
-import java.nio.file.Files;
-import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.EnumMap;
 import java.util.HashSet;
@@ -28,7 +26,6 @@ import java.util.Set;
 import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /**
  * Reads the {@code before} and {@code after} of the strategies in a playbook. Each is a list of tasks, the path of a
@@ -93,7 +90,7 @@ final class HookReader {
         return definition(variable.group(1), written.span(), hosts).flatMap(defined -> {
             if (defined.value() instanceof Value.Text(String text)) {
                 return render(text, defined.span(), shared)
-                        .flatMap(path -> files.open(path, directoryOf(path, defined), defined.span(), problems));
+                        .flatMap(path -> files.open(path, directoryOf(defined), defined.span(), problems));
             } else if (!(defined.value() instanceof Value.Nothing)) {
                 problems.add(Diagnostic.error(
                                 PlaybookErrorCode.STRATEGY,
@@ -132,20 +129,9 @@ final class HookReader {
         return found.getFirst();
     }
 
-    /** A relative path means the working directory, as with {@code -e}, unless the file is only beside its definition. */
-    private static Path directoryOf(String path, InventoryVariable defined) {
-        Path working = LocalPaths.of("");
-        try {
-            return Stream.concat(
-                            Stream.of(working),
-                            Stream.ofNullable(
-                                    Path.of(defined.span().source().name()).getParent()))
-                    .filter(directory -> Files.exists(LocalPaths.in(directory, path)))
-                    .findFirst()
-                    .orElse(working);
-        } catch (InvalidPathException reportedWhenOpened) {
-            return working;
-        }
+    /** Returns the directory of the file that sets a variable; the working directory for {@code -e}. */
+    private static Path directoryOf(InventoryVariable defined) {
+        return LocalPaths.of(defined.span().source().name()).resolveSibling("");
     }
 
     /** Checks a play's hooks against its strategy, and against the tasks of this play and those before it. */

@@ -67,7 +67,7 @@ final class PlaybookFileLoader {
     static Optional<Path> find(String path, Path from, SourceSpan place, DiagnosticCollector problems) {
         Path file;
         try {
-            file = LocalPaths.in(from, path).normalize();
+            file = LocalPaths.input(from, path).normalize();
         } catch (InvalidPathException e) {
             problems.add(Diagnostic.error(PlaybookErrorCode.NO_SUCH_FILE, "invalid path", place)
                     .note(e.getReason()));
@@ -82,7 +82,7 @@ final class PlaybookFileLoader {
             missing = missing.note(
                     from.toString().isEmpty()
                             ? "it was looked up in the working directory"
-                            : "relative paths are resolved against the directory of the file that contains them");
+                            : "it was looked up beside the file that names it, and in the working directory");
         }
         List<String> near = siblings(file);
         Path name = file.getFileName();
