@@ -45,6 +45,7 @@ public record EndState(List<Service> services, List<Work> reverted, List<Work> r
         public String describe() {
             String state = switch (condition) {
                 case SERVING -> "serves";
+                case REFUSES_WRITES -> "answers, but refuses writes";
                 case RUNNING -> "is running";
                 case DOWN -> "is DOWN";
                 case UNKNOWN -> "could not be checked";
@@ -56,13 +57,16 @@ public record EndState(List<Service> services, List<Work> reverted, List<Work> r
     /** What was observed of a service. */
     public enum Condition {
         SERVING,
+        /** Its member answers, but an alarm or the lack of a leader keeps clients from writing. */
+        REFUSES_WRITES,
+
         /** It is active, but no guard could check whether it serves. */
         RUNNING,
         DOWN,
         UNKNOWN;
 
         public boolean isUp() {
-            return this == SERVING || this == RUNNING;
+            return this != DOWN && this != UNKNOWN;
         }
     }
 

@@ -7,6 +7,7 @@ import dev.rappel.engine.ledger.Subjects;
 import dev.rappel.engine.module.Act;
 import dev.rappel.engine.module.Undo;
 import dev.rappel.engine.plan.ClientImpact;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -29,6 +30,7 @@ final class ChangeBalance {
             Set<Long> revertedAboveKept) {
         SequencedSet<EndState.Work> reverted = new LinkedHashSet<>();
         SequencedSet<EndState.Work> remaining = new LinkedHashSet<>();
+        Set<EndState.Work> interruptions = new HashSet<>();
         for (Entry entry : Entry.withoutRetriedCommands(entries)) {
             if (entry.onlyRead() || entry.isFailedCheck() || entry.has(Entry.Mark.HOOKS_CLOSED)) {
                 continue;
@@ -41,12 +43,24 @@ final class ChangeBalance {
                 if (isReverted(entry)
                         && Subjects.of(act).stream().map(Subject::text).noneMatch(subjects::contains)) {
                     reverted.add(work(entry, act, !entry.isInEffect()));
+                    if (act.kind() == Act.Kind.INTERRUPT) {
+                        interruptions.add(work(entry, act, !entry.isInEffect()));
+                    }
                 } else {
                     remaining.add(work(entry, act, entry.hasSucceeded() && entry.state() != Entry.State.REVERTING));
                 }
             }
         }
+        // A service is in one state, however many attempts of a task have interrupted it.
+        reverted.removeIf(undone ->
+                interruptions.contains(undone) && remaining.stream().anyMatch(stays -> isSameAct(undone, stays)));
         return new EndState(services, List.copyOf(reverted), List.copyOf(remaining));
+    }
+
+    private static boolean isSameAct(EndState.Work one, EndState.Work other) {
+        return one.host().equals(other.host())
+                && one.task().equals(other.task())
+                && one.act().equals(other.act());
     }
 
     private static boolean isReverted(Entry entry) {

@@ -78,6 +78,7 @@ public final class RunState {
     private final Set<Long> revertedAboveKept = new HashSet<>();
     private EarlierWork earlier = EarlierWork.NONE;
     private List<PlayPlan> plays = List.of();
+    private int currentPlay = EarlierWork.NO_PLAY;
     private boolean countsLoopOnce;
 
     /** @param ledger receives each event first */
@@ -120,6 +121,7 @@ public final class RunState {
             }
             case Event.PlayStarted started -> {
                 changingHosts.clear();
+                currentPlay = started.play();
                 enter(started);
             }
             case Event.ChangeStarted started
@@ -238,8 +240,22 @@ public final class RunState {
     /** A host between its hooks, such as one that is still drained, is neither done nor untouched. */
     private HostStatus statusOf(String name, Set<String> inHooks) {
         HostStatus status = of(name).status;
+        if (status == HostStatus.DONE && hasTurnAhead(name)) {
+            return of(name).changed ? HostStatus.PARTLY : HostStatus.UNTOUCHED;
+        }
         boolean seemsAtRest = status == HostStatus.DONE || status == HostStatus.UNTOUCHED;
         return seemsAtRest && inHooks.contains(name) ? HostStatus.PARTLY : status;
+    }
+
+    /** Whether a play that the host has not reached yet is certain to interrupt it. */
+    private boolean hasTurnAhead(String name) {
+        int reached = Math.max(finishedPlays.getOrDefault(name, EarlierWork.NO_PLAY), earlier.lastPlay(name));
+        return !ledger.isUndo()
+                && plays.stream()
+                        .filter(play -> play.number() > Math.max(reached, currentPlay))
+                        .flatMap(play -> play.tasks().stream())
+                        .flatMap(task -> task.on(name).stream())
+                        .anyMatch(planned -> planned.certainInterruptions() > 0);
     }
 
     /** An undo reports its own progress, whatever hooks the playbook's run has left open. */

@@ -30,7 +30,7 @@ import java.util.stream.Stream;
  *   <li>Any other can be resumed.
  *   <li>It is taken back by its rollback playbook if it has one, and otherwise by {@code undo}, if that has anything to
  *       revert, the backups are kept, and no outage has replaced a service's state.
- *   <li>An act that only a playbook takes back adds that playbook.
+ *   <li>An act that only a playbook takes back adds that playbook, unless there is an {@code undo}, which offers it at its end.
  *   <li>If hosts were lost, these are offered again without them.
  * </ol>
  */
@@ -68,8 +68,7 @@ public final class WaysOn {
         if (mayRunAgain()) {
             ways.add(commands.runAgain());
         }
-        reversal(name, List.of()).ifPresent(ways::add);
-        ways.addAll(ofRemainingActs(ledger, commands));
+        reversal(name, List.of()).ifPresentOrElse(ways::add, () -> ways.addAll(ofRemainingActs(ledger, commands)));
         List<String> lost = state.lostHosts();
         if (!lost.isEmpty()) {
             ways.add(commands.without(commands.resume(name), List.of(), lost));

@@ -96,6 +96,11 @@ public interface ServiceMember {
      */
     boolean awaitBack(HostAccess host) throws Failure, InterruptedException;
 
+    /** Whether the member answers, but is known to refuse every write. */
+    default boolean refusesWrites(HostAccess host) throws Failure, InterruptedException {
+        return false;
+    }
+
     /** Whether the member is known to be healthy. Used outside of any interruption, to check that a change has held. */
     default boolean isHealthy(HostAccess host) throws Failure, InterruptedException {
         return awaitBack(host);

@@ -1,6 +1,7 @@
 package dev.rappel.engine.run;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.rappel.engine.event.Event;
 import dev.rappel.engine.event.NextCommand;
@@ -280,5 +281,35 @@ final class RollingTest {
         assertThat(end.failure().orElseThrow().what()).contains("h3: cannot evaluate the host order");
         assertThat(end.failure().orElseThrow().help()).contains("read_only: true");
         assertThat(trial.hosts.done()).endsWith("h1 put b=one");
+    }
+
+    @Test
+    void an_order_that_the_run_cannot_decide_refuses_the_plan() {
+        assertThatThrownBy(() -> trial.run("""
+            - hosts: all
+              tasks:
+                - keep: {key: a, value: one}
+            - hosts: all
+              strategy: {serial: 1, order: "int(inventory_hostname)"}
+              tasks:
+                - keep: {key: b, value: one}
+            """)).hasMessageContaining("cannot evaluate the host order");
+        assertThat(trial.hosts.done()).isEmpty();
+    }
+
+    @Test
+    void a_host_is_not_done_before_its_last_turn() throws Exception {
+        Event.RunEnded end = trial.run("""
+            - hosts: h1
+              tasks:
+                - keep: {key: a, value: one}
+            - hosts: h3
+              tasks:
+                - keep: {key: a, value: one, mode: fails}
+            - hosts: h1
+              tasks:
+                - keep: {key: b, value: one, mode: restarts}
+            """);
+        assertThat(trial.standing(end, "h1")).isEqualTo(Event.HostStatus.PARTLY);
     }
 }

@@ -76,7 +76,7 @@ record ResultChecks(Trace trace, Invariant.Reporter reporter) {
         require(
                 switch (service.condition()) {
                     case SERVING -> host.isServing();
-                    case RUNNING -> host.isRunning();
+                    case REFUSES_WRITES, RUNNING -> host.isRunning();
                     case DOWN -> !host.isServing();
                     case UNKNOWN ->
                         trace.operations(service.host())

@@ -91,7 +91,9 @@ public record ServiceStates(RunLog log, RunControl control, Plan plan, RunHosts 
                     .stream()
                     .flatMap(Optional::stream)
                     // Such a host may never have had a member.
-                    .filter(seen -> seen.serves() || !others.contains(new Target(seen.host(), seen.name())))
+                    .filter(seen -> seen.serves()
+                            || seen.condition() == EndState.Condition.REFUSES_WRITES
+                            || !others.contains(new Target(seen.host(), seen.name())))
                     .toList();
         } catch (InterruptedException stopped) {
             return List.of();
@@ -188,7 +190,7 @@ public record ServiceStates(RunLog log, RunControl control, Plan plan, RunHosts 
         return new EndState.Service(
                 target.host(),
                 target.name(),
-                condition,
+                member.member().refusesWrites(open(play, member)) ? EndState.Condition.REFUSES_WRITES : condition,
                 member.member().version(),
                 member.member().isLeader(open(play, member)));
     }

@@ -6,6 +6,8 @@ import dev.rappel.engine.module.Disruption;
 import dev.rappel.engine.module.GuardVerdict;
 import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.module.ModuleCall;
+import dev.rappel.engine.module.NoteKind;
+import dev.rappel.engine.module.Notices;
 import dev.rappel.engine.module.Parallel;
 import dev.rappel.engine.module.Script;
 import dev.rappel.engine.module.ServiceCluster;
@@ -80,6 +82,7 @@ record GuardedMember(
         boolean mustServe,
         boolean hangs)
         implements ServiceMember {
+    private static final NoteKind LEARNER = new NoteKind("etcd-learner");
     private static final Duration NOTIFICATION_DELAY = Duration.ofSeconds(3);
     private static final Duration POLL_INTERVAL = Duration.ofMillis(200);
     private static final Duration RETRY_INTERVAL = Duration.ofSeconds(1);
@@ -369,7 +372,10 @@ record GuardedMember(
         Optional<MemberStatus> self = state.on(host.name()).map(MemberReport.Answered::status);
         if (self.filter(MemberStatus::learner).isPresent()) {
             return new GuardVerdict.Allowed(
-                    new ResultBuilder().put("learner", true).fields());
+                    new ResultBuilder().put("learner", true).fields(),
+                    true,
+                    Notices.of(LEARNER.of(
+                            host.name() + " is a learner: it has no vote, and does not count for the quorum")));
         }
         if (refusal.isPresent()) {
             return evaluateUnqueried(
@@ -498,6 +504,14 @@ record GuardedMember(
         try (EtcdClient rpc = MemberConnector.open(host, connections)) {
             return status.get().learner() || rpc.alarms().isEmpty();
         }
+    }
+
+    @Override
+    public boolean refusesWrites(HostAccess host) throws Failure, InterruptedException {
+        return ClusterQuery.ofResponsive(List.of(host), connections)
+                .on(host.name())
+                .filter(own -> !own.alarms().isEmpty() || own.status().leader() == 0)
+                .isPresent();
     }
 
     /** systemd never sees a member ready behind a shell that keeps its notification back, so the member is asked. */
