@@ -318,6 +318,9 @@ final class PlanAndRun {
                         ? printsResults && !plan.mayChangeOnFailure()
                         : plan.isReadOnly() && (plan.blocked() || !needsApproval(plan)));
         boolean brief = ExecCommand.isBrief(plan, work);
+        if (needsApproval(plan) && !runOptions.yes()) {
+            made.session().requireUnlocked();
+        }
         if (!output.json() && !resultsOnly && (!brief || needsApproval(plan))) {
             output.text(text.lines(plan, made.took()));
             output.text(UnknownHostsText.lines(style, made.warnings()));
@@ -406,10 +409,8 @@ final class PlanAndRun {
             suggest(List.of());
             return blocked.failure();
         } else if (!output.json()) {
-            if (made.plan().request().limit().isPresent()
-                    && savedPlan.isEmpty()
-                    && !made.plan().resumed().isResumed()) {
-                // The operator has just typed this command, and its limit may be the blocker.
+            if (savedPlan.isEmpty() && !made.plan().resumed().isResumed()) {
+                // The operator has just typed this command, and each blocker has its own help.
                 suggest(List.of());
             }
             return blocked.refusal();

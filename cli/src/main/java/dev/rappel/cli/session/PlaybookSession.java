@@ -2,6 +2,7 @@ package dev.rappel.cli.session;
 
 import dev.rappel.engine.Session;
 import dev.rappel.engine.inventory.Inventory;
+import dev.rappel.engine.module.Parallel;
 import dev.rappel.engine.plan.Plan;
 import dev.rappel.engine.plan.check.LocalInputs;
 import dev.rappel.engine.plan.resolve.CallResolver;
@@ -9,6 +10,7 @@ import dev.rappel.engine.playbook.model.Play;
 import dev.rappel.engine.playbook.model.Playbook;
 import dev.rappel.engine.secret.KnownSecrets;
 import dev.rappel.engine.ssh.HostConnections;
+import dev.rappel.engine.text.Failure;
 import java.util.Collection;
 import java.util.List;
 import java.util.stream.Stream;
@@ -58,6 +60,15 @@ public record PlaybookSession(
                 connections,
                 secrets,
                 forks);
+    }
+
+    /** Refuses hosts that another run has locked, so that nobody is asked to approve a plan that cannot start. */
+    public void requireUnlocked() throws Failure, InterruptedException {
+        var _ = new Parallel(forks)
+                .map(loaded.hosts().stream().filter(hosts::contains).toList(), host -> {
+                    connections.requireUnlocked(host);
+                    return host;
+                });
     }
 
     public List<Play> plays() {

@@ -120,6 +120,19 @@ public final class HostConnections implements Hosts, AutoCloseable {
         }
     }
 
+    /** Throws what {@link #lock} would if a live run holds the lock. If that cannot be checked, the lock decides. */
+    public void requireUnlocked(String host) throws Failure, InterruptedException {
+        Optional<LockHolder> holder;
+        try {
+            holder = HostLock.holder(to(host, connection(host).anyUser()));
+        } catch (Failure unknown) {
+            return;
+        }
+        if (holder.isPresent() && !holder.get().isGone()) {
+            throw holder.get().refusal(connection(host).connection());
+        }
+    }
+
     @Override
     public String machine(String host) {
         HostConnection connection = connections.get(host);
