@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.rappel.e2e.Launcher;
 import dev.rappel.engine.platform.LocalCommand;
 import dev.rappel.engine.text.Failure;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -42,11 +44,20 @@ public record Command(Path directory, Map<String, String> environment) {
         return here.resolve("playbooks");
     }
 
-    /** Runs {@code rappel} with these arguments to completion, and prints its output. */
+    /** Runs {@code rappel} with these arguments to completion, prints its output, and holds a run to its plan. */
     public LocalCommand.Result run(List<String> arguments) throws Failure, InterruptedException {
         LocalCommand.Result result = of(arguments).run();
         System.out.println("--- rappel " + arguments.getFirst() + ": " + result.status());
         System.out.println(result.out() + result.err());
+        if (List.of("run", "resume", "exec").contains(arguments.getFirst())) {
+            try {
+                assertThat(notes().unplannedInterruptions())
+                        .as("interruptions that the plan has not shown")
+                        .isEmpty();
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            }
+        }
         return result;
     }
 

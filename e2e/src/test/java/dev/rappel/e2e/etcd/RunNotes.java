@@ -2,6 +2,9 @@ package dev.rappel.e2e.etcd;
 
 import dev.rappel.engine.event.Event;
 import dev.rappel.engine.journal.JournalReader;
+import dev.rappel.engine.ledger.Place;
+import dev.rappel.engine.module.Act;
+import dev.rappel.engine.plan.TaskPlan;
 import dev.rappel.engine.text.Failure;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -31,6 +34,40 @@ public record RunNotes(Path runs) {
         try (Stream<Path> all = Files.list(runs)) {
             return all.max(Path::compareTo).map(run -> run.resolve(name)).filter(Files::exists);
         }
+    }
+
+    /** Returns the interruptions of the latest run that its plan has not counted. A command is shown as its text. */
+    List<String> unplannedInterruptions() throws IOException {
+        List<Event> events;
+        try {
+            events = journal();
+        } catch (Failure damagedByTheTest) {
+            return List.of();
+        }
+        if (events.isEmpty() || !(events.getFirst() instanceof Event.RunStarted run)) {
+            return List.of();
+        }
+        List<String> unplanned = new ArrayList<>();
+        for (Event event : events) {
+            if (event instanceof Event.ActStarted started
+                    && isPlannable(started)
+                    && !run.plan().resumed().isReverting()) {
+                Place place = started.place();
+                TaskPlan task = run.plan().plays().get(place.play()).tasks().get(place.task());
+                boolean isCounted = task.hostPlans().stream()
+                        .anyMatch(host -> !host.interruptions().isEmpty()
+                                || host.changingActs().anyMatch(Act::startsService));
+                if (!isCounted && !task.module().matches("(.*\\.)?(command|shell|raw|script)")) {
+                    unplanned.add(place.host() + ": " + started.act().line());
+                }
+            }
+        }
+        return List.copyOf(unplanned);
+    }
+
+    private static boolean isPlannable(Event.ActStarted started) {
+        Act act = started.act();
+        return !started.remedy() && act.kind() == Act.Kind.INTERRUPT && !act.followsRole() && !act.isPrecaution();
     }
 
     public List<String> debugLog() throws IOException {

@@ -6,6 +6,10 @@ enum Invariant {
     NO_INTERNAL_ERROR,
     /** A run changes only what its plan allows. */
     PLAN_IS_WHAT_RUNS,
+    /** Except in a rollback, a task interrupts a member only if the plan counts that, as certain or possible. */
+    INTERRUPTIONS_ARE_SHOWN,
+    /** Unless a fault or a person intervenes, no run finds its own plan stale. */
+    PLAN_FORESEES_REFUSAL,
     /** Batches start, and members are first interrupted, in the planned order unless leadership has moved. */
     PLANNED_ORDER_IS_KEPT,
     /** Every change is in the journal before it starts. */

@@ -217,6 +217,12 @@ final class Simulation {
             new EditChecks(scenario, trace, reporterFor(trace)).check();
             if (trace.events(Event.RunEnded.class).count() == 1 && !trace.wasRefused()) {
                 new OutcomeChecks(scenario, trace, reporterFor(trace)).check();
+                if (past.size() == 0 && faults.isEmpty() && trace.failure().equals(Optional.of(Failure.Kind.STALE))) {
+                    reporterFor(trace)
+                            .report(
+                                    Invariant.PLAN_FORESEES_REFUSAL,
+                                    trace.end().failure().toString());
+                }
             }
         });
         return result;

@@ -236,7 +236,17 @@ final class StepChecks {
         }
         if (operation.kind() == Operation.Kind.COMMAND) {
             checkRepeat(operation, task, before);
+        } else if (operation.interruptsMember() && !showsInterruption(task, place.host())) {
+            reporter.report(Invariant.INTERRUPTIONS_ARE_SHOWN, operation + "; planned: " + outcomes);
         }
+    }
+
+    /** A member that was down in the plan may be up by its turn, so that the start which is shown becomes a restart. */
+    private static boolean showsInterruption(TaskPlan task, String host) {
+        return task.on(host)
+                .filter(own ->
+                        !own.interruptions().isEmpty() || own.changingActs().anyMatch(Act::startsService))
+                .isPresent();
     }
 
     private static boolean isPlanned(Operation operation, List<PlannedOutcome> outcomes) {

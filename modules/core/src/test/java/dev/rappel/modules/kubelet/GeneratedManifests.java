@@ -90,6 +90,12 @@ final class GeneratedManifests {
         forms.put(
                 "quantities",
                 withLine("    resources: {requests: {cpu: 0.5, memory: 1e3}, limits: {cpu: 900m, memory: 1.5Gi}}"));
+        forms.put(
+                "request above its limit", withLine("    resources: {requests: {memory: 2Gi}, limits: {memory: 1G}}"));
+        forms.put("two volumes with one name", POD + "  - {name: data, hostPath: {path: /var}}\n");
+        forms.put(
+                "two mounts at one path",
+                POD.replace("  volumes:", "    - {name: data, mountPath: /data}\n  volumes:"));
         forms.put("megabytes", withLine("    resources: {requests: {memory: 512MB}}"));
         forms.put("upper-case kilo", withLine("    resources: {limits: {memory: 512K}}"));
         forms.put("quoted period", withLine("    livenessProbe: {httpGet: {port: 1}, periodSeconds: '5'}"));

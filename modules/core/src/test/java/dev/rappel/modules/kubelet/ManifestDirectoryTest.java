@@ -62,4 +62,10 @@ final class ManifestDirectoryTest {
         assertThat(directory.outcome("etcd.yaml"))
                 .isEqualTo(new ManifestDirectory.Skipped("it is not valid YAML (line 22)"));
     }
+
+    @Test
+    void a_static_pod_cannot_use_a_secret() {
+        assertThat(PodDefinition.of(POD.replace("value: b", "valueFrom: {secretKeyRef: {name: s, key: k}}")))
+                .isInstanceOf(PodDefinition.Invalid.class);
+    }
 }
