@@ -46,6 +46,9 @@ public record Disruption(Target target, Extent extent) implements Effect {
      */
     public record Reload() implements Effect {}
 
+    /** Marks an act during which its targets keep running, but do not answer. A plan counts it as a stall. */
+    public record Stall() implements Effect {}
+
     /** Marks a command that may reboot the host, as opposed to one whose target is merely unknown. */
     public record MayReboot() implements Effect {}
 

@@ -163,7 +163,7 @@ public record FleetText(OutputSanitizer style) {
                 .stopReason()
                 .ifPresent(reason -> lines.add(style.paint(TextStyle.ERROR, "The fleet has stopped: " + reason + ".")));
         if (!fleet.isRunning() && FleetState.outcome(clusters).isPresent()) {
-            NextCommandText.lines(fleet.next()).forEach(line -> lines.add(style.text(line)));
+            NextCommandText.lines(fleet.next()).forEach(line -> lines.addAll(style.wrapIndented(0, style.text(line))));
         }
         lines.addAll(style.wrap(
                 0,

@@ -8,6 +8,9 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.regex.MatchResult;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -18,6 +21,9 @@ import java.util.stream.Stream;
  * @param secrets the secrets to mask
  */
 public record OutputSanitizer(TerminalCapabilities terminal, KnownSecrets secrets) {
+    private static final Pattern LABELLED_COMMAND = Pattern.compile("( *[a-z ]+: +)(rappel .*)");
+    private static final Pattern SHELL_WORD = Pattern.compile("(?:'[^']*'|\"[^\"]*\"|\\\\.|\\S)++");
+
     /** Sanitizes untrusted text, preserving line breaks. */
     public String text(String text) {
         return terminal.safe(plain(secrets.mask(text)));
@@ -114,12 +120,35 @@ public record OutputSanitizer(TerminalCapabilities terminal, KnownSecrets secret
                         .toList());
     }
 
-    /** Wraps a line below its own indentation. One that names a command stays whole, so that the command can be copied. */
-    List<String> wrapIndented(int margin, String line) {
+    /** Wraps a line below its own indentation, so that a command in it can still be copied. */
+    public List<String> wrapIndented(int margin, String line) {
+        if (fits(margin + width(line))) {
+            return List.of(line);
+        }
+        Matcher command = LABELLED_COMMAND.matcher(line);
+        if (command.matches()) {
+            return continued(margin, command.group(1), command.group(2));
+        } else if (line.contains("rappel ") || line.contains(Remedy.AS_ROOT)) {
+            return List.of(line);
+        }
         String text = line.stripLeading();
-        return fits(margin + width(line)) || line.contains("rappel ") || line.contains(Remedy.AS_ROOT)
-                ? List.of(line)
-                : wrap(margin, line.substring(0, line.length() - text.length()), text);
+        return wrap(margin, line.substring(0, line.length() - text.length()), text);
+    }
+
+    /** Breaks a command between its arguments, with a backslash as in a shell. */
+    private List<String> continued(int margin, String label, String command) {
+        int available = terminal.width() - margin - width(label) - " \\".length();
+        List<String> lines = new ArrayList<>();
+        String line = "";
+        for (MatchResult word : SHELL_WORD.matcher(command).results().toList()) {
+            if (!line.isEmpty() && width(line + " " + word.group()) > available) {
+                lines.add(line + " \\");
+                line = "";
+            }
+            line = line.isEmpty() ? word.group() : line + " " + word.group();
+        }
+        lines.add(line);
+        return withPrefix(label, lines);
     }
 
     /** Truncates text to a width, ending it with an ellipsis. */

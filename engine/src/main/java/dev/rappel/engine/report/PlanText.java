@@ -3,6 +3,7 @@ package dev.rappel.engine.report;
 import dev.rappel.engine.journal.RecordedRun;
 import dev.rappel.engine.module.Act;
 import dev.rappel.engine.module.ClientForecast;
+import dev.rappel.engine.module.Disruption;
 import dev.rappel.engine.module.Hazard;
 import dev.rappel.engine.module.Note;
 import dev.rappel.engine.plan.CommandTurns;
@@ -582,7 +583,12 @@ public final class PlanText {
                                 possible.add(List.of(task.where(), host.host(), interruption.targets())));
             }
         }
-        return QuantityText.count(certain, "restart")
+        long stalls = plan.outcomes()
+                .flatMap(outcome -> outcome.changingActs().stream())
+                .flatMap(act -> act.effects(Disruption.Stall.class))
+                .count();
+        return QuantityText.count(certain - stalls, "restart")
+                + (stalls == 0 ? "" : ", " + QuantityText.count(stalls, "stall"))
                 + (possible.isEmpty() ? "" : ", " + QuantityText.count(possible.size(), "possible restart"));
     }
 

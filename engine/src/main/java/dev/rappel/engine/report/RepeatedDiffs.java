@@ -3,6 +3,8 @@ package dev.rappel.engine.report;
 import dev.rappel.engine.module.Act;
 import dev.rappel.engine.plan.PlayPlan;
 import dev.rappel.engine.plan.TaskPlan;
+import dev.rappel.engine.text.UnifiedDiff;
+import dev.rappel.engine.value.Value;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -12,9 +14,20 @@ import java.util.stream.Stream;
 final class RepeatedDiffs {
     static final RepeatedDiffs NONE = new RepeatedDiffs(Map.of());
 
-    private record Key(String task, String where, String subject, Optional<Act.Difference> difference) {
+    /** @param edit the lines that are added and removed. The context differs between members, by their names */
+    private record Key(String task, String where, String subject, Optional<Object> edit) {
         Key(TaskPlan task, Act act) {
-            this(task.title(), task.where(), act.subject(), act.difference());
+            this(task.title(), task.where(), act.subject(), act.difference().map(Key::editOf));
+        }
+
+        private static Object editOf(Act.Difference difference) {
+            if (difference.before() instanceof Value.Text(String before)
+                    && difference.after() instanceof Value.Text(String after)) {
+                return UnifiedDiff.of(before, after).stream()
+                        .filter(line -> line.startsWith("+") || line.startsWith("-"))
+                        .toList();
+            }
+            return difference;
         }
     }
 

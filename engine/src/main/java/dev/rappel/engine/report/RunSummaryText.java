@@ -59,7 +59,7 @@ public record RunSummaryText(
                         .map(failure -> new FailureText(style).lines("", abridge.apply(failure)))
                         .orElse(List.of());
         List<String> next = NextCommandText.lines(ended.next()).stream()
-                .map(line -> "  " + style.text(line))
+                .flatMap(line -> style.wrapIndented(0, "  " + style.text(line)).stream())
                 .toList();
         // The output of a failed `exec` has said what its one command has done.
         boolean isKnown =

@@ -143,10 +143,11 @@ public record LabHost(
                             "-o",
                             "BatchMode=yes",
                             "-o",
-                            "ConnectTimeout=3",
+                            // Through a jump host, this covers two logins on a machine that may be busy.
+                            "ConnectTimeout=20",
                             name,
                             "true")
-                    .within(limit.plusSeconds(5))
+                    .within(limit.plusSeconds(25))
                     .run();
             if (last.ok()) {
                 return;

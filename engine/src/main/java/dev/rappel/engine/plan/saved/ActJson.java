@@ -143,6 +143,7 @@ public final class ActJson {
         if (act.causesOutage()) {
             node.put("outage", true);
         }
+        act.effects(Disruption.Stall.class).forEach(_ -> node.put("stalls", true));
         node.put("disrupts", act.disrupts());
         return node.set("steps", SCHEMA.codec(Step.class).list().write(stored.steps(), masking));
     }
@@ -207,6 +208,9 @@ public final class ActJson {
         }
         effects.addAll(SCHEMA.codec(Disruption.class).list().read(act.path("interrupts")));
         effects.addAll(SCHEMA.codec(ServiceStart.class).list().read(act.path("starts")));
+        if (act.path("stalls").booleanValue()) {
+            effects.add(new Disruption.Stall());
+        }
         if (act.path("reloads").booleanValue()) {
             effects.add(new Disruption.Reload());
         }

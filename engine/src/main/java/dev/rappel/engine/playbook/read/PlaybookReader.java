@@ -11,6 +11,7 @@ import dev.rappel.engine.playbook.model.Playbook;
 import dev.rappel.engine.playbook.model.PlaybookErrorCode;
 import dev.rappel.engine.playbook.model.TagSelection;
 import dev.rappel.engine.playbook.read.PlaybookDraft.PlayDraft;
+import dev.rappel.engine.text.BundledPlaybooks;
 import dev.rappel.engine.text.Diagnostic;
 import dev.rappel.engine.text.DiagnosticCollector;
 import dev.rappel.engine.text.DidYouMean;
@@ -66,7 +67,9 @@ public final class PlaybookReader {
      * @param file the playbook's path, which need not exist; relative paths are resolved against its directory
      */
     public Playbook read(SourceText source, Path file) {
-        if (request.ansible().enabled()) {
+        // A bundled playbook is native, also beside Ansible's.
+        if (request.ansible().enabled()
+                && !BundledPlaybooks.contain(file.toAbsolutePath().normalize().toString())) {
             Set<String> tags = new HashSet<>();
             Playbook playbook = ansible().read(source, file, request, tags::add, problems);
             checkTags(tags, problems);

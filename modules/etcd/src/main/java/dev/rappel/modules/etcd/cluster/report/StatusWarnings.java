@@ -258,7 +258,7 @@ final class StatusWarnings {
                     hosts,
                     "the binary has changed since the member started: a restart moves it from %s to %s"
                             .formatted(running.get(), next.get()),
-                    "etcd-change-version.yml -e etcd_target=%s -e etcd_archives=DIR"
+                    "`rappel resume` if a version change is unfinished; otherwise etcd-change-version.yml -e etcd_target=%s -e etcd_archives=DIR"
                             .formatted(member.installed().orElseThrow().written())));
         }
         if (member.hasPendingRestart()) {

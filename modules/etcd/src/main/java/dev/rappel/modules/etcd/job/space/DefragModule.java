@@ -167,6 +167,7 @@ public final class DefragModule implements DisruptingModule<DefragArguments, Def
         Act act = Act.quiet(Act.Kind.INTERRUPT, "database", "defragment")
                 .withAddedEffects(List.of(
                         NoticeableStep.DEFRAGMENT,
+                        new Disruption.Stall(),
                         new Disruption(new Disruption.Unit(call.args().access().unit()), Disruption.Extent.TEMPORARY)));
         return new Change.Some<>(List.of(act), state, Set.of("size", "unused", "due"));
     }

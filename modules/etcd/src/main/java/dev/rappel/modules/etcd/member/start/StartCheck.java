@@ -6,6 +6,8 @@ import static dev.rappel.modules.etcd.member.start.StartInput.MOUNTS;
 import static dev.rappel.modules.etcd.member.start.StartInput.NETWORK;
 import static dev.rappel.modules.etcd.member.start.StartInput.SPACE;
 
+import dev.rappel.modules.etcd.access.probe.Deployment;
+import dev.rappel.modules.etcd.member.discovery.Member;
 import java.util.Locale;
 import java.util.Set;
 
@@ -73,6 +75,15 @@ public enum StartCheck {
             // These two query the cluster, which accepts no connection once its CA has expired.
             case PEER_URL, POD_PROBE -> keepsData && occasion != Occasion.OUTAGE;
             case RELEASE -> occasion == Occasion.START || occasion == Occasion.REBOOT || occasion == Occasion.ROLLBACK;
+        };
+    }
+
+    /** Whether the check can find anything on a member that is deployed like this one. */
+    boolean concerns(Member member) {
+        return switch (this) {
+            case MANIFEST, POD_PROBE -> member.deployment() instanceof Deployment.Pod;
+            case IMAGE -> member.isContained();
+            default -> true;
         };
     }
 

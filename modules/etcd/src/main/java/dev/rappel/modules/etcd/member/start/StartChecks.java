@@ -50,6 +50,7 @@ public final class StartChecks {
     public static Optional<String> postponed(MemberStart start) {
         String ids = Stream.of(StartCheck.values())
                 .filter(check -> check.appliesTo(start.occasion()) && !isKnowable(check, start))
+                .filter(check -> check.concerns(start.member()))
                 .map(StartCheck::id)
                 .collect(Collectors.joining(", "));
         if (!ids.isEmpty()) {

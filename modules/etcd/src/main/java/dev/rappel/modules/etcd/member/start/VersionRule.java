@@ -129,7 +129,7 @@ final class VersionRule implements StartRule {
                 ? Optional.of(Fault.harm(new HostProblem(
                                 "the member's WAL still sets the cluster version 3.5, on which etcd 3.4 exits without "
                                         + COMPATIBILITY,
-                                "keep that option until the member has written a raft snapshot"))
+                                "set " + COMPATIBILITY + "=true again, until the member has written a raft snapshot"))
                         .restingOn(StartInput.OPTIONS))
                 : Optional.empty();
     }
