@@ -77,8 +77,9 @@ final class OwnUnitsIT {
         TestRoll roll = memberWith(site, settings + "\nRestart=no");
         var _ = Operator.exec(roll, "etcd1", """
             systemctl stop etcd
-            . /etc/etcd.env; chmod 0 "$ETCD_DATA_DIR"/member/snap/db
-            ! systemctl start etcd
+            . /etc/etcd.env; db=$ETCD_DATA_DIR/member/snap/db; rm "$db"; mkdir "$db"
+            systemctl start etcd || :
+            timeout 30 sh -c 'until systemctl -q is-failed etcd; do sleep 0.2; done'
             """);
 
         LocalCommand.Result health = roll.rappel("run", Command.PLAYBOOKS.resolve("etcd-health.yml"));
