@@ -35,7 +35,7 @@ final class ClaimListing {
 
     /** Any user of the host can write a claim, and its file name becomes part of a command. */
     private static final Pattern CLAIM = Pattern.compile("rappel-claim (?<service>\\S+)/(?<id>\\S*) (?<token>[\\w-]+)"
-            + " (?<role>PEER|MEMBER|MEMBER_WITH_LEASE) (?<age>\\d{1,9}) (?<state>CONNECTED|DISCONNECTED|RUNNING)"
+            + " (?<age>\\d{1,9}) (?<state>CONNECTED|DISCONNECTED|RUNNING)"
             + " (?<file>[a-z/]+/rappel-claim\\.\\w+) (?<user>\\S+) (?<intent>\\S+) ?(?<name>.*)");
 
     private ClaimListing() {}
@@ -57,7 +57,7 @@ final class ClaimListing {
                                         decode(line.group("service")),
                                         Optional.of(decode(line.group("id"))).filter(id -> !id.isEmpty())),
                                 new HostClaim.Owner(line.group("token"), line.group("name")),
-                                intent(line.group("intent"), line.group("role"), new Member(machine, host, "")),
+                                intent(line.group("intent")),
                                 Duration.ofSeconds(Long.parseLong(line.group("age"))),
                                 HostClaim.State.valueOf(line.group("state")),
                                 line.group("file"),
@@ -72,11 +72,7 @@ final class ClaimListing {
         return output.lines().map(ClaimListing::printable).map(pattern::matcher).filter(Matcher::matches);
     }
 
-    /** Older versions record no intent, but a role on the host of the member that they interrupt. */
-    private static Intent intent(String text, String role, Member here) {
-        if (text.equals("-")) {
-            return role.equals("PEER") ? Intent.NONE : new Intent(List.of(here), role.equals("MEMBER_WITH_LEASE"));
-        }
+    private static Intent intent(String text) {
         List<String> words = List.of(text.split(",", -1));
         return new Intent(
                 words.stream()
@@ -88,11 +84,9 @@ final class ClaimListing {
                 words.contains(REPAIR));
     }
 
-    /** Returns the role that the intent gives a run on this machine, and the intent, as one word each. */
-    static String encode(Intent intent, String machine) {
-        boolean here = intent.members().stream().map(Member::machine).anyMatch(machine::equals);
-        return (!here ? "PEER " : intent.hasLease() ? "MEMBER_WITH_LEASE " : "MEMBER ")
-                + (intent.hasLease() ? LEASE : "")
+    /** Returns the intent as one word. */
+    static String encode(Intent intent) {
+        return (intent.hasLease() ? LEASE : "-")
                 + (intent.repair() ? "," + REPAIR : "")
                 + intent.members().stream()
                         .map(member -> "," + encode(member.machine(), member.host(), member.unit()))

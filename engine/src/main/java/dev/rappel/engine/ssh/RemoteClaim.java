@@ -198,7 +198,7 @@ final class RemoteClaim implements HostClaim {
         sending.lockInterruptibly();
         boolean confirmed = false;
         try {
-            command("publish " + ClaimListing.encode(intent, machine));
+            command("publish " + ClaimListing.encode(intent));
             confirmed = isHeld()
                     && awaitReply(process, nonce + " held")
                             .filter(reply -> reply.group(2).equals("yes"))

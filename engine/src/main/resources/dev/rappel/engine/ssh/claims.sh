@@ -1,7 +1,6 @@
 # Functions for the claims of runs on clusters. A claim is a file with the cluster, the run's token and its description
-# on one line each, followed by a line for each renewal: the host's uptime and the run's role on this host. Runs of all
-# versions read that much, and need a renewal as the last line. Other lines may precede a renewal:
-# "intent ...", "lapsed" after a gap, and "disconnected".
+# on one line each, followed by a line for each renewal, with the host's uptime. The last line is a renewal, which
+# other lines may precede: "intent ...", "lapsed" after a gap, and "disconnected".
 # The directory is in memory, is emptied by a reboot, and is the same for all users.
 for directory in /run/lock /dev/shm; do
   # shellcheck disable=SC3017 # dash, bash and BusyBox have -k
@@ -15,20 +14,19 @@ read_uptime() {
   now=${now%%.*}
 }
 
-# Reads the claim $1 into cluster, token, description, role, age, intent and state.
+# Reads the claim $1 into cluster, token, description, age, intent and state.
 read_claim() {
   [ -f "$1" ] && [ ! -h "$1" ] || return 1
-  role='' intent='' state=''
+  last='' intent='' state=''
   {
     read -r cluster && read -r token && read -r description || return 1
     while IFS= read -r line || [ -n "$line" ]; do
-      case $role in disconnected) state=DISCONNECTED ;; *) state=CONNECTED ;; esac
+      case $last in disconnected) state=DISCONNECTED ;; *) state=CONNECTED ;; esac
       case $line in 'intent '*) intent=${line#* } ;; esac
-      role=$line
+      last=$line
     done
   } <"$1" || return 1
-  age=${role%% *}
-  role=${role#* }
+  age=${last%% *}
   case $age in '' | 0?* | *[!0-9]*) return 1 ;; esac
   read_uptime
   age=$((now - age))
@@ -45,7 +43,7 @@ list_claims() {
     [ "$claim" != "${1-}" ] || continue
     read_claim "$claim" || continue
     flock -n -E 75 7 7<"$claim" || [ $? != 75 ] || state=RUNNING
-    printf '%s\n' "rappel-claim $cluster $token $role $age $state $claim $(stat -c %U "$claim") ${intent:--} $description"
+    printf '%s\n' "rappel-claim $cluster $token $age $state $claim $(stat -c %U "$claim") ${intent:--} $description"
   done 2>/dev/null
 }
 

@@ -7,27 +7,25 @@ set -C
 exec 8>"$own"
 read_uptime
 renewed=$now
-printf '%s\n' "$2" "$3" "$4" "$now PEER" >&8 || exit 1
+printf '%s\n' "$2" "$3" "$4" "$now" >&8 || exit 1
 echo
 list_claims "$own"
 ! claims_end_with_session || echo rappel-ends-with-session
 echo "$1 written $own"
 held=yes
-own_role=PEER
-while read -r command new_role new_intent; do
+while read -r command new_intent; do
   [ "$command" != release ] || exec rm -f "$own"
   read_uptime
   [ $((now - renewed)) -le "$5" ] && [ -e "$own" ] || held=no
   renewed=$now
-  own_role=${new_role:-$own_role}
   # The shell's own printf may write line by line, and a reader would then miss the renewal.
   if [ "$held" = no ]; then
-    env printf '%s\n' lapsed ${new_intent:+"intent $new_intent"} "$now $own_role"
+    env printf '%s\n' lapsed ${new_intent:+"intent $new_intent"} "$now"
   elif [ "$command" = publish ]; then
-    env printf '%s\n' "intent $new_intent" "$now $own_role"
+    env printf '%s\n' "intent $new_intent" "$now"
   else
-    echo "$now $own_role"
+    echo "$now"
   fi >&8 || exit 1
   [ "$command" != publish ] || echo "$1 held $held"
 done
-env printf '%s\n' disconnected "$renewed $own_role" >&8
+env printf '%s\n' disconnected "$renewed" >&8

@@ -101,19 +101,14 @@ final class RemoteClaimTest {
     }
 
     @Test
-    void an_older_versions_role_is_an_intent_and_a_file_name_is_never_code() {
+    void a_file_name_is_never_code() {
         HostClaim.Listing listing = ClaimListing.parse("""
                 rappel-machine m
-                rappel-claim db/1 peer PEER 3 CONNECTED /run/lock/rappel-claim.a ann - run 1
-                rappel-claim db/1 member MEMBER_WITH_LEASE 3 CONNECTED /run/lock/rappel-claim.b ann - run 2
-                rappel-claim db/1 code MEMBER 3 CONNECTED /run/lock/rappel-claim.c;reboot ann - run 3
+                rappel-claim db/1 peer 3 CONNECTED /run/lock/rappel-claim.a ann - run 1
+                rappel-claim db/1 code 3 CONNECTED /run/lock/rappel-claim.c;reboot ann - run 3
                 """, "h1", false, _ -> "");
 
-        assertThat(listing.claims())
-                .extracting(HostClaim.Rival::intent)
-                .containsExactly(
-                        HostClaim.Intent.NONE,
-                        new HostClaim.Intent(List.of(new HostClaim.Member("m", "h1", "")), true));
+        assertThat(listing.claims()).extracting(HostClaim.Rival::intent).containsExactly(HostClaim.Intent.NONE);
     }
 
     @Test
