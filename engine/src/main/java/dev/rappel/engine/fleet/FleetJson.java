@@ -86,7 +86,7 @@ public record FleetJson(KnownSecrets secrets) {
                 "shard",
                 unmasked("runs"),
                 omitEmpty("superseded_runs").unmasked(),
-                field("took").after("shard"),
+                "took",
                 "failure",
                 "next",
                 inline("baseline").journalOnly());
@@ -105,20 +105,16 @@ public record FleetJson(KnownSecrets secrets) {
                 field("wave_soak_ms").using(millis),
                 omitEmpty("skips_canary_soak"));
         Codec<Plan> plan = new Codec<>((value, to) -> new PlanJson(to.secrets()).write(value), PlanJson::read);
-        SCHEMA.record(
-                FleetRequest.class,
-                field("plan").using(plan).after("clusters"),
-                unmasked("each"),
-                unmasked("clusters"));
+        SCHEMA.record(FleetRequest.class, field("plan").using(plan), unmasked("each"), unmasked("clusters"));
         SCHEMA.record(
                 FleetEntry.Started.class,
                 "at",
                 event("started"),
                 derived("format", SCHEMA.codec(int.class), _ -> FORMAT),
-                inline("request").after("policy"),
+                inline("request"),
                 "policy",
-                field("shards").after("format"),
-                unmasked("by").after("shards"),
+                "shards",
+                unmasked("by"),
                 "revision");
         SCHEMA.record(FleetEntry.Resumed.class, "at", event("resumed"), "policy", "revision", omitEmpty("accepted"));
         SCHEMA.record(FleetEntry.Updated.class, "at", event("updated"), "clusters");

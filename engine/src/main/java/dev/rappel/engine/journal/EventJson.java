@@ -70,25 +70,13 @@ public final class EventJson {
     private static void declareRunEvents() {
         SCHEMA.record(RunOrigin.PlanFileId.class, "file", unmasked("id"), unmasked("sha256"));
         SCHEMA.record(RunOrigin.class, omitEmpty("command"), "saved_plan", omitEmpty("edited_files"));
-        event(
-                "run_started",
-                Event.RunStarted.class,
-                "run",
-                field("plan").after("journal"),
-                "journal",
-                "by",
-                "process",
-                inline("origin"));
+        event("run_started", Event.RunStarted.class, "run", "plan", "journal", "by", "process", inline("origin"));
         event("play_started", Event.PlayStarted.class, "play", "title", "hosts", "rolls");
         event("order_decided", Event.OrderDecided.class, "play", "part", "hosts", "last");
         event("batch_confirmed", Event.BatchConfirmed.class, "play", "hosts", "yes");
         event("batch_started", Event.BatchStarted.class, "play", "part", "number", "hosts");
         event("batch_ended", Event.BatchEnded.class, "play", "number", "hosts", "took", "well");
-        event(
-                "batch_failed",
-                Event.BatchFailed.class,
-                inline("failure"),
-                field("rolls_back").after("at"));
+        event("batch_failed", Event.BatchFailed.class, inline("failure"), "rolls_back");
         event("pace_set", Event.PaceSet.class, "confirm", "soak", "leave");
         event("hooks_progressed", Event.HooksProgressed.class, "host", "play", "stage");
         event("host_done", Event.HostDone.class, "play", "host");
@@ -190,7 +178,7 @@ public final class EventJson {
         StoredField members = field("members").journalOnly();
         event("act_started", Event.ActStarted.class, PLACE, "number", ACT, REMEDY, exclusive, members);
         SCHEMA.record(Event.Receipt.class, unmasked("arguments"), "done");
-        StoredField receipt = inline("arguments").journalOnly().after("outcome");
+        StoredField receipt = inline("arguments").journalOnly();
         event("act_ended", Event.ActEnded.class, PLACE, "number", ACT, REMEDY, "took", receipt, "outcome");
         event("act_refused", Event.ActRefused.class, PLACE, "number");
     }

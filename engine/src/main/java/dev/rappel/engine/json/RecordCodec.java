@@ -33,14 +33,6 @@ final class RecordCodec<R extends Record> {
                 storedOrder.add(componentOrder.getLast());
             }
         }
-        for (Binding binding : componentOrder) {
-            if (binding.field.predecessor != null) {
-                storedOrder.remove(binding);
-                List<String> names =
-                        storedOrder.stream().map(other -> other.field.name).toList();
-                storedOrder.add(names.indexOf(binding.field.predecessor) + 1, binding);
-            }
-        }
         Class<?>[] parameters = componentOrder.stream().map(Binding::type).toArray(Class<?>[]::new);
         constructor = reflect(() -> type.getDeclaredConstructor(parameters));
         constructor.setAccessible(true);

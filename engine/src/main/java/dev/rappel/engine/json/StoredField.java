@@ -17,9 +17,6 @@ public final class StoredField {
     Codec<?> codec;
 
     @Nullable
-    String predecessor;
-
-    @Nullable
     Function<JsonNode, ?> fallback;
 
     private StoredField(String name) {
@@ -79,12 +76,6 @@ public final class StoredField {
     /** Replaces the codec that the schema has for the component's type. */
     public StoredField using(Codec<?> codec) {
         this.codec = codec;
-        return this;
-    }
-
-    /** Writes the field after another one, instead of at its component's position. */
-    public StoredField after(String predecessor) {
-        this.predecessor = predecessor;
         return this;
     }
 

@@ -3,6 +3,7 @@ package dev.rappel.engine.fleet;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.rappel.engine.module.ServiceInstance;
 import dev.rappel.engine.plan.Plan;
@@ -35,13 +36,13 @@ final class FleetJsonTest {
     private final FleetJson json = new FleetJson(new KnownSecrets());
 
     @Test
-    void a_released_log_is_written_again_byte_for_byte() throws IOException {
+    void a_released_log_is_written_again_field_for_field() throws IOException {
         List<String> lines = Files.readAllLines(RELEASED);
         assertThat(lines).hasSize(17);
         for (String line : lines) {
-            assertThat(json.write(read(line)).toString()).isEqualTo(line);
+            assertThat(tree(json.write(read(line)).toString())).isEqualTo(tree(line));
         }
-        assertThat(json.write(read(WITH_SERVICES)).toString()).isEqualTo(WITH_SERVICES);
+        assertThat(tree(json.write(read(WITH_SERVICES)).toString())).isEqualTo(tree(WITH_SERVICES));
     }
 
     @Test
@@ -106,5 +107,9 @@ final class FleetJsonTest {
 
     private static FleetEntry read(String line) throws IOException {
         return FleetJson.read(new ObjectMapper().readTree(line));
+    }
+
+    private static JsonNode tree(String line) throws IOException {
+        return new ObjectMapper().readTree(line);
     }
 }

@@ -161,12 +161,7 @@ public final class PlanJson {
                 .using(new Codec<>(Codec.ofEnum(Handover.class).optional()::write, PlanJson::readHandover));
         SCHEMA.record(GuardedCluster.class, service, unmasked("id"), "hosts", leader, handover, "warnings");
         SCHEMA.record(CommandTurns.class, service, unmasked("id"), "hosts", "down", leader);
-        SCHEMA.record(
-                Interruption.Member.class,
-                service,
-                unmasked("host"),
-                unmasked("unit"),
-                unmasked("id").after("service"));
+        SCHEMA.record(Interruption.Member.class, service, unmasked("host"), unmasked("unit"), unmasked("id"));
         SCHEMA.record(RewritingMember.class, inline("member"), "tasks", "certain", "leads");
         SCHEMA.record(
                 PlayPlan.class,
@@ -208,7 +203,7 @@ public final class PlanJson {
                 "extra",
                 "tags",
                 "skip_tags",
-                field("become").after("cluster"),
+                "become",
                 inline("access"),
                 omitEmpty("ansible"),
                 inline("config"),
@@ -228,9 +223,6 @@ public final class PlanJson {
         SecretDigests.hideHashes(plan.files(), node);
         if (plan.legacy()) {
             node.remove("identities");
-        }
-        if (plan.resumed().isResumed()) {
-            node.set("resumed", ResumeStateJson.write(plan.resumed(), encoding));
         }
         return node;
     }

@@ -5,10 +5,8 @@ import static dev.rappel.engine.json.StoredField.unmasked;
 import static dev.rappel.engine.json.StoredField.unstored;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.rappel.engine.host.RunAs;
 import dev.rappel.engine.json.Codec;
-import dev.rappel.engine.json.Encoding;
 import dev.rappel.engine.json.Schema;
 import dev.rappel.engine.json.StoredField;
 import dev.rappel.engine.ledger.Entry;
@@ -17,7 +15,6 @@ import dev.rappel.engine.ledger.Ledger;
 import dev.rappel.engine.ledger.Outline;
 import dev.rappel.engine.ledger.Place;
 import dev.rappel.engine.module.Act;
-import dev.rappel.engine.module.ModuleCall;
 import dev.rappel.engine.module.Undo;
 import dev.rappel.engine.plan.PlayPlan;
 import dev.rappel.engine.plan.TaskPlan;
@@ -26,10 +23,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/**
- * The field {@code resumed} of a plan. In journals of format 2 it is all that a run knew of the run before it. Newer
- * journals store the whole ledger, and the field remains as a summary for readers of the JSON output.
- */
+/** Reads the field {@code resumed} of a plan, which in journals of format 2 is all that a run knew of the run before it. */
 final class ResumeStateJson {
     private static final Undo UNRECORDED =
             new Undo.Impossible("an older version of rappel did not record its rollback");
@@ -64,28 +58,6 @@ final class ResumeStateJson {
     }
 
     private ResumeStateJson() {}
-
-    static ObjectNode write(Ledger ledger, Encoding encoding) {
-        List<Finished> finished = ledger.entries().stream()
-                .filter(entry -> entry.hasSucceeded() && !entry.has(Entry.Mark.OUTDATED))
-                .map(ResumeStateJson::finished)
-                .toList();
-        return SCHEMA.write(new Summary(finished, ledger.phases(), ledger.batches()), encoding);
-    }
-
-    private static Finished finished(Entry entry) {
-        Place place = entry.place();
-        return new Finished(
-                place.host(),
-                place.play(),
-                place.task(),
-                place.iteration(),
-                entry.batch(),
-                place.title(),
-                entry.acts(),
-                entry.progress().done().orElseGet(ModuleCall::nothing),
-                Optional.empty());
-    }
 
     /** @param plays the plays of the plan, which list the tasks whose handlers are still due */
     static Ledger read(JsonNode node, List<PlayPlan> plays) {
