@@ -88,6 +88,10 @@ final class CallParser {
             expressions.separated(")", () -> {
                 if (tokens.is(1, "=")) {
                     String name = tokens.expect(Token.Kind.NAME);
+                    if (named.containsKey(name)) {
+                        throw JinjaException.syntax("the keyword argument `" + name + "` is repeated")
+                                .at(tokens.peek(-1).span());
+                    }
                     tokens.expect("=");
                     named.put(name, expressions.expression());
                 } else if (tokens.accept("*")) {

@@ -252,9 +252,13 @@ public record TaskCompiler(Modules modules, boolean becomeByDefault, Constants c
     }
 
     /** Returns the variable that stores the task's result. */
-    private static Optional<String> register(YamlNode.Mapping node) throws Refusal {
+    public static Optional<String> register(YamlNode.Mapping node) throws Refusal {
         Optional<YamlNode> name = Nodes.get(node, "register");
-        return name.isPresent() ? Optional.of(Nodes.text(name.get(), "`register`")) : Optional.empty();
+        if (name.isPresent() && !Nodes.text(name.get(), "`register`").matches("[A-Za-z_]\\w*")) {
+            throw Refusal.malformed("`register` must be the name of a variable", Nodes.start(name.get()))
+                    .help("use letters, digits and `_`, and do not start with a digit");
+        }
+        return name.map(String::valueOf);
     }
 
     /** Returns the task's name, or that of its module. */
@@ -302,7 +306,7 @@ public record TaskCompiler(Modules modules, boolean becomeByDefault, Constants c
                 setting(
                         node,
                         "retries",
-                        ValueType.Simple.WHOLE,
+                        ValueType.Simple.INT,
                         new Value.Int(until.isEmpty() ? 0 : RetrySettings.RETRIES)),
                 setting(node, "delay", ValueType.Simple.DURATION, new Value.Time(RetrySettings.DELAY))));
     }
@@ -334,7 +338,7 @@ public record TaskCompiler(Modules modules, boolean becomeByDefault, Constants c
         if (node.isEmpty()) {
             return OptionalInt.empty();
         }
-        Evaluable limit = Coercion.to(ValueType.Simple.WHOLE, Templates.of(node.get()));
+        Evaluable limit = Coercion.to(ValueType.Simple.INT, Templates.of(node.get()));
         if (!(constants.evaluate(limit, node.get(), context.variables()) instanceof Value.Int hosts)) {
             throw Refusal.malformed("`throttle` must be a number", Nodes.start(node.get()));
         }

@@ -48,6 +48,7 @@ final class RefusalsTest {
         {command: "true", become_method: su}                          # `become_method`
         {command: "true", connection: docker}                         # the connection `docker`
         {group_by: {key: a}, loop: [1], loop_control: {break_when: x}} # `loop_control.break_when`
+        {command: "true", register: 9a}                               # the name of a variable
         {debug: {msg: "{{ {} is timedout }}"}}                        # the test `timedout`
         {command: "true", with_random_choice: [1]}                    # `with_random_choice`
         {include_vars: a.yml, run_once: "{{ later.rc == 0 }}"}        # known only after

@@ -82,7 +82,11 @@ public final class DictFilters {
 
     private static Object rekey(Object value, Arguments arguments) {
         Object key = arguments.get("key");
-        boolean overwrite = arguments.string("duplicates", "error").equals("overwrite");
+        String duplicates = arguments.string("duplicates", "error");
+        boolean overwrite = duplicates.equals("overwrite");
+        if (!overwrite && !duplicates.equals("error")) {
+            throw JinjaException.badValue("`duplicates` must be error or overwrite");
+        }
         Map<Object, Object> result = new LinkedHashMap<>();
         for (Object item : members(value)) {
             if (result.put(Py.key(field(item, key)), item) != null && !overwrite) {
