@@ -50,7 +50,7 @@ record Async(long seconds, boolean polls, SourceSpan span) {
     }
 
     private static long number(YamlNode node, TaskContext context, TaskCompiler.Constants constants) throws Refusal {
-        Evaluable whole = Coercion.to(ValueType.Simple.WHOLE, Templates.of(node));
+        Evaluable whole = Coercion.to(ValueType.Simple.INT, Templates.of(node));
         if (constants.evaluate(whole, node, context.variables()) instanceof Value.Int value
                 && value.number() >= 0
                 && value.number() <= Integer.MAX_VALUE) {

@@ -58,11 +58,11 @@ public final class Coercion {
         }
         return switch (type) {
             case ValueType.Secret(ValueType inner) -> new Value.Secret(convert(inner, value, scope));
-            case ValueType.Items(ValueType element) ->
+            case ValueType.ListType(ValueType element) ->
                 new Value.ListValue(elements(value).stream()
                         .map(item -> convert(element, item, scope))
                         .toList());
-            case ValueType.Table(ValueType element)
+            case ValueType.MapType(ValueType element)
             when value instanceof Value.MapValue(var fields) -> {
                 SequencedMap<String, Value> converted = new LinkedHashMap<>();
                 fields.forEach((name, field) -> converted.put(name, convert(element, field, scope)));
@@ -103,7 +103,7 @@ public final class Coercion {
         return switch (type) {
             case TEXT, PATH -> string(value, scope);
             case BOOL -> truth(value).<Value>map(Value.Bool::new).orElse(value);
-            case WHOLE -> INTEGER.matcher(text).matches() ? new Value.Int(new BigDecimal(text).longValue()) : value;
+            case INT -> INTEGER.matcher(text).matches() ? new Value.Int(new BigDecimal(text).longValue()) : value;
             case DURATION ->
                 SECONDS.matcher(text).matches()
                         ? new Value.Time(Duration.ofMillis(

@@ -259,23 +259,24 @@ final class CelErrorText {
     private static Optional<ValueType> step(ValueType type, String field) {
         return switch (type) {
             case ValueType.Secret secret -> step(secret.of(), field);
-            case ValueType.Fields fields -> Optional.ofNullable(fields.fields().get(field));
-            case ValueType.Table table -> Optional.of(table.of());
-            case ValueType.Simple _, ValueType.Items _, ValueType.Choice _ -> Optional.empty();
+            case ValueType.RecordType fields ->
+                Optional.ofNullable(fields.fields().get(field));
+            case ValueType.MapType table -> Optional.of(table.of());
+            case ValueType.Simple _, ValueType.ListType _, ValueType.Choice _ -> Optional.empty();
         };
     }
 
     private static List<String> fieldNames(ValueType type) {
         return switch (type) {
             case ValueType.Secret secret -> fieldNames(secret.of());
-            case ValueType.Fields fields -> List.copyOf(fields.fields().keySet());
+            case ValueType.RecordType fields -> List.copyOf(fields.fields().keySet());
             case ValueType.Simple simple ->
                 switch (simple) {
                     case VERSION -> List.of("major", "minor", "patch");
                     case SIZE -> List.of("bytes");
                     default -> List.of();
                 };
-            case ValueType.Items _, ValueType.Table _, ValueType.Choice _ -> List.of();
+            case ValueType.ListType _, ValueType.MapType _, ValueType.Choice _ -> List.of();
         };
     }
 

@@ -37,9 +37,9 @@ final class CelTypeConverter {
     CelType toCel(ValueType type) {
         return switch (type) {
             case ValueType.Simple simple -> simple(simple);
-            case ValueType.Items items -> ListType.create(toCel(items.of()));
-            case ValueType.Table table -> MapType.create(SimpleType.STRING, toCel(table.of()));
-            case ValueType.Fields fields -> struct(fields);
+            case ValueType.ListType items -> ListType.create(toCel(items.of()));
+            case ValueType.MapType table -> MapType.create(SimpleType.STRING, toCel(table.of()));
+            case ValueType.RecordType fields -> struct(fields);
             case ValueType.Choice _ -> SimpleType.STRING;
             case ValueType.Secret secret -> toCel(secret.of());
         };
@@ -48,7 +48,7 @@ final class CelTypeConverter {
     static CelType simple(ValueType.Simple type) {
         return switch (type) {
             case TEXT, MODE, PATH -> SimpleType.STRING;
-            case WHOLE -> SimpleType.INT;
+            case INT -> SimpleType.INT;
             case DECIMAL -> SimpleType.DOUBLE;
             case BOOL -> SimpleType.BOOL;
             case VERSION -> CelVersion.TYPE;
@@ -59,7 +59,7 @@ final class CelTypeConverter {
         };
     }
 
-    private CelType struct(ValueType.Fields fields) {
+    private CelType struct(ValueType.RecordType fields) {
         if (fields.open() && fields.fields().isEmpty()) {
             return MapType.create(SimpleType.STRING, SimpleType.DYN);
         }
@@ -77,7 +77,7 @@ final class CelTypeConverter {
     /** Converts a type name from a CEL error message to Rappel's description of the type. */
     static String words(String cel) {
         if (cel.startsWith("list(")) {
-            return TypeNames.name(new ValueType.Items(type(inner(cel))));
+            return TypeNames.name(new ValueType.ListType(type(inner(cel))));
         }
         if (cel.startsWith("map(") || cel.startsWith("@fields")) {
             return "a mapping";
@@ -95,14 +95,14 @@ final class CelTypeConverter {
     /** Returns the closest Rappel type for a CEL type name. Types without a Rappel equivalent map to {@code ANY}. */
     private static ValueType type(String cel) {
         if (cel.startsWith("list(")) {
-            return new ValueType.Items(type(inner(cel)));
+            return new ValueType.ListType(type(inner(cel)));
         }
         if (cel.startsWith("map(") || cel.startsWith("@fields")) {
-            return new ValueType.Table(ValueType.Simple.ANY);
+            return new ValueType.MapType(ValueType.Simple.ANY);
         }
         return switch (cel) {
             case "string" -> ValueType.Simple.TEXT;
-            case "int", "uint" -> ValueType.Simple.WHOLE;
+            case "int", "uint" -> ValueType.Simple.INT;
             case "double" -> ValueType.Simple.DECIMAL;
             case "bool" -> ValueType.Simple.BOOL;
             case "null", "null_type" -> ValueType.Simple.NOTHING;

@@ -41,14 +41,14 @@ final class CelValueConverter {
                 }
                 yield word;
             }
-            case ValueType.Items items
+            case ValueType.ListType items
             when value instanceof Value.ListValue list ->
                 list.items().stream()
                         .map(item -> toCel("an item of " + name, item, items.of()))
                         .toList();
-            case ValueType.Items _ -> throw typeMismatch(name, type);
-            case ValueType.Table table -> fields(name, value, type, _ -> table.of());
-            case ValueType.Fields fields ->
+            case ValueType.ListType _ -> throw typeMismatch(name, type);
+            case ValueType.MapType table -> fields(name, value, type, _ -> table.of());
+            case ValueType.RecordType fields ->
                 fields(
                         name,
                         value,
@@ -70,7 +70,7 @@ final class CelValueConverter {
     private static Object simple(String name, Value value, ValueType.Simple type) {
         return switch (type) {
             case TEXT, MODE, PATH -> text(name, value, type);
-            case WHOLE -> {
+            case INT -> {
                 if (value instanceof Value.Int whole) {
                     yield whole.number();
                 }
@@ -131,8 +131,8 @@ final class CelValueConverter {
             case VersionNumber version -> new CelVersion(version);
             case DataSize size -> new CelDataSize(size);
             case FileMode mode -> mode.written();
-            case Value.ListValue _ -> toCel(name, value, new ValueType.Items(ValueType.Simple.ANY));
-            case Value.MapValue _ -> toCel(name, value, new ValueType.Table(ValueType.Simple.ANY));
+            case Value.ListValue _ -> toCel(name, value, new ValueType.ListType(ValueType.Simple.ANY));
+            case Value.MapValue _ -> toCel(name, value, new ValueType.MapType(ValueType.Simple.ANY));
             case Value.Nothing _ -> NullValue.NULL_VALUE;
             case Value.Secret secret -> untyped(name, secret.reveal());
         };

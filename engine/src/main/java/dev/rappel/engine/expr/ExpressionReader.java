@@ -107,9 +107,9 @@ final class ExpressionReader {
             case ValueType.Choice _ ->
                 result.equals(SimpleType.DYN) || result.name().equals("string");
             case ValueType.Secret secret -> fits(secret.of(), result);
-            case ValueType.Items _ ->
+            case ValueType.ListType _ ->
                 result.equals(SimpleType.DYN) || result.name().equals("list");
-            case ValueType.Table _, ValueType.Fields _ ->
+            case ValueType.MapType _, ValueType.RecordType _ ->
                 result.equals(SimpleType.DYN)
                         || result.name().equals("map")
                         || result.name().startsWith("@fields");
@@ -126,7 +126,7 @@ final class ExpressionReader {
         if (expected != ValueType.Simple.BOOL) {
             return error;
         }
-        if (result.kind() == CelKind.LIST || fits(new ValueType.Table(ValueType.Simple.ANY), result)) {
+        if (result.kind() == CelKind.LIST || fits(new ValueType.MapType(ValueType.Simple.ANY), result)) {
             return error.help("test its size: `size(…) > 0`");
         }
         return switch (result.kind()) {

@@ -165,7 +165,8 @@ record LiteralCheck(
         ValueType type = reached.declared().type();
         for (String field : reached.fields()) {
             ValueType plain = type instanceof ValueType.Secret secret ? secret.of() : type;
-            if (!(plain instanceof ValueType.Fields fields) || !fields.fields().containsKey(field)) {
+            if (!(plain instanceof ValueType.RecordType fields)
+                    || !fields.fields().containsKey(field)) {
                 return Optional.empty();
             }
             type = java.util.Objects.requireNonNull(fields.fields().get(field));

@@ -3,7 +3,6 @@ package dev.rappel.engine.module;
 import dev.rappel.engine.text.Failure;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 
 /** Optional methods of a {@link Module} that stops, starts or restarts services. */
 public interface DisruptionHooks<A extends Record, S> {
@@ -35,16 +34,11 @@ public interface DisruptionHooks<A extends Record, S> {
     }
 
     /**
-     * Whether a task with these arguments may declare a {@link Disruption}. Used to put the leader
+     * Whether a task with these arguments, given as source text, may declare a {@link Disruption}. Used to put the leader
      * last when the plan cannot evaluate the task yet.
      */
-    default boolean mayDisrupt(Set<String> argumentNames) {
-        return false;
-    }
-
-    /** Like {@link #mayDisrupt(Set)}, for a module that needs the source text of each argument. */
     default boolean mayDisrupt(Map<String, String> arguments) {
-        return mayDisrupt(arguments.keySet());
+        return false;
     }
 
     /**

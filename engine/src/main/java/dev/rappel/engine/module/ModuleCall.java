@@ -54,75 +54,6 @@ public record ModuleCall<A extends Record>(
         secret = Set.copyOf(secret);
     }
 
-    /** Creates a call without variables. */
-    public ModuleCall(
-            A args,
-            Map<String, List<Judged>> judged,
-            Map<String, Value> values,
-            Map<String, FileContent> contents,
-            Set<String> secret,
-            Optional<Value.MapValue> done,
-            Function<String, Optional<A>> elsewhere,
-            Optional<Value.MapValue> resumed,
-            Supplier<SequencedMap<String, String>> excludedHosts,
-            String playbook,
-            Function<String, Optional<Map<String, FileContent>>> contentsElsewhere) {
-        this(
-                args,
-                judged,
-                values,
-                contents,
-                secret,
-                done,
-                elsewhere,
-                resumed,
-                excludedHosts,
-                playbook,
-                contentsElsewhere,
-                Variables.NONE,
-                false);
-    }
-
-    /** Creates a call whose files are the same on all hosts. */
-    public ModuleCall(
-            A args,
-            Map<String, List<Judged>> judged,
-            Map<String, Value> values,
-            Map<String, FileContent> contents,
-            Set<String> secret,
-            Optional<Value.MapValue> done,
-            Function<String, Optional<A>> elsewhere,
-            Optional<Value.MapValue> resumed,
-            Supplier<SequencedMap<String, String>> excludedHosts,
-            String playbook) {
-        this(
-                args,
-                judged,
-                values,
-                contents,
-                secret,
-                done,
-                elsewhere,
-                resumed,
-                excludedHosts,
-                playbook,
-                _ -> Optional.empty());
-    }
-
-    /** Creates a call that belongs to no playbook. */
-    public ModuleCall(
-            A args,
-            Map<String, List<Judged>> judged,
-            Map<String, Value> values,
-            Map<String, FileContent> contents,
-            Set<String> secret,
-            Optional<Value.MapValue> done,
-            Function<String, Optional<A>> elsewhere,
-            Optional<Value.MapValue> resumed,
-            Supplier<SequencedMap<String, String>> excludedHosts) {
-        this(args, judged, values, contents, secret, done, elsewhere, resumed, excludedHosts, "");
-    }
-
     /** Creates a call for a run that is not resumed. */
     public ModuleCall(
             A args,
@@ -132,7 +63,20 @@ public record ModuleCall<A extends Record>(
             Set<String> secret,
             Optional<Value.MapValue> done,
             Function<String, Optional<A>> elsewhere) {
-        this(args, judged, values, contents, secret, done, elsewhere, Optional.empty(), LinkedHashMap::new);
+        this(
+                args,
+                judged,
+                values,
+                contents,
+                secret,
+                done,
+                elsewhere,
+                Optional.empty(),
+                LinkedHashMap::new,
+                "",
+                _ -> Optional.empty(),
+                Variables.NONE,
+                false);
     }
 
     /** Creates a call whose arguments are the same on all hosts. */

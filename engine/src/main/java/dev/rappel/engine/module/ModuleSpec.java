@@ -126,10 +126,10 @@ public record ModuleSpec<A extends Record>(
     }
 
     /** Returns the type of the registered result. */
-    public ValueType.Fields resultType() {
+    public ValueType.RecordType resultType() {
         SequencedMap<String, ValueType> fields = new LinkedHashMap<>();
         EVERY_RESULT.forEach(f -> fields.put(f.name(), f.type()));
         result.forEach(f -> fields.put(f.name(), f.type()));
-        return new ValueType.Fields(fields, false);
+        return new ValueType.RecordType(fields, false);
     }
 }

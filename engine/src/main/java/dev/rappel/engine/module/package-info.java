@@ -1,6 +1,5 @@
 /**
- * The API for modules and service guards. Plug-ins compile against this package, so its public members are never
- * removed or renamed.
+ * The API for modules and service guards. Plug-ins compile against this package; docs/extending.md is their contract.
  *
  * <p>A {@link dev.rappel.engine.module.ModuleSource} provides {@link dev.rappel.engine.module.Module}s, each declared
  * by a {@link dev.rappel.engine.module.ModuleSpec}. Their operations exchange only data, so that a plan can be saved

@@ -4,6 +4,7 @@ import dev.rappel.engine.module.AnsibleModule;
 import dev.rappel.engine.module.AnsibleModuleSource;
 import dev.rappel.engine.module.HazardKind;
 import dev.rappel.engine.module.HazardSource;
+import dev.rappel.engine.module.Module;
 import dev.rappel.engine.module.ModuleRegistration;
 import dev.rappel.engine.module.ModuleSource;
 import dev.rappel.engine.module.RollbackAdvisor;
@@ -11,6 +12,7 @@ import dev.rappel.engine.module.ServiceGuard;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.value.RecordSchema;
 import java.io.IOException;
+import java.lang.reflect.Method;
 import java.net.URL;
 import java.net.URLClassLoader;
 import java.nio.file.Path;
@@ -19,6 +21,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.ServiceConfigurationError;
 import java.util.ServiceLoader;
+import java.util.Set;
 import java.util.jar.JarFile;
 import java.util.stream.Stream;
 
@@ -80,7 +83,7 @@ public record Plugin(
                 .map(ServiceLoader.Provider::get);
     }
 
-    private void verify() throws Failure {
+    void verify() throws Failure {
         if (modules.isEmpty() && ansibleModules.isEmpty() && guards.isEmpty() && advisors.isEmpty()) {
             throw cannotLoad(jar)
                     .why("it provides no module and no guard")
@@ -89,12 +92,25 @@ public record Plugin(
         Stream.concat(modules.stream(), ansibleModules.stream().map(AnsibleModule::registration))
                 .forEach(module -> {
                     var _ = module.spec().arguments();
-                    var _ = module.maker().get().spec();
+                    Module<?, ?> made = module.maker().get();
+                    var _ = made.spec();
+                    requireNoRemovedOverride(made.getClass());
                 });
         for (ServiceGuard guard : guards) {
             Objects.requireNonNull(guard.service(), "the name of a guard's service");
             for (Class<? extends Record> type : guard.settingsTypes()) {
                 var _ = RecordSchema.of(type);
+            }
+        }
+    }
+
+    /** Nothing would call the method, so the module's interruptions would be missing from its plans. */
+    private static void requireNoRemovedOverride(Class<?> module) {
+        for (Method method : module.getMethods()) {
+            if (method.getName().equals("mayDisrupt")
+                    && List.of(method.getParameterTypes()).equals(List.of(Set.class))) {
+                throw new IncompatibleClassChangeError(
+                        module.getName() + " overrides mayDisrupt(Set), which is now mayDisrupt(Map)");
             }
         }
     }

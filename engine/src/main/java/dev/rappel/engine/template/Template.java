@@ -106,12 +106,12 @@ public final class Template {
             DiagnosticCollector problems) {
         ValueType given = TemplateCheck.open(type);
         ValueType wanted = TemplateCheck.open(expected);
-        boolean list = given instanceof ValueType.Items;
-        boolean table = given instanceof ValueType.Table || given instanceof ValueType.Fields;
+        boolean list = given instanceof ValueType.ListType;
+        boolean table = given instanceof ValueType.MapType || given instanceof ValueType.RecordType;
         boolean fits = given == ValueType.Simple.ANY
                 || switch (wanted) {
-                    case ValueType.Items _ -> list;
-                    case ValueType.Table _, ValueType.Fields _ -> table;
+                    case ValueType.ListType _ -> list;
+                    case ValueType.MapType _, ValueType.RecordType _ -> table;
                     case ValueType.Simple simple -> simple == ValueType.Simple.ANY || (!list && !table);
                     case ValueType.Choice _ -> !list && !table;
                     case ValueType.Secret _ -> true;
@@ -127,14 +127,14 @@ public final class Template {
                                     + TypeNames.name(wanted),
                             place.span(name.from(), name.to()))
                     .label("this is " + TypeNames.name(given));
-            problems.add(table && wanted instanceof ValueType.Items ? error.help(JinjaHints.AS_LIST) : error);
+            problems.add(table && wanted instanceof ValueType.ListType ? error.help(JinjaHints.AS_LIST) : error);
         }
     }
 
     private static void mustBeOneTag(
             String text, ValueType expected, EmbeddedPosition place, DiagnosticCollector problems) {
         boolean structured = switch (TemplateCheck.open(expected)) {
-            case ValueType.Items _, ValueType.Table _, ValueType.Fields _ -> true;
+            case ValueType.ListType _, ValueType.MapType _, ValueType.RecordType _ -> true;
             case ValueType.Simple _, ValueType.Choice _, ValueType.Secret _ -> false;
         };
         if (structured) {

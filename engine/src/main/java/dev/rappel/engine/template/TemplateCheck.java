@@ -63,8 +63,8 @@ final class TemplateCheck {
                 notASection(section.name(), type);
                 yield Optional.of(ValueType.Simple.ANY);
             }
-            case ValueType.Items list -> Optional.of(list.of());
-            case ValueType.Table _, ValueType.Fields _ -> Optional.of(type);
+            case ValueType.ListType list -> Optional.of(list.of());
+            case ValueType.MapType _, ValueType.RecordType _ -> Optional.of(type);
             case ValueType.Secret secret -> Optional.of(secret.of());
         };
         boolean inner = item.isPresent() && !section.inverted();
@@ -84,10 +84,10 @@ final class TemplateCheck {
 
     private void text(TemplatePart.Name name, ValueType type) {
         Optional<String> help = switch (open(type)) {
-            case ValueType.Items _ ->
+            case ValueType.ListType _ ->
                 Optional.of("iterate over it: `{{#" + name.path() + "}}{{.}} {{/" + name.path() + "}}`");
-            case ValueType.Table _ -> Optional.of("select one of its values: `" + name.path() + ".…`");
-            case ValueType.Fields fields ->
+            case ValueType.MapType _ -> Optional.of("select one of its values: `" + name.path() + ".…`");
+            case ValueType.RecordType fields ->
                 Optional.of("select one of its fields: `"
                         + String.join(
                                 "`, `",
@@ -124,7 +124,7 @@ final class TemplateCheck {
         boolean maybeItemField = false;
         for (ValueType item : items.reversed()) {
             switch (open(item)) {
-                case ValueType.Fields fields -> {
+                case ValueType.RecordType fields -> {
                     Optional<ValueType> field =
                             Optional.ofNullable(fields.fields().get(words.getFirst()));
                     if (field.isPresent()) {
@@ -134,9 +134,9 @@ final class TemplateCheck {
                     }
                     maybeItemField |= fields.open();
                 }
-                case ValueType.Table _ -> maybeItemField = true;
+                case ValueType.MapType _ -> maybeItemField = true;
                 case ValueType.Simple simple -> maybeItemField |= simple == ValueType.Simple.ANY;
-                case ValueType.Items _, ValueType.Choice _, ValueType.Secret _ -> {}
+                case ValueType.ListType _, ValueType.Choice _, ValueType.Secret _ -> {}
             }
         }
         Optional<NameScope.Resolved> reached = scope.resolve(name.path());
@@ -156,7 +156,7 @@ final class TemplateCheck {
     private void unknown(TemplatePart.Name name, List<String> words) {
         Set<String> known = new TreeSet<>(scope.names());
         for (ValueType item : items) {
-            if (open(item) instanceof ValueType.Fields fields) {
+            if (open(item) instanceof ValueType.RecordType fields) {
                 known.addAll(fields.fields().keySet());
             }
         }
@@ -210,26 +210,26 @@ final class TemplateCheck {
 
     private static Optional<ValueType> step(ValueType type, String field) {
         return switch (type) {
-            case ValueType.Fields fields ->
+            case ValueType.RecordType fields ->
                 Optional.ofNullable(fields.fields().get(field))
                         .or(() -> fields.open() ? Optional.of(ValueType.Simple.ANY) : Optional.empty());
-            case ValueType.Table table -> Optional.of(table.of());
+            case ValueType.MapType table -> Optional.of(table.of());
             case ValueType.Simple simple ->
                 switch (simple) {
                     case ANY -> Optional.of(simple);
                     case VERSION ->
-                        VERSION_PARTS.contains(field) ? Optional.of(ValueType.Simple.WHOLE) : Optional.empty();
+                        VERSION_PARTS.contains(field) ? Optional.of(ValueType.Simple.INT) : Optional.empty();
                     default -> Optional.empty();
                 };
-            case ValueType.Items _, ValueType.Choice _, ValueType.Secret _ -> Optional.empty();
+            case ValueType.ListType _, ValueType.Choice _, ValueType.Secret _ -> Optional.empty();
         };
     }
 
     private void unknownField(TemplatePart.Name name, ValueType type, String field) {
-        if (!(type instanceof ValueType.Fields fields)) {
+        if (!(type instanceof ValueType.RecordType fields)) {
             Diagnostic error = error(
                     TemplateErrorCode.UNKNOWN_FIELD, TypeNames.name(type) + " has no field `" + field + "`", name);
-            problems.add(type instanceof ValueType.Items ? error.help(JinjaHints.THROUGH_LIST) : error);
+            problems.add(type instanceof ValueType.ListType ? error.help(JinjaHints.THROUGH_LIST) : error);
             return;
         }
         problems.add(error(TemplateErrorCode.UNKNOWN_FIELD, "unknown field `" + field + "`", name)

@@ -46,7 +46,7 @@ sealed interface DecodingTarget {
     record Many(DecodingTarget of) implements DecodingTarget {
         @Override
         public ValueType type() {
-            return new ValueType.Items(of.type());
+            return new ValueType.ListType(of.type());
         }
 
         @Override
@@ -58,7 +58,7 @@ sealed interface DecodingTarget {
     record Named(DecodingTarget of) implements DecodingTarget {
         @Override
         public ValueType type() {
-            return new ValueType.Table(of.type());
+            return new ValueType.MapType(of.type());
         }
 
         @Override
@@ -137,10 +137,10 @@ sealed interface DecodingTarget {
 
     Map<Class<?>, ValueType> SIMPLE = Map.ofEntries(
             Map.entry(String.class, ValueType.Simple.TEXT),
-            Map.entry(int.class, ValueType.Simple.WHOLE),
-            Map.entry(Integer.class, ValueType.Simple.WHOLE),
-            Map.entry(long.class, ValueType.Simple.WHOLE),
-            Map.entry(Long.class, ValueType.Simple.WHOLE),
+            Map.entry(int.class, ValueType.Simple.INT),
+            Map.entry(Integer.class, ValueType.Simple.INT),
+            Map.entry(long.class, ValueType.Simple.INT),
+            Map.entry(Long.class, ValueType.Simple.INT),
             Map.entry(double.class, ValueType.Simple.DECIMAL),
             Map.entry(Double.class, ValueType.Simple.DECIMAL),
             Map.entry(boolean.class, ValueType.Simple.BOOL),

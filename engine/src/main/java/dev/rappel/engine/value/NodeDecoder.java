@@ -9,34 +9,21 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.SequencedMap;
-import java.util.function.Predicate;
 
-/**
- * Decodes YAML nodes to an expected type and reports mismatches with their locations.
- *
- * <p>Scalars that contain templates cannot be decoded until they are rendered, so each is recorded with its expected
- * type and replaced by {@link Value.Nothing}.
- */
+/** Decodes YAML nodes to an expected type and reports mismatches with their locations. */
 public final class NodeDecoder {
     private final DiagnosticCollector problems;
-    private final Predicate<YamlNode.Scalar> later;
-    private final List<PartlyCheckedArguments.Deferred> deferred = new ArrayList<>();
 
-    NodeDecoder(DiagnosticCollector problems, Predicate<YamlNode.Scalar> later) {
+    NodeDecoder(DiagnosticCollector problems) {
         this.problems = problems;
-        this.later = later;
     }
 
     /** Decodes a node without templates; empty if an error was reported. */
     public static Optional<Value> decode(YamlNode node, ValueType type, DiagnosticCollector problems) {
         DiagnosticCollector own = new DiagnosticCollector();
-        Optional<Value> value = new NodeDecoder(own, s -> false).decode(node, DecodingTarget.of(type));
+        Optional<Value> value = new NodeDecoder(own).decode(node, DecodingTarget.of(type));
         problems.addAll(own);
         return own.hasErrors() ? Optional.empty() : value;
-    }
-
-    List<PartlyCheckedArguments.Deferred> deferred() {
-        return deferred;
     }
 
     Optional<Value> decode(YamlNode node, DecodingTarget shape) {
@@ -44,10 +31,6 @@ public final class NodeDecoder {
     }
 
     private Optional<Value> decode(YamlNode node, DecodingTarget shape, String path) {
-        if (node instanceof YamlNode.Scalar scalar && later.test(scalar)) {
-            deferred.add(new PartlyCheckedArguments.Deferred(path, scalar, shape.type()));
-            return Optional.of(new Value.Nothing());
-        }
         return switch (shape) {
             case DecodingTarget.One(ValueType type, Class<?> as) -> byType(node, type, as, path);
             case DecodingTarget.Maybe(DecodingTarget of) ->
@@ -63,16 +46,16 @@ public final class NodeDecoder {
             return scalar(scalar, type, as, path);
         }
         return switch (type) {
-            case ValueType.Items(ValueType of) -> items(node, DecodingTarget.of(of), path);
-            case ValueType.Table(ValueType of) -> table(node, DecodingTarget.of(of), path);
-            case ValueType.Fields fields -> fields(node, fields, path);
+            case ValueType.ListType(ValueType of) -> items(node, DecodingTarget.of(of), path);
+            case ValueType.MapType(ValueType of) -> table(node, DecodingTarget.of(of), path);
+            case ValueType.RecordType fields -> fields(node, fields, path);
             case ValueType.Secret(ValueType of) -> byType(node, of, as, path).map(Value.Secret::new);
             case ValueType.Simple.ANY -> any(node, path);
             case ValueType.Simple _, ValueType.Choice _ -> wrongKind(node, type);
         };
     }
 
-    /** Decodes a node of any type. Templates inside the node are recorded for later decoding. */
+    /** Decodes a node of any type. */
     private Optional<Value> any(YamlNode node, String path) {
         return switch (node) {
             case YamlNode.Sequence _ -> items(node, DecodingTarget.of(ValueType.Simple.ANY), path);
@@ -131,7 +114,7 @@ public final class NodeDecoder {
 
     private Optional<Value> items(YamlNode node, DecodingTarget of, String path) {
         if (!(node instanceof YamlNode.Sequence sequence)) {
-            return mismatch(node, new ValueType.Items(of.type()));
+            return mismatch(node, new ValueType.ListType(of.type()));
         }
         List<Value> values = new ArrayList<>();
         int index = 0;
@@ -143,7 +126,7 @@ public final class NodeDecoder {
 
     private Optional<Value> table(YamlNode node, DecodingTarget of, String path) {
         if (!(node instanceof YamlNode.Mapping mapping)) {
-            return mismatch(node, new ValueType.Table(of.type()));
+            return mismatch(node, new ValueType.MapType(of.type()));
         }
         SequencedMap<String, Value> fields = new LinkedHashMap<>();
         for (YamlNode.Entry entry : mapping.entries()) {
@@ -166,7 +149,7 @@ public final class NodeDecoder {
         return path.isEmpty() ? key : path + "." + key;
     }
 
-    private Optional<Value> fields(YamlNode node, ValueType.Fields type, String path) {
+    private Optional<Value> fields(YamlNode node, ValueType.RecordType type, String path) {
         if (!(node instanceof YamlNode.Mapping mapping)) {
             return mismatch(node, type);
         }

@@ -1,5 +1,6 @@
 package dev.rappel.engine.value;
 
+import dev.rappel.engine.text.Diagnostic;
 import dev.rappel.engine.text.DiagnosticCollector;
 import dev.rappel.engine.text.SourceText;
 import java.lang.reflect.Constructor;
@@ -15,7 +16,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
@@ -139,7 +139,7 @@ public final class RecordSchema<R extends Record> {
         DiagnosticCollector problems = new DiagnosticCollector();
         SourceText source = new SourceText("default of " + component.name, text);
         return YamlReader.read(source, YamlReader.Dialect.VARIABLES, problems)
-                .flatMap(n -> new NodeDecoder(problems, s -> false).decode(n, shape(component.name)))
+                .flatMap(n -> new NodeDecoder(problems).decode(n, shape(component.name)))
                 .orElseThrow(() -> new IllegalArgumentException(record.getName()
                         + ": `"
                         + text
@@ -181,10 +181,10 @@ public final class RecordSchema<R extends Record> {
     }
 
     /** This record as a type that expressions and other records can refer to. */
-    public ValueType.Fields type() {
+    public ValueType.RecordType type() {
         SequencedMap<String, ValueType> fields = new LinkedHashMap<>();
         components.values().forEach(c -> fields.put(c.name, c.type));
-        return new ValueType.Fields(
+        return new ValueType.RecordType(
                 fields,
                 false,
                 components.values().stream()
@@ -207,22 +207,23 @@ public final class RecordSchema<R extends Record> {
 
     /** Decodes a mapping without templates; empty if an error was reported. */
     public Optional<R> decode(YamlNode node, DiagnosticCollector problems) {
-        return new PartlyCheckedArguments<>(this, node, List.of()).record(problems);
-    }
 
-    /**
-     * Validates the names, required arguments and constant values of a mapping that may contain
-     * templates; empty if an error was reported.
-     */
-    public Optional<PartlyCheckedArguments<R>> bind(
-            YamlNode node, Predicate<YamlNode.Scalar> later, DiagnosticCollector problems) {
         DiagnosticCollector own = new DiagnosticCollector();
-        NodeDecoder decoder = new NodeDecoder(own, later);
-        Optional<Value> value = decoder.decode(node, new DecodingTarget.Nested(this));
+        Optional<Value> value = new NodeDecoder(own).decode(node, new DecodingTarget.Nested(this));
         problems.addAll(own);
-        return own.hasErrors() || value.isEmpty()
-                ? Optional.empty()
-                : Optional.of(new PartlyCheckedArguments<>(this, node, decoder.deferred()));
+        if (own.hasErrors() || !(value.orElse(null) instanceof Value.MapValue fields)) {
+            return Optional.empty();
+        }
+        try {
+            return Optional.of(construct(fields));
+        } catch (IllegalArgumentException e) {
+            String reason = e.getMessage();
+            problems.add(Diagnostic.error(
+                    YamlErrorCode.OUT_OF_RANGE,
+                    reason == null ? "these values are incompatible" : reason,
+                    node.span()));
+            return Optional.empty();
+        }
     }
 
     R construct(Value.MapValue fields) {

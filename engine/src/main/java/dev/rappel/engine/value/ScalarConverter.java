@@ -40,7 +40,7 @@ sealed interface ScalarConverter {
             case ValueType.Simple simple -> simple(simple, text, scalar);
             case ValueType.Choice(List<String> words) -> choice(text, words, scalar.secret());
             case ValueType.Secret(ValueType of) -> of(scalar, of);
-            case ValueType.Items _, ValueType.Table _, ValueType.Fields _ -> structure(text, type, scalar);
+            case ValueType.ListType _, ValueType.MapType _, ValueType.RecordType _ -> structure(text, type, scalar);
         };
     }
 
@@ -49,7 +49,7 @@ sealed interface ScalarConverter {
             case TEXT, ANY -> new Done(new Value.Text(text));
             case PATH ->
                 text.isEmpty() || text.indexOf('\0') >= 0 ? wrong(type, scalar) : new Done(new Value.Text(text));
-            case WHOLE ->
+            case INT ->
                 YamlScalarRules.resolve(text) instanceof Value.Int number ? new Done(number) : wrong(type, scalar);
             case DECIMAL -> decimal(text, scalar);
             case BOOL -> bool(text, scalar);
@@ -188,7 +188,7 @@ sealed interface ScalarConverter {
 
     private static ScalarConverter structure(String text, ValueType type, YamlNode.Scalar scalar) {
         List<String> help = new ArrayList<>();
-        if (type instanceof ValueType.Items(ValueType of) && !(of instanceof ValueType.Fields)) {
+        if (type instanceof ValueType.ListType(ValueType of) && !(of instanceof ValueType.RecordType)) {
             help.add(scalar.secret() ? "write a list: [ … ]" : "write a list: [" + UntypedDecoder.shorten(text) + "]");
         } else if (!scalar.secret() && text.matches("(?s)[A-Za-z_][A-Za-z0-9_.-]*:[^\\s/].*")) {
             help.add("a key needs a space after its `:`");

@@ -10,7 +10,7 @@ public final class TypeNames {
     public static String name(ValueType type) {
         return switch (type) {
             case ValueType.Simple.TEXT -> "a string";
-            case ValueType.Simple.WHOLE -> "an integer";
+            case ValueType.Simple.INT -> "an integer";
             case ValueType.Simple.DECIMAL -> "a number";
             case ValueType.Simple.BOOL -> "a boolean";
             case ValueType.Simple.VERSION -> "a version";
@@ -20,9 +20,9 @@ public final class TypeNames {
             case ValueType.Simple.PATH -> "a path";
             case ValueType.Simple.NOTHING -> "null";
             case ValueType.Simple.ANY -> "a value";
-            case ValueType.Items(ValueType of) -> "a list of " + plural(of);
-            case ValueType.Table(ValueType of) -> "a mapping of names to " + plural(of);
-            case ValueType.Fields fields ->
+            case ValueType.ListType(ValueType of) -> "a list of " + plural(of);
+            case ValueType.MapType(ValueType of) -> "a mapping of names to " + plural(of);
+            case ValueType.RecordType fields ->
                 fields.fields().isEmpty()
                         ? "a mapping"
                         : "a mapping with "
@@ -40,8 +40,8 @@ public final class TypeNames {
 
     private static String plural(ValueType type) {
         return switch (type) {
-            case ValueType.Items _ -> "lists";
-            case ValueType.Table _, ValueType.Fields _ -> "mappings";
+            case ValueType.ListType _ -> "lists";
+            case ValueType.MapType _, ValueType.RecordType _ -> "mappings";
             case ValueType.Choice(var words) -> "choices (" + String.join(", ", words) + ")";
             case ValueType.Secret(ValueType of) -> "secret " + plural(of);
             case ValueType.Simple.NOTHING -> "nulls";
@@ -52,7 +52,7 @@ public final class TypeNames {
     /** Returns an example value, or empty if none would be helpful. */
     public static Optional<String> example(ValueType type) {
         return switch (type) {
-            case ValueType.Simple.WHOLE -> Optional.of("`3`");
+            case ValueType.Simple.INT -> Optional.of("`3`");
             case ValueType.Simple.DECIMAL -> Optional.of("`0.5`");
             case ValueType.Simple.BOOL -> Optional.of("`true` or `false`");
             case ValueType.Simple.VERSION -> Optional.of("`1.2.3`");
@@ -60,9 +60,9 @@ public final class TypeNames {
             case ValueType.Simple.SIZE -> Optional.of("`25MB` or `4GiB`");
             case ValueType.Simple.MODE -> Optional.of("`0644` or `u=rw,g=r,o=r`");
             case ValueType.Simple.PATH -> Optional.of("`/etc/hosts`");
-            case ValueType.Items _ -> Optional.of("`[a, b]`, or `- a` and `- b` on separate lines");
-            case ValueType.Table _ -> Optional.of("one indented `name: value` per line");
-            case ValueType.Simple _, ValueType.Choice _, ValueType.Fields _, ValueType.Secret _ -> Optional.empty();
+            case ValueType.ListType _ -> Optional.of("`[a, b]`, or `- a` and `- b` on separate lines");
+            case ValueType.MapType _ -> Optional.of("one indented `name: value` per line");
+            case ValueType.Simple _, ValueType.Choice _, ValueType.RecordType _, ValueType.Secret _ -> Optional.empty();
         };
     }
 }

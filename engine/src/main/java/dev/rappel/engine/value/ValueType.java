@@ -10,7 +10,7 @@ import java.util.Set;
 public sealed interface ValueType {
     enum Simple implements ValueType {
         TEXT,
-        WHOLE,
+        INT,
         DECIMAL,
         BOOL,
         /** A version such as {@code 3.6.14}, compared component by component. */
@@ -27,10 +27,10 @@ public sealed interface ValueType {
         ANY
     }
 
-    record Items(ValueType of) implements ValueType {}
+    record ListType(ValueType of) implements ValueType {}
 
     /** A mapping with arbitrary keys and values of one type. */
-    record Table(ValueType of) implements ValueType {}
+    record MapType(ValueType of) implements ValueType {}
 
     /**
      * A mapping with known fields. If {@code open} is true, the mapping may also have undeclared fields of unknown
@@ -38,13 +38,13 @@ public sealed interface ValueType {
      *
      * @param optional the fields that may be omitted
      */
-    record Fields(SequencedMap<String, ValueType> fields, boolean open, Set<String> optional) implements ValueType {
-        public Fields {
+    record RecordType(SequencedMap<String, ValueType> fields, boolean open, Set<String> optional) implements ValueType {
+        public RecordType {
             fields = Collections.unmodifiableSequencedMap(new LinkedHashMap<>(fields));
             optional = Set.copyOf(optional);
         }
 
-        public Fields(SequencedMap<String, ValueType> fields, boolean open) {
+        public RecordType(SequencedMap<String, ValueType> fields, boolean open) {
             this(fields, open, Set.of());
         }
     }

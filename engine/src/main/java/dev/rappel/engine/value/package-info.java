@@ -7,7 +7,7 @@
  *
  * <p>The reader cannot have a package of its own without a cycle. It produces a {@link
  * dev.rappel.engine.value.YamlNode}, and {@link dev.rappel.engine.value.RecordSchema} reads the defaults of arguments
- * with it; both belong to the released API.
+ * with it; both belong to the API.
  *
  * <p>Must not depend on inventories, playbooks, modules or expressions.
  */

@@ -211,7 +211,7 @@ final class ExpressionTest {
                 "size", "double", "dyn", "null_type", "matches", "google", "bytes", "has", "all"
             })
     void a_variable_may_be_called_like_a_type_or_a_function(String name) {
-        NameScope scope = NameScope.empty().with(name, ValueType.Simple.WHOLE);
+        NameScope scope = NameScope.empty().with(name, ValueType.Simple.INT);
         DiagnosticCollector problems = new DiagnosticCollector();
         Expression expression = CelExpression.compile(
                         name + " == 4",

@@ -19,16 +19,16 @@ final class Samples {
             .with("db.version", Simple.VERSION)
             .with("db.size", Simple.SIZE)
             .with("db.lag", Simple.DURATION)
-            .with("count", Simple.WHOLE)
-            .with("zero", Simple.WHOLE)
+            .with("count", Simple.INT)
+            .with("zero", Simple.INT)
             .with("load", Simple.DECIMAL)
             .with("name", Simple.TEXT)
             .with("role", new ValueType.Choice(List.of("leader", "follower", "learner")))
-            .with("hosts", new ValueType.Items(Simple.TEXT))
-            .with("ports", new ValueType.Table(Simple.WHOLE))
-            .with("result", fields(false, Map.of("rc", Simple.WHOLE)))
-            .with("answer", fields(true, Map.of("code", Simple.WHOLE)))
-            .with("members", new ValueType.Items(fields(false, Map.of("ready", Simple.BOOL))))
+            .with("hosts", new ValueType.ListType(Simple.TEXT))
+            .with("ports", new ValueType.MapType(Simple.INT))
+            .with("result", fields(false, Map.of("rc", Simple.INT)))
+            .with("answer", fields(true, Map.of("code", Simple.INT)))
+            .with("members", new ValueType.ListType(fields(false, Map.of("ready", Simple.BOOL))))
             .with("anything", Simple.ANY)
             .with("token", new ValueType.Secret(Simple.TEXT));
 
@@ -65,7 +65,7 @@ final class Samples {
     }
 
     static ValueType fields(boolean open, Map<String, ValueType> fields) {
-        return new ValueType.Fields(new java.util.TreeMap<>(fields), open);
+        return new ValueType.RecordType(new java.util.TreeMap<>(fields), open);
     }
 
     static Value list(Value... items) {

@@ -37,7 +37,7 @@ final class ModuleContractTest {
         static final ModuleSpec<WordArguments> SPEC = ModuleSpec.of(
                         "word", WordArguments.class, "A word in a file.", "- word: {}")
                 .results(new DeclaredOutput("word", ValueType.Simple.TEXT, "What stands there."))
-                .publishes(new DeclaredOutput("word.length", ValueType.Simple.WHOLE, "In characters."));
+                .publishes(new DeclaredOutput("word.length", ValueType.Simple.INT, "In characters."));
 
         @Override
         public ModuleSpec<WordArguments> spec() {

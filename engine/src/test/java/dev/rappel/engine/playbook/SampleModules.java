@@ -42,7 +42,7 @@ public final class SampleModules {
     private static final List<ModuleSpec<?>> SPECS = List.of(
             ModuleSpec.of("run", RunArguments.class, "Runs.", "")
                     .results(
-                            new DeclaredOutput("rc", ValueType.Simple.WHOLE, "Status."),
+                            new DeclaredOutput("rc", ValueType.Simple.INT, "Status."),
                             new DeclaredOutput("stdout", ValueType.Simple.TEXT, "Output."))
                     .publishes(
                             new DeclaredOutput("service.version", ValueType.Simple.VERSION, "Which runs."),

@@ -2,6 +2,7 @@ package dev.rappel.engine.registry;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.rappel.engine.module.AnsibleModule;
 import dev.rappel.engine.module.Disruption;
@@ -16,12 +17,14 @@ import dev.rappel.engine.module.ServiceGuard;
 import dev.rappel.engine.module.ServiceMember;
 import dev.rappel.engine.text.Failure;
 import java.io.IOException;
+import java.lang.reflect.Proxy;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.jar.JarEntry;
 import java.util.jar.JarOutputStream;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
@@ -150,5 +153,23 @@ final class PluginTest {
             }
         }
         return jar;
+    }
+
+    /** As a module that was compiled against {@code mayDisrupt(Set)} looks. */
+    public interface Outdated {
+        default boolean mayDisrupt(Set<String> arguments) {
+            return arguments.isEmpty();
+        }
+    }
+
+    @Test
+    void a_module_that_overrides_a_removed_method_is_refused() {
+        ModuleSpec<NoArguments> spec = ModuleSpec.of("old", NoArguments.class, "Is outdated.", "");
+        Module<?, ?> module = (Module<?, ?>) Proxy.newProxyInstance(
+                getClass().getClassLoader(), new Class<?>[] {Module.class, Outdated.class}, (_, _, _) -> spec);
+        Plugin plugin = new Plugin(
+                home, List.of(new ModuleRegistration(spec, () -> module)), List.of(), List.of(), List.of(), List.of());
+
+        assertThatThrownBy(plugin::verify).isInstanceOf(LinkageError.class).hasMessageContaining("mayDisrupt(Set)");
     }
 }

@@ -301,7 +301,7 @@ final class KeepModule implements Module<KeepModule.Arguments, KeepModule.State>
     }
 
     @Override
-    public boolean mayDisrupt(Set<String> argumentNames) {
-        return argumentNames.contains("mode");
+    public boolean mayDisrupt(Map<String, String> arguments) {
+        return arguments.containsKey("mode");
     }
 }

@@ -330,7 +330,7 @@ final class RewritingService implements ServiceGuard {
         }
 
         @Override
-        public boolean mayDisrupt(Set<String> argumentNames) {
+        public boolean mayDisrupt(Map<String, String> arguments) {
             return true;
         }
     }

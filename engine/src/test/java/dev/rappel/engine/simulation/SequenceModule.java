@@ -8,6 +8,7 @@ import dev.rappel.engine.module.ObservationMethod;
 import dev.rappel.engine.module.ServiceStart;
 import dev.rappel.engine.simulation.SimulatedCluster.Verb;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
 
@@ -54,7 +55,7 @@ final class SequenceModule extends SimulatedModule<SequenceModule.Arguments, Boo
     }
 
     @Override
-    public boolean mayDisrupt(Set<String> argumentNames) {
+    public boolean mayDisrupt(Map<String, String> arguments) {
         return true;
     }
 }

@@ -14,7 +14,6 @@ import dev.rappel.engine.simulation.SimulatedCluster.Verb;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 
 /** Models {@code systemd}. The state {@code current} is {@code started} with {@code reads}. */
 final class UnitModule extends SimulatedModule<UnitModule.Arguments, UnitModule.Status>
@@ -104,7 +103,7 @@ final class UnitModule extends SimulatedModule<UnitModule.Arguments, UnitModule.
     }
 
     @Override
-    public boolean mayDisrupt(Set<String> argumentNames) {
+    public boolean mayDisrupt(Map<String, String> arguments) {
         return true;
     }
 

@@ -20,12 +20,12 @@ import org.junit.jupiter.api.Test;
 final class RenderModelTest {
     private static final NameScope SCOPE = NameScope.empty()
             .with("t", ValueType.Simple.TEXT)
-            .with("n.x", ValueType.Simple.WHOLE)
+            .with("n.x", ValueType.Simple.INT)
             .with("yes", ValueType.Simple.BOOL)
             .with("no", ValueType.Simple.BOOL)
-            .with("list", new ValueType.Items(ValueType.Simple.TEXT))
-            .with("none", new ValueType.Items(ValueType.Simple.TEXT))
-            .with("map", new ValueType.Fields(new LinkedHashMap<>(Map.of("k", ValueType.Simple.TEXT)), false));
+            .with("list", new ValueType.ListType(ValueType.Simple.TEXT))
+            .with("none", new ValueType.ListType(ValueType.Simple.TEXT))
+            .with("map", new ValueType.RecordType(new LinkedHashMap<>(Map.of("k", ValueType.Simple.TEXT)), false));
 
     private static final Map<String, Value> VALUES = Map.of(
             "t", new Value.Text("a{{b}}<&\r"),

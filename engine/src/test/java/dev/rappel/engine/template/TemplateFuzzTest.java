@@ -21,7 +21,7 @@ final class TemplateFuzzTest {
     private static final NameScope SCOPE = NameScope.empty()
             .with("a", ValueType.Simple.TEXT)
             .with("b", ValueType.Simple.BOOL)
-            .with("l", new ValueType.Items(ValueType.Simple.TEXT))
+            .with("l", new ValueType.ListType(ValueType.Simple.TEXT))
             .with("x", ValueType.Simple.ANY);
     private static final NameBindings VALUES = NameBindings.of(Map.of(
             "a", new Value.Text("A"),

@@ -28,17 +28,17 @@ import org.junit.jupiter.params.provider.ValueSource;
 final class TemplateTest {
     private static final NameScope SCOPE = NameScope.empty()
             .with("db.version", Simple.VERSION)
-            .with("db.port", Simple.WHOLE)
+            .with("db.port", Simple.INT)
             .with("name", Simple.TEXT)
             .with("empty", Simple.TEXT)
             .with("ratio", Simple.DECIMAL)
             .with("on", Simple.BOOL)
             .with("off", Simple.BOOL)
-            .with("hosts", new ValueType.Items(Simple.TEXT))
-            .with("none", new ValueType.Items(Simple.TEXT))
-            .with("members", new ValueType.Items(fields(false, Map.of("id", Simple.TEXT, "up", Simple.BOOL))))
-            .with("ports", new ValueType.Table(Simple.WHOLE))
-            .with("limits", new ValueType.Items(fields(false, Map.of("vm.swappiness", Simple.WHOLE))))
+            .with("hosts", new ValueType.ListType(Simple.TEXT))
+            .with("none", new ValueType.ListType(Simple.TEXT))
+            .with("members", new ValueType.ListType(fields(false, Map.of("id", Simple.TEXT, "up", Simple.BOOL))))
+            .with("ports", new ValueType.MapType(Simple.INT))
+            .with("limits", new ValueType.ListType(fields(false, Map.of("vm.swappiness", Simple.INT))))
             .with("site", fields(false, Map.of("city", Simple.TEXT)))
             .with("anything", Simple.ANY)
             .with("nothing", Simple.ANY)
@@ -72,7 +72,7 @@ final class TemplateTest {
             Map.entry("token", new Value.Secret(new Value.Text("hunter2")))));
 
     private static ValueType fields(boolean open, Map<String, ValueType> fields) {
-        return new ValueType.Fields(new java.util.TreeMap<>(fields), open);
+        return new ValueType.RecordType(new java.util.TreeMap<>(fields), open);
     }
 
     private static Value list(Value... items) {
@@ -173,7 +173,7 @@ final class TemplateTest {
 
     @Test
     void a_single_tag_yields_its_value_unless_a_string_is_expected() {
-        Template hosts = read("{{ hosts }}", new ValueType.Items(Simple.TEXT), new DiagnosticCollector())
+        Template hosts = read("{{ hosts }}", new ValueType.ListType(Simple.TEXT), new DiagnosticCollector())
                 .orElseThrow();
         assertThat(hosts.render(ALL))
                 .isEqualTo(new EvaluationResult.Known(list(new Value.Text("a"), new Value.Text("b"))));
@@ -185,9 +185,10 @@ final class TemplateTest {
     @Test
     void a_list_is_given_by_one_tag_only() {
         DiagnosticCollector problems = new DiagnosticCollector();
-        assertThat(read("{{hosts}} ", new ValueType.Items(Simple.TEXT), problems))
+        assertThat(read("{{hosts}} ", new ValueType.ListType(Simple.TEXT), problems))
                 .isEmpty();
-        assertThat(read("{{name}}", new ValueType.Items(Simple.TEXT), problems)).isEmpty();
+        assertThat(read("{{name}}", new ValueType.ListType(Simple.TEXT), problems))
+                .isEmpty();
         assertThat(read("{{hosts}}", Simple.BOOL, problems)).isEmpty();
         assertThat(problems.sorted()).extracting(d -> d.code().id()).contains("R0513");
     }

@@ -100,26 +100,6 @@ final class NodeDecoderTest {
     }
 
     @Test
-    void templates_are_left_for_later_and_checked_then() {
-        YamlNode node = node("name: '{{ n }}'\nports: [1, '{{ p }}']\nprobe: {url: '{{ u }}'}");
-        PartlyCheckedArguments<Service> arguments =
-                SCHEMA.bind(node, s -> s.text().contains("{{"), problems).orElseThrow();
-        assertThat(arguments.deferred().stream().map(d -> d.path() + ": " + TypeNames.name(d.type())))
-                .containsExactly("name: a string", "ports[1]: an integer", "probe.url: a string");
-        Service service = arguments
-                .complete(s -> YamlNodes.of(new Value.Int(7), s.span()), problems)
-                .orElseThrow();
-        assertThat(service.name()).isEqualTo("7");
-        assertThat(service.ports()).containsExactly(1, 7);
-        assertThat(arguments.complete(s -> YamlNodes.of(new Value.Text("x"), s.span()), problems))
-                .isEmpty();
-        assertThat(problems.sorted()).singleElement().satisfies(d -> {
-            assertThat(d.title()).isEqualTo("expected an integer, found the string `x`");
-            assertThat(d.span().orElseThrow().text()).isEqualTo("'{{ p }}'");
-        });
-    }
-
-    @Test
     void the_schema_says_what_a_record_takes() {
         assertThat(SCHEMA.doc()).isEqualTo("Keeps a service as it should be.");
         assertThat(SCHEMA.component("name").orElseThrow().required()).isTrue();

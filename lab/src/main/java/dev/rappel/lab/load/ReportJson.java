@@ -5,9 +5,7 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.time.Duration;
 
-/**
- * Renders a report as JSON. The field names are a stable API: fields may be added but not removed.
- */
+/** Renders a report as JSON. */
 record ReportJson(LoadReport report) {
     private static final JsonMapper MAPPER = JsonMapper.builder().build();
 

@@ -12,11 +12,11 @@ public final class Outputs {
     }
 
     public static DeclaredOutput texts(String name, String doc) {
-        return new DeclaredOutput(name, new ValueType.Items(ValueType.Simple.TEXT), doc);
+        return new DeclaredOutput(name, new ValueType.ListType(ValueType.Simple.TEXT), doc);
     }
 
     public static DeclaredOutput integer(String name, String doc) {
-        return new DeclaredOutput(name, ValueType.Simple.WHOLE, doc);
+        return new DeclaredOutput(name, ValueType.Simple.INT, doc);
     }
 
     public static DeclaredOutput decimal(String name, String doc) {

@@ -70,7 +70,7 @@ public final class VariablesSetByTasks {
         var task = new LinkedHashMap<String, ValueType>();
         task.put("name", ValueType.Simple.TEXT);
         task.put("action", ValueType.Simple.TEXT);
-        names.put(BlockSection.FAILED_TASK, new Set(new ValueType.Fields(task, false), rescue - 1, place));
+        names.put(BlockSection.FAILED_TASK, new Set(new ValueType.RecordType(task, false), rescue - 1, place));
         // Any task of the block may fail, so the result may be that of any module.
         names.put(BlockSection.FAILED_RESULT, new Set(ValueType.Simple.ANY, rescue - 1, place));
     }
@@ -113,17 +113,17 @@ public final class VariablesSetByTasks {
     private static ValueType inLoop(ValueType result) {
         var fields = new LinkedHashMap<String, ValueType>();
         ModuleSpec.EVERY_RESULT.forEach(f -> fields.put(f.name(), f.type()));
-        fields.put("results", new ValueType.Items(withItem(result)));
-        return new ValueType.Fields(fields, false);
+        fields.put("results", new ValueType.ListType(withItem(result)));
+        return new ValueType.RecordType(fields, false);
     }
 
     private static ValueType withItem(ValueType result) {
-        if (!(result instanceof ValueType.Fields(var fields, boolean open, var _))) {
+        if (!(result instanceof ValueType.RecordType(var fields, boolean open, var _))) {
             return result;
         }
         var all = new LinkedHashMap<String, ValueType>(fields);
         all.put(BuiltInNames.ITEM, ValueType.Simple.ANY);
-        return new ValueType.Fields(all, open);
+        return new ValueType.RecordType(all, open);
     }
 
     private void put(YamlNode.Scalar name, ValueType type, int task) {

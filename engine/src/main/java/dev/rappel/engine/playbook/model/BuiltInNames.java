@@ -22,13 +22,13 @@ public final class BuiltInNames {
     /** The hosts of the current batch, which only a run has. No variable can have this name. */
     public static final String BATCH = "batch hosts";
 
-    private static final ValueType TEXTS = new ValueType.Items(ValueType.Simple.TEXT);
+    private static final ValueType TEXTS = new ValueType.ListType(ValueType.Simple.TEXT);
 
     private static final List<NameScope.Declared> NAMES = List.of(
             declared("inventory_hostname", ValueType.Simple.TEXT),
             declared("inventory_hostname_short", ValueType.Simple.TEXT),
             declared("group_names", TEXTS),
-            declared(GROUPS, new ValueType.Table(TEXTS)),
+            declared(GROUPS, new ValueType.MapType(TEXTS)),
             declared("playbook_dir", ValueType.Simple.TEXT));
 
     private BuiltInNames() {}

@@ -20,7 +20,7 @@ final class DefaultTypes {
 
     static boolean applyTo(ValueType wanted, InventoryVariable variable) {
         return variable.value() instanceof Value.Text
-                && (wanted == ValueType.Simple.WHOLE
+                && (wanted == ValueType.Simple.INT
                         || wanted == ValueType.Simple.DECIMAL
                         || wanted == ValueType.Simple.BOOL);
     }

@@ -93,7 +93,7 @@ public final class TemplatedValueEvaluator {
      * {@code loop}, whose elements are untyped.
      */
     private static boolean takesOneElement(ValueType wanted) {
-        return TypeInference.open(wanted) instanceof ValueType.Items(ValueType element)
+        return TypeInference.open(wanted) instanceof ValueType.ListType(ValueType element)
                 && element != ValueType.Simple.ANY;
     }
 

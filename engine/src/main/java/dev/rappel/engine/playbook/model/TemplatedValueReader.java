@@ -94,7 +94,7 @@ public record TemplatedValueReader(NameScope scope, DiagnosticCollector problems
     }
 
     private Optional<TemplatedValue> items(YamlNode.Sequence list, ValueType wanted) {
-        if (wanted != ValueType.Simple.ANY && !(TypeInference.open(wanted) instanceof ValueType.Items)) {
+        if (wanted != ValueType.Simple.ANY && !(TypeInference.open(wanted) instanceof ValueType.ListType)) {
             // Let the decoder report the type mismatch.
             return NodeDecoder.decode(list, wanted, problems).map(v -> new TemplatedValue.Known(v, list.span()));
         }
@@ -111,7 +111,9 @@ public record TemplatedValueReader(NameScope scope, DiagnosticCollector problems
 
     private Optional<TemplatedValue> fields(YamlNode.Mapping mapping, ValueType wanted) {
         ValueType open = TypeInference.open(wanted);
-        if (open != ValueType.Simple.ANY && !(open instanceof ValueType.Table) && !(open instanceof ValueType.Fields)) {
+        if (open != ValueType.Simple.ANY
+                && !(open instanceof ValueType.MapType)
+                && !(open instanceof ValueType.RecordType)) {
             return NodeDecoder.decode(mapping, wanted, problems).map(v -> new TemplatedValue.Known(v, mapping.span()));
         }
         SequencedMap<String, TemplatedValue> fields = new LinkedHashMap<>();
@@ -127,8 +129,8 @@ public record TemplatedValueReader(NameScope scope, DiagnosticCollector problems
             }
             String key = entry.key().text();
             ValueType type = switch (open) {
-                case ValueType.Table table -> table.of();
-                case ValueType.Fields known -> known.fields().getOrDefault(key, ValueType.Simple.ANY);
+                case ValueType.MapType table -> table.of();
+                case ValueType.RecordType known -> known.fields().getOrDefault(key, ValueType.Simple.ANY);
                 default -> ValueType.Simple.ANY;
             };
             Optional<TemplatedValue> field = read(entry.value(), type);

@@ -22,7 +22,7 @@ public final class TypeInference {
         return switch (value) {
             case Value.Text text when text.text().contains("{{") -> templated(text.text());
             case Value.Text _ -> ValueType.Simple.TEXT;
-            case Value.Int _ -> ValueType.Simple.WHOLE;
+            case Value.Int _ -> ValueType.Simple.INT;
             case Value.Decimal number when number.isLongWhole() -> ValueType.Simple.TEXT;
             case Value.Decimal _ -> ValueType.Simple.DECIMAL;
             case Value.Bool _ -> ValueType.Simple.BOOL;
@@ -31,11 +31,11 @@ public final class TypeInference {
             case DataSize _ -> ValueType.Simple.SIZE;
             case FileMode _ -> ValueType.Simple.MODE;
             case Value.Nothing _ -> ValueType.Simple.ANY;
-            case Value.ListValue items -> new ValueType.Items(of(items.items()));
+            case Value.ListValue items -> new ValueType.ListType(of(items.items()));
             case Value.MapValue fields -> {
                 SequencedMap<String, ValueType> types = new LinkedHashMap<>();
                 fields.fields().forEach((name, field) -> types.put(name, of(field)));
-                yield new ValueType.Fields(types, false);
+                yield new ValueType.RecordType(types, false);
             }
             case Value.Secret secret -> new ValueType.Secret(of(secret.reveal()));
         };
@@ -64,20 +64,20 @@ public final class TypeInference {
         if (a instanceof ValueType.Secret || b instanceof ValueType.Secret) {
             return new ValueType.Secret(join(open(a), open(b)));
         }
-        if (a instanceof ValueType.Items one && b instanceof ValueType.Items other) {
-            return new ValueType.Items(join(one.of(), other.of()));
+        if (a instanceof ValueType.ListType one && b instanceof ValueType.ListType other) {
+            return new ValueType.ListType(join(one.of(), other.of()));
         }
-        if (a instanceof ValueType.Fields one && b instanceof ValueType.Fields other) {
+        if (a instanceof ValueType.RecordType one && b instanceof ValueType.RecordType other) {
             return join(one, other);
         }
         return ValueType.Simple.ANY;
     }
 
-    private static ValueType join(ValueType.Fields one, ValueType.Fields other) {
+    private static ValueType join(ValueType.RecordType one, ValueType.RecordType other) {
         SequencedMap<String, ValueType> types = new LinkedHashMap<>(one.fields());
         other.fields().forEach((name, type) -> types.merge(name, type, TypeInference::join));
         boolean same = one.fields().keySet().equals(other.fields().keySet());
-        return new ValueType.Fields(types, one.open() || other.open() || !same);
+        return new ValueType.RecordType(types, one.open() || other.open() || !same);
     }
 
     /** Unwraps a secret type. */
@@ -88,7 +88,7 @@ public final class TypeInference {
     /** Returns the element type, or empty if the type is not a list. */
     public static Optional<ValueType> element(ValueType type) {
         return switch (type) {
-            case ValueType.Items items -> Optional.of(items.of());
+            case ValueType.ListType items -> Optional.of(items.of());
             case ValueType.Secret secret -> element(secret.of()).map(ValueType.Secret::new);
             case ValueType.Simple simple when simple == ValueType.Simple.ANY -> Optional.of(simple);
             default -> Optional.empty();

@@ -207,7 +207,7 @@ final class ArgumentReader {
 
     /** Reads an argument's value. As in Ansible, a single element is accepted in place of a list. */
     private Optional<TemplatedValue> value(YamlNode node, ValueType type) {
-        if (!(TypeInference.open(type) instanceof ValueType.Items)
+        if (!(TypeInference.open(type) instanceof ValueType.ListType)
                 || !(node instanceof YamlNode.Scalar scalar)
                 || YamlNodes.isNull(scalar)) {
             return inputs.read(node, type);

@@ -87,7 +87,7 @@ final class KeywordValueReader {
     }
 
     OptionalInt integer(YamlNode node, int min, int max) {
-        Optional<Value> value = decode(node, ValueType.Simple.WHOLE);
+        Optional<Value> value = decode(node, ValueType.Simple.INT);
         if (value.isEmpty() || !(value.get() instanceof Value.Int number)) {
             return OptionalInt.empty();
         }

@@ -193,13 +193,13 @@ public final class PlaybookSchema {
     private static ObjectNode value(ValueType type) {
         ObjectNode node = JSON.objectNode();
         return switch (type) {
-            case ValueType.Simple.WHOLE, ValueType.Simple.DECIMAL, ValueType.Simple.VERSION -> types(node, NUMBER);
+            case ValueType.Simple.INT, ValueType.Simple.DECIMAL, ValueType.Simple.VERSION -> types(node, NUMBER);
             case ValueType.Simple.BOOL -> types(node, FLAG);
             case ValueType.Simple.NOTHING, ValueType.Simple.ANY -> node;
             case ValueType.Simple _ -> types(node, TEXT);
             // A single element is accepted in place of a list.
-            case ValueType.Items _ -> types(node, List.of("array", "string", "number", "boolean"));
-            case ValueType.Table _, ValueType.Fields _ -> types(node, List.of("object", "string"));
+            case ValueType.ListType _ -> types(node, List.of("array", "string", "number", "boolean"));
+            case ValueType.MapType _, ValueType.RecordType _ -> types(node, List.of("object", "string"));
             case ValueType.Secret(ValueType of) -> value(of);
             case ValueType.Choice(List<String> words) -> {
                 ArrayNode forms = node.putArray("anyOf");

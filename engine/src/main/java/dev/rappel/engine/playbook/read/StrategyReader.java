@@ -160,9 +160,9 @@ final class StrategyReader {
      * because, with any other type, all hosts would fall into one partition at run time and go down together.
      */
     private static boolean isPartitionKey(ValueType type) {
-        return !(TypeInference.open(type) instanceof ValueType.Fields
-                || TypeInference.open(type) instanceof ValueType.Items
-                || TypeInference.open(type) instanceof ValueType.Table);
+        return !(TypeInference.open(type) instanceof ValueType.RecordType
+                || TypeInference.open(type) instanceof ValueType.ListType
+                || TypeInference.open(type) instanceof ValueType.MapType);
     }
 
     private Optional<String> partition(YamlNode node) {

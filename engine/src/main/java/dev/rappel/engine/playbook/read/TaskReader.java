@@ -439,7 +439,7 @@ final class TaskReader {
                     .help("write a list, or `\"{{name}}\"` for a list variable"));
             return Optional.empty();
         }
-        return new TemplatedValueReader(scope, problems).read(node, new ValueType.Items(ValueType.Simple.ANY));
+        return new TemplatedValueReader(scope, problems).read(node, new ValueType.ListType(ValueType.Simple.ANY));
     }
 
     private ValueType element(TemplatedValue loop) {

@@ -27,6 +27,6 @@ final class UntilHint {
     }
 
     private static boolean hasNumber(List<DeclaredOutput> result, String name) {
-        return result.stream().anyMatch(field -> field.name().equals(name) && field.type() == ValueType.Simple.WHOLE);
+        return result.stream().anyMatch(field -> field.name().equals(name) && field.type() == ValueType.Simple.INT);
     }
 }

@@ -43,7 +43,7 @@ public final class StatModule implements ReadOnlyModule<StatArguments, StatModul
             FIELDS.put(name, ValueType.Simple.TEXT);
         }
         for (String name : List.of("size", "uid", "gid", "mtime")) {
-            FIELDS.put(name, ValueType.Simple.WHOLE);
+            FIELDS.put(name, ValueType.Simple.INT);
         }
         for (String name : List.of("readable", "writeable", "executable")) {
             FIELDS.put(name, ValueType.Simple.BOOL);
@@ -63,7 +63,7 @@ public final class StatModule implements ReadOnlyModule<StatArguments, StatModul
         """)
             .results(new DeclaredOutput(
                     "stat",
-                    new ValueType.Fields(FIELDS, false),
+                    new ValueType.RecordType(FIELDS, false),
                     "The path's attributes, named as in Ansible: `"
                             + String.join("`, `", FIELDS.keySet())
                             + "`. `checksum` is a SHA-256 unless `checksum_algorithm` is set, and `mtime` is"

@@ -12,7 +12,7 @@ final class AnsibleFacts {
     private AnsibleFacts() {}
 
     static DeclaredOutput declare(String doc) {
-        return new DeclaredOutput(FIELD, new ValueType.Table(new ValueType.Table(ValueType.Simple.ANY)), doc);
+        return new DeclaredOutput(FIELD, new ValueType.MapType(new ValueType.MapType(ValueType.Simple.ANY)), doc);
     }
 
     /** Returns a result with a single fact. */

@@ -20,7 +20,7 @@ import java.util.stream.Stream;
 /** Gathers Ansible's facts in one round trip. */
 public final class SetupModule implements QueryModule<SetupArguments> {
     private static final String VOLATILE = "volatile_facts";
-    private static final ValueType NAMES = new ValueType.Items(ValueType.Simple.TEXT);
+    private static final ValueType NAMES = new ValueType.ListType(ValueType.Simple.TEXT);
 
     public static final ModuleSpec<SetupArguments> SPEC = ModuleSpec.of(
                     "ansible.builtin.setup", SetupArguments.class, """
@@ -31,7 +31,7 @@ public final class SetupModule implements QueryModule<SetupArguments> {
             .results(
                     new DeclaredOutput(
                             "ansible_facts",
-                            new ValueType.Table(ValueType.Simple.ANY),
+                            new ValueType.MapType(ValueType.Simple.ANY),
                             "The facts, prefixed with `ansible_`."),
                     new DeclaredOutput(
                             "unsupported_facts", NAMES, "The facts that only Ansible gathers, without the prefix."),

@@ -19,7 +19,6 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 
 /**
  * Ansible's {@code systemd_service}, {@code systemd} and {@code service}. Unlike {@link SystemdModule}, it never
@@ -155,8 +154,8 @@ public final class AnsibleSystemdModule implements UnitController<AnsibleSystemd
     }
 
     @Override
-    public boolean mayDisrupt(Set<String> argumentNames) {
-        return argumentNames.contains("state");
+    public boolean mayDisrupt(Map<String, String> arguments) {
+        return arguments.containsKey("state");
     }
 
     @Override

@@ -21,6 +21,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -227,8 +228,8 @@ public record SystemdModule(ModuleSpec<SystemdArguments> spec) implements UnitCo
     }
 
     @Override
-    public boolean mayDisrupt(Set<String> argumentNames) {
-        return argumentNames.contains("state");
+    public boolean mayDisrupt(Map<String, String> arguments) {
+        return arguments.containsKey("state");
     }
 
     /** The result fields that are unknown until the unit has started. */

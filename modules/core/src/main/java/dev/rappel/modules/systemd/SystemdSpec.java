@@ -18,14 +18,14 @@ public final class SystemdSpec {
     private static ValueType status() {
         SequencedMap<String, ValueType> fields = new LinkedHashMap<>();
         PROPERTIES.forEach(name -> fields.put(name, ValueType.Simple.TEXT));
-        return new ValueType.Fields(fields, false);
+        return new ValueType.RecordType(fields, false);
     }
 
     private static final DeclaredOutput[] RESULT = {
         new DeclaredOutput("name", ValueType.Simple.TEXT, "The unit's full name."),
         new DeclaredOutput("active_state", ValueType.Simple.TEXT, "systemd's ActiveState."),
         new DeclaredOutput("sub_state", ValueType.Simple.TEXT, "systemd's SubState."),
-        new DeclaredOutput("main_pid", ValueType.Simple.WHOLE, "The PID of the main process; 0 if there is none."),
+        new DeclaredOutput("main_pid", ValueType.Simple.INT, "The PID of the main process; 0 if there is none."),
         new DeclaredOutput("enabled", ValueType.Simple.BOOL, "Whether the unit starts at boot."),
         new DeclaredOutput("restarted", ValueType.Simple.BOOL, "Whether this task restarted the unit."),
         new DeclaredOutput(

@@ -58,12 +58,12 @@ final class GuardFileReader {
         NameScope out = NameScope.empty().with("out", keys.outType());
         ValueType listed = keys.memberType(false);
         ValueType assessed = keys.memberType(true);
-        NameScope ofMember = out.with("members", new ValueType.Items(listed)).with("m", listed);
-        NameScope ofCluster = out.with("members", new ValueType.Items(assessed));
-        NameScope ofRule = ofCluster.with("self", assessed).with("rest", new ValueType.Items(assessed));
+        NameScope ofMember = out.with("members", new ValueType.ListType(listed)).with("m", listed);
+        NameScope ofCluster = out.with("members", new ValueType.ListType(assessed));
+        NameScope ofRule = ofCluster.with("self", assessed).with("rest", new ValueType.ListType(assessed));
 
         Optional<Expression> members = document.members()
-                .flatMap(_ -> compile(node("members"), out, new ValueType.Items(ValueType.Simple.ANY)));
+                .flatMap(_ -> compile(node("members"), out, new ValueType.ListType(ValueType.Simple.ANY)));
         Optional<Expression> leader = document.leader().flatMap(_ -> condition(node("leader"), ofMember));
         Optional<Expression> successor =
                 document.successor().flatMap(_ -> condition(node("successor"), ofCluster.with("m", assessed)));

@@ -40,7 +40,7 @@ record ProbeKeys(
         ValueType valueType() {
             return switch (this) {
                 case TEXT -> ValueType.Simple.TEXT;
-                case INT -> ValueType.Simple.WHOLE;
+                case INT -> ValueType.Simple.INT;
                 case BOOL -> ValueType.Simple.BOOL;
                 case JSON -> ValueType.Simple.ANY;
             };
@@ -77,7 +77,7 @@ record ProbeKeys(
     }
 
     ValueType outType() {
-        return new ValueType.Fields(types(out), false);
+        return new ValueType.RecordType(types(out), false);
     }
 
     /** @param assessed whether the member's health is known, which it is not while that is being evaluated */
@@ -90,7 +90,7 @@ record ProbeKeys(
         if (assessed) {
             fields.put("healthy", ValueType.Simple.BOOL);
         }
-        return new ValueType.Fields(fields, false);
+        return new ValueType.RecordType(fields, false);
     }
 
     private static SequencedMap<String, ValueType> types(Map<String, Type> keys) {

@@ -30,13 +30,13 @@ public final class FindModule implements QueryModule<FindArguments> {
             .results(
                     new DeclaredOutput(
                             "files",
-                            new ValueType.Items(new ValueType.Table(ValueType.Simple.ANY)),
+                            new ValueType.ListType(new ValueType.MapType(ValueType.Simple.ANY)),
                             "The matches, with Ansible's fields, such as `path`, `mode`, `size`, `mtime` and `isdir`."),
                     Outputs.integer("matched", "The number of matches."),
                     Outputs.integer("examined", "The number of entries examined."),
                     new DeclaredOutput(
                             "skipped_paths",
-                            new ValueType.Table(ValueType.Simple.TEXT),
+                            new ValueType.MapType(ValueType.Simple.TEXT),
                             "The paths that are unreadable or are not directories, each with the reason."),
                     Outputs.text("msg", "Ansible's summary of the search."));
 

@@ -20,7 +20,7 @@ import java.util.function.Function;
 
 /** Declares and builds the result of {@code etcd.status}. A figure that is unknown is null. */
 final class StatusResult {
-    private static final ValueType RECORDS = new ValueType.Items(new ValueType.Table(ValueType.Simple.ANY));
+    private static final ValueType RECORDS = new ValueType.ListType(new ValueType.MapType(ValueType.Simple.ANY));
     private static final Value UNKNOWN = new Value.Nothing();
 
     private StatusResult() {}
@@ -67,7 +67,7 @@ final class StatusResult {
             Outputs.text("help", "What to do next, according to the diagnosis of the whole cluster."),
             new DeclaredOutput(
                     "overview",
-                    new ValueType.Table(ValueType.Simple.TEXT),
+                    new ValueType.MapType(ValueType.Simple.TEXT),
                     "The cluster's row in the table that `--each` prints, by column. It is meant for display and may change.")
         };
     }

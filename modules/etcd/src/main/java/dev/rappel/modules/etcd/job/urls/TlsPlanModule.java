@@ -50,7 +50,7 @@ public record TlsPlanModule(MemberDiscovery discovery)
     /** The hosts of a play share one survey of the cluster. */
     static final Duration SURVEY_LIFETIME = Duration.ofSeconds(30);
 
-    static final ValueType OPTIONS = new ValueType.Table(ValueType.Simple.TEXT);
+    static final ValueType OPTIONS = new ValueType.MapType(ValueType.Simple.TEXT);
 
     /** Arguments of {@code etcd.tls_plan}. */
     public record Arguments(
