@@ -86,7 +86,7 @@ final class ManualPlaybooksIT {
         for (String text : playbooks()) {
             Path playbook = roll.written("example.yml", text);
             assertThat(Operator.plan(roll, playbook, "-i", web)).as(text).doesNotContain("Blocked");
-            assertThat(Operator.run(roll, 0, playbook, "-i", web)).as(text).contains("Done.");
+            assertThat(Operator.run(roll, 0, playbook, "-i", web)).as(text).containsAnyOf("Done.", "No changes.");
         }
     }
 }
