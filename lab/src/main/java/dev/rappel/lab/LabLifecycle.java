@@ -8,7 +8,6 @@ import dev.rappel.lab.host.LabHosts;
 import dev.rappel.lab.process.CacheDirectory;
 import dev.rappel.lab.process.ProgressListener;
 import dev.rappel.lab.release.ReleaseStore;
-import dev.rappel.lab.twin.Twin;
 import java.nio.file.Files;
 import java.util.List;
 import java.util.Optional;
@@ -45,8 +44,7 @@ public record LabLifecycle(CacheDirectory cache, ReleaseStore releases) {
         return new RunningLab(
                 name,
                 hosts.get(),
-                LabCluster.open(hosts.get().directory().path(), hosts.get().targets()),
-                Twin.open(hosts.get()));
+                LabCluster.open(hosts.get().directory().path(), hosts.get().targets()));
     }
 
     /** Returns the sorted names of all labs, including partially created ones. */

@@ -10,7 +10,6 @@ import dev.rappel.lab.host.LabHosts;
 import dev.rappel.lab.load.ClientPemFiles;
 import dev.rappel.lab.load.LoadSpec;
 import dev.rappel.lab.patroni.PatroniCluster;
-import dev.rappel.lab.twin.Twin;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.List;
@@ -22,9 +21,13 @@ import java.util.Optional;
  * @param cluster empty if the lab has hosts only, or is a twin
  * @param twin present if the lab is a copy of a production cluster
  */
-public record RunningLab(String name, LabHosts hosts, Optional<LabCluster> cluster, Optional<Twin> twin) {
+public record RunningLab(String name, LabHosts hosts, Optional<LabCluster> cluster, Optional<CopiedCluster> twin) {
     RunningLab(String name, LabHosts hosts, Optional<LabCluster> cluster) {
         this(name, hosts, cluster, Optional.empty());
+    }
+
+    public RunningLab withTwin(CopiedCluster copy) {
+        return new RunningLab(name, hosts, cluster, Optional.of(copy));
     }
 
     /** Returns the path of the YAML inventory, for use with {@code -i}. */

@@ -33,8 +33,6 @@ final class LabArchitectureTest {
             .definedBy("dev.rappel.lab.cluster..")
             .layer("load")
             .definedBy("dev.rappel.lab.load..")
-            .layer("twin")
-            .definedBy("dev.rappel.lab.twin..")
             .whereLayer("process")
             .mayNotAccessAnyLayer()
             .whereLayer("release")
@@ -49,10 +47,8 @@ final class LabArchitectureTest {
             .mayOnlyAccessLayers("host", "process")
             .whereLayer("cluster")
             .mayOnlyAccessLayers("kubeadm", "host", "release", "process")
-            .whereLayer("twin")
-            .mayOnlyAccessLayers("cluster", "host", "release", "load", "process")
             .whereLayer("lab")
-            .mayOnlyAccessLayers("twin", "cluster", "kubeadm", "patroni", "host", "release", "load", "process");
+            .mayOnlyAccessLayers("cluster", "kubeadm", "patroni", "host", "release", "load", "process");
 
     @ArchTest
     static final ArchRule packages_are_free_of_cycles =

@@ -4,7 +4,6 @@ import dev.rappel.cli.help.Examples;
 import dev.rappel.cli.terminal.Streams;
 import dev.rappel.engine.platform.LocalCommand;
 import dev.rappel.engine.text.Failure;
-import dev.rappel.lab.LabLifecycle;
 import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.List;
@@ -36,8 +35,7 @@ final class EtcdctlCommand implements Callable<Integer>, PassThroughCommand {
 
     @Override
     public Integer call() throws Failure, InterruptedException {
-        LocalCommand.Result result =
-                LabLifecycle.ofThisUser().open(lab.name()).etcdctl(arguments.toArray(String[]::new));
+        LocalCommand.Result result = lab.open().etcdctl(arguments.toArray(String[]::new));
         PrintWriter out = Streams.out(spec);
         out.print(result.out());
         out.flush();

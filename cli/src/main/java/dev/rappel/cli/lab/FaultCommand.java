@@ -6,7 +6,6 @@ import dev.rappel.cli.terminal.Streams;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.lab.LabFault;
 import dev.rappel.lab.LabFaults;
-import dev.rappel.lab.LabLifecycle;
 import dev.rappel.lab.process.ProgressListener;
 import java.io.PrintWriter;
 import java.util.Optional;
@@ -70,7 +69,7 @@ final class FaultCommand implements Callable<Integer> {
             throw Failure.of(Failure.Kind.USAGE, "missing fault name")
                     .help("use one of: " + String.join(", ", LabFault.NAMES));
         }
-        LabFaults faults = new LabFaults(LabLifecycle.ofThisUser().open(lab.name()));
+        LabFaults faults = new LabFaults(lab.open());
         String what = host + ": " + fault.map(LabFault::shown).orElse("all faults") + (undo ? ", undone" : "");
         try (CommandProgress view = CommandProgress.open(Streams.err(spec));
                 ProgressListener.Step step = view.progress().start(what)) {

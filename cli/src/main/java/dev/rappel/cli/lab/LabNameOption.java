@@ -1,6 +1,10 @@
 package dev.rappel.cli.lab;
 
+import dev.rappel.engine.text.Failure;
+import dev.rappel.lab.LabLifecycle;
 import dev.rappel.lab.LabSpec;
+import dev.rappel.lab.RunningLab;
+import dev.rappel.lab.twin.Twin;
 import picocli.CommandLine.Option;
 
 /** The {@code --name} option shared by the lab commands. */
@@ -14,5 +18,15 @@ final class LabNameOption {
 
     String name() {
         return name;
+    }
+
+    RunningLab open() throws Failure, InterruptedException {
+        return open(name);
+    }
+
+    /** Opens a lab, with the twin of a rehearsal if it holds one. */
+    static RunningLab open(String name) throws Failure, InterruptedException {
+        RunningLab lab = LabLifecycle.ofThisUser().open(name);
+        return Twin.open(lab.hosts()).map(lab::withTwin).orElse(lab);
     }
 }

@@ -48,7 +48,7 @@ final class LabStatusCommand implements Callable<Integer> {
         String separator = "";
         for (String labName : names) {
             out.print(separator);
-            show(labs.open(labName), out);
+            show(LabNameOption.open(labName), out);
             separator = System.lineSeparator();
         }
         out.flush();

@@ -5,13 +5,13 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.text.QuantityText;
 import dev.rappel.engine.text.TextColumns;
+import dev.rappel.lab.CopiedCluster;
 import dev.rappel.lab.LabSpec;
 import dev.rappel.lab.RunningLab;
 import dev.rappel.lab.cluster.ClusterSpec;
 import dev.rappel.lab.cluster.KeyFormat;
 import dev.rappel.lab.cluster.TlsMode;
 import dev.rappel.lab.host.LabHost;
-import dev.rappel.lab.twin.Twin;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;
@@ -28,7 +28,7 @@ final class LabText {
                 + ": "
                 + lab.cluster()
                         .map(c -> describe(c.spec()))
-                        .or(() -> lab.twin().map(Twin::description))
+                        .or(() -> lab.twin().map(CopiedCluster::description))
                         .orElse("hosts only")
                 + (lab.patroniHosts().isEmpty() ? "" : ", with Patroni"));
         out.println();

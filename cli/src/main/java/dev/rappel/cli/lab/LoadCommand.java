@@ -5,7 +5,6 @@ import dev.rappel.cli.help.Examples;
 import dev.rappel.cli.progress.CommandProgress;
 import dev.rappel.cli.terminal.Streams;
 import dev.rappel.engine.text.Failure;
-import dev.rappel.lab.LabLifecycle;
 import dev.rappel.lab.RunningLab;
 import dev.rappel.lab.host.LabHost;
 import dev.rappel.lab.load.LoadClient;
@@ -117,7 +116,7 @@ final class LoadCommand implements Callable<Integer> {
             throw Failure.of(Failure.Kind.USAGE, "--warm-up must be shorter than --for")
                     .help("the warm-up is part of the load's duration");
         }
-        RunningLab runningLab = LabLifecycle.ofThisUser().open(lab.name());
+        RunningLab runningLab = lab.open();
         new MemberReachabilityCheck(runningLab).check();
         Reports reports;
         try (CommandProgress view = CommandProgress.open(Streams.err(spec))) {

@@ -1,9 +1,9 @@
 package dev.rappel.cli.lab;
 
 import dev.rappel.engine.text.Failure;
+import dev.rappel.lab.CopiedCluster;
 import dev.rappel.lab.RunningLab;
 import dev.rappel.lab.cluster.LabMemberStatus;
-import dev.rappel.lab.twin.Twin;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
@@ -28,7 +28,7 @@ record MemberReachabilityCheck(RunningLab runningLab) {
         }
         String lab = runningLab.name();
         List<LabMemberStatus> members = runningLab.clusterStatus().orElseThrow().members();
-        String unit = runningLab.twin().map(Twin::firstUnit).orElse("etcd");
+        String unit = runningLab.twin().map(CopiedCluster::firstUnit).orElse("etcd");
         if (members.stream().anyMatch(member -> member.answer().isPresent())) {
             throw Failure.of(Failure.Kind.UNREACHABLE, "this machine cannot reach the members of lab " + lab)
                     .why("the members respond on their own hosts but do not accept connections from this machine")

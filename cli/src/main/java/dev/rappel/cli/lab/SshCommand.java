@@ -2,7 +2,6 @@ package dev.rappel.cli.lab;
 
 import dev.rappel.cli.help.Examples;
 import dev.rappel.engine.text.Failure;
-import dev.rappel.lab.LabLifecycle;
 import dev.rappel.lab.RunningLab;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -33,7 +32,7 @@ final class SshCommand implements Callable<Integer>, PassThroughCommand {
 
     @Override
     public Integer call() throws Failure, InterruptedException {
-        RunningLab runningLab = LabLifecycle.ofThisUser().open(lab.name());
+        RunningLab runningLab = lab.open();
         List<String> arguments = new ArrayList<>(List.of(
                 "ssh",
                 "-F",

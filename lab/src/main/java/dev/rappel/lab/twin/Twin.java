@@ -3,6 +3,7 @@ package dev.rappel.lab.twin;
 import dev.rappel.engine.module.Parallel;
 import dev.rappel.engine.platform.LocalCommand;
 import dev.rappel.engine.text.Failure;
+import dev.rappel.lab.CopiedCluster;
 import dev.rappel.lab.cluster.ClusterStatus;
 import dev.rappel.lab.host.LabDirectory;
 import dev.rappel.lab.host.LabHost;
@@ -19,7 +20,7 @@ import java.util.SequencedMap;
 import java.util.stream.Stream;
 
 /** A running copy of a production cluster. It is a lab, and is removed like one. */
-public record Twin(LabDirectory directory, List<TwinMember> members, TwinMetadata metadata) {
+public record Twin(LabDirectory directory, List<TwinMember> members, TwinMetadata metadata) implements CopiedCluster {
 
     /** Opens the twin on these hosts; empty if they are an ordinary lab's. */
     public static Optional<Twin> open(LabHosts hosts) throws Failure {
@@ -35,6 +36,7 @@ public record Twin(LabDirectory directory, List<TwinMember> members, TwinMetadat
         return directory.lab();
     }
 
+    @Override
     public String description() {
         Manifest manifest = metadata.manifest();
         return "twin of an etcd %s cluster, captured at %s"
@@ -50,6 +52,7 @@ public record Twin(LabDirectory directory, List<TwinMember> members, TwinMetadat
     }
 
     /** Returns the first member's unit. */
+    @Override
     public String firstUnit() {
         return members.getFirst().unit();
     }
@@ -85,6 +88,7 @@ public record Twin(LabDirectory directory, List<TwinMember> members, TwinMetadat
     }
 
     /** Returns the default load, with the twin's endpoints and credentials. */
+    @Override
     public LoadSpec loadSpec() {
         LoadSpec plain = LoadSpec.of(clientUrls());
         LoadSpec load = clientFiles().map(plain::tls).orElse(plain);
@@ -97,6 +101,7 @@ public record Twin(LabDirectory directory, List<TwinMember> members, TwinMetadat
     }
 
     /** Queries all members. Unresponsive members are included in the result. */
+    @Override
     public ClusterStatus status() throws Failure, InterruptedException {
         return new ClusterStatus(Parallel.untilFailure(
                 members, member -> member.probe(metadata.login()).status()));
@@ -107,6 +112,7 @@ public record Twin(LabDirectory directory, List<TwinMember> members, TwinMetadat
      *
      * @throws Failure if no voter is active; etcdctl's own errors are returned in the result
      */
+    @Override
     public LocalCommand.Result etcdctl(String... args) throws Failure, InterruptedException {
         for (TwinMember member : voters().toList()) {
             if (member.host()

@@ -52,7 +52,7 @@ final class TwinIT {
         Bundle bundle = bundle("400M");
         builder.build(LAB, bundle, LOGIN, ProgressListener.NO_OP);
         RunningLab lab = labs.open(LAB);
-        Twin twin = lab.twin().orElseThrow();
+        Twin twin = Twin.open(lab.hosts()).orElseThrow();
 
         assertThat(twin.status().isHealthy()).isTrue();
         assertThat(twin.status().members())
