@@ -1,12 +1,12 @@
 package dev.rappel.cli.session;
 
+import dev.rappel.engine.host.SshTransport;
 import dev.rappel.engine.inventory.Host;
 import dev.rappel.engine.inventory.Inventory;
 import dev.rappel.engine.inventory.InventoryVariable;
 import dev.rappel.engine.inventory.JinjaRenderer;
 import dev.rappel.engine.inventory.VariableLayers;
 import dev.rappel.engine.inventory.connection.ConnectionSettings;
-import dev.rappel.engine.inventory.connection.SshTransport;
 import dev.rappel.engine.module.QueriesExcludedHosts;
 import dev.rappel.engine.plan.check.DelegatedHosts;
 import dev.rappel.engine.playbook.model.Play;

@@ -1,5 +1,6 @@
 package dev.rappel.engine.ledger;
 
+import dev.rappel.engine.module.PackageChange;
 import java.util.stream.Stream;
 
 /** Something on a host that a change affects, and that a rollback or an {@code undo} reverts as a whole. */
@@ -48,6 +49,10 @@ public sealed interface Subject {
 
     /** A package of the host's package manager. */
     record OsPackage(String name) implements Subject {
+        public static OsPackage of(PackageChange change) {
+            return new OsPackage(change.name());
+        }
+
         @Override
         public String text() {
             return "package " + name;

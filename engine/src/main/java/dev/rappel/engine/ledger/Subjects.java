@@ -5,6 +5,7 @@ import dev.rappel.engine.command.InferredReload;
 import dev.rappel.engine.module.Act;
 import dev.rappel.engine.module.Disruption;
 import dev.rappel.engine.module.Effect;
+import dev.rappel.engine.module.PackageChange;
 import dev.rappel.engine.module.ServiceStart;
 import java.util.List;
 import java.util.stream.Stream;
@@ -16,7 +17,7 @@ public final class Subjects {
     /** A change to packages has only those as its subjects, although it may refresh their lists too. */
     public static List<Subject> of(Entry entry) {
         List<Subject> packages =
-                packages(entry).stream().<Subject>map(PackageChange::subject).toList();
+                packages(entry).stream().<Subject>map(Subject.OsPackage::of).toList();
         return (packages.isEmpty() ? entry.acts().stream().flatMap(act -> of(act).stream()) : packages.stream())
                 .distinct()
                 .toList();
@@ -25,7 +26,7 @@ public final class Subjects {
     /** Returns at least one subject, and never a {@link Subject.Tree}. */
     public static List<Subject> of(Act act) {
         List<Subject> packages = act.effects(PackageChange.class)
-                .<Subject>map(PackageChange::subject)
+                .<Subject>map(Subject.OsPackage::of)
                 .toList();
         return packages.isEmpty() ? List.of(Subject.parse(act.place()).withoutContents()) : packages;
     }

@@ -1,10 +1,10 @@
 package dev.rappel.engine.undo;
 
 import dev.rappel.engine.ledger.Entry;
-import dev.rappel.engine.ledger.PackageChange;
 import dev.rappel.engine.ledger.StoredValues;
 import dev.rappel.engine.ledger.Subject;
 import dev.rappel.engine.ledger.Subjects;
+import dev.rappel.engine.module.PackageChange;
 import dev.rappel.engine.module.Script;
 import dev.rappel.engine.module.ScriptResult;
 import dev.rappel.engine.module.ShellResource;
@@ -77,7 +77,7 @@ final class PackageCheck {
             throws Failure, InterruptedException {
         List<PackageChange> pending = subjects.pendingPackages();
         List<Entry> changes = pending.stream()
-                .flatMap(change -> subjects.history(change.subject()).stream())
+                .flatMap(change -> subjects.history(Subject.OsPackage.of(change)).stream())
                 .flatMap(history -> history.changes().stream())
                 .filter(change -> !Subjects.packages(change).isEmpty())
                 .distinct()
@@ -142,7 +142,7 @@ final class PackageCheck {
         List<Violation> violations = new ArrayList<>();
         pending.stream()
                 .filter(change -> whole.held().contains(change.name()))
-                .forEach(change -> violations.add(new Violation(change.subject(), Reason.HELD, "")));
+                .forEach(change -> violations.add(new Violation(Subject.OsPackage.of(change), Reason.HELD, "")));
         if (!isClean(whole)) {
             List<PackageChange> installs = pending.stream()
                     .filter(change -> !change.before().isEmpty())
@@ -216,13 +216,14 @@ final class PackageCheck {
                 .filter(other -> !other.equals(change.name()))
                 .findFirst();
         if (run.refusal().isPresent()) {
-            return new Violation(change.subject(), Reason.REFUSED, run.refusal().get());
+            return new Violation(
+                    Subject.OsPackage.of(change), Reason.REFUSED, run.refusal().get());
         } else if (staying.isPresent()) {
-            return new Violation(change.subject(), Reason.NEEDED_BY_KEPT_PACKAGE, staying.get());
+            return new Violation(Subject.OsPackage.of(change), Reason.NEEDED_BY_KEPT_PACKAGE, staying.get());
         }
         return names.containsAll(run.removes())
-                ? new Violation(change.subject(), Reason.CHANGES_OTHER_PACKAGES, others(run.installs()))
-                : new Violation(change.subject(), Reason.NEEDED_BY_PACKAGE, others(run.removes()));
+                ? new Violation(Subject.OsPackage.of(change), Reason.CHANGES_OTHER_PACKAGES, others(run.installs()))
+                : new Violation(Subject.OsPackage.of(change), Reason.NEEDED_BY_PACKAGE, others(run.removes()));
     }
 
     private String others(Set<String> changed) {

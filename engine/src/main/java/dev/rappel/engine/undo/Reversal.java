@@ -2,10 +2,11 @@ package dev.rappel.engine.undo;
 
 import dev.rappel.engine.ledger.Entry;
 import dev.rappel.engine.ledger.HostRecord;
-import dev.rappel.engine.ledger.PackageChange;
 import dev.rappel.engine.ledger.Place;
 import dev.rappel.engine.ledger.RollbackScope;
+import dev.rappel.engine.ledger.Subject;
 import dev.rappel.engine.module.Act;
+import dev.rappel.engine.module.PackageChange;
 import dev.rappel.engine.plan.PlannedOutcome;
 import dev.rappel.engine.plan.allowance.Allowance;
 import dev.rappel.engine.plan.allowance.Cause;
@@ -82,7 +83,7 @@ public record Reversal(
         /** Returns a package that is not as before, given the present states. */
         public Optional<PackageChange> findUnrestored(States now) {
             return packages.stream()
-                    .filter(change -> !Drift.isAsBefore(now.of(change.subject()), change))
+                    .filter(change -> !Drift.isAsBefore(now.of(Subject.OsPackage.of(change)), change))
                     .findFirst();
         }
     }

@@ -1,11 +1,11 @@
 package dev.rappel.engine.undo;
 
 import dev.rappel.engine.ledger.Entry;
-import dev.rappel.engine.ledger.PackageChange;
 import dev.rappel.engine.ledger.Subject;
 import dev.rappel.engine.ledger.Subjects;
 import dev.rappel.engine.module.Act;
 import dev.rappel.engine.module.HiddenContent;
+import dev.rappel.engine.module.PackageChange;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -101,7 +101,7 @@ final class ReversedActs {
 
     private static Act packages(Act act, Predicate<Subject> reverted) {
         List<PackageChange> changes = act.effects(PackageChange.class)
-                .filter(change -> reverted.test(change.subject()))
+                .filter(change -> reverted.test(Subject.OsPackage.of(change)))
                 .toList();
         List<String> lines = new ArrayList<>();
         changes.forEach(change -> lines.add(change.name() + " "

@@ -1,10 +1,10 @@
 package dev.rappel.engine.undo;
 
 import dev.rappel.engine.ledger.Entry;
-import dev.rappel.engine.ledger.PackageChange;
 import dev.rappel.engine.ledger.Subject;
 import dev.rappel.engine.ledger.Subjects;
 import dev.rappel.engine.module.Act;
+import dev.rappel.engine.module.PackageChange;
 import dev.rappel.engine.module.Step;
 import dev.rappel.engine.module.Undo;
 import dev.rappel.engine.module.UndoForecast;
@@ -157,7 +157,7 @@ final class SubjectHistory {
     Optional<PackageChange> packageChange() {
         List<PackageChange> all = acts.stream()
                 .flatMap(act -> act.effects(PackageChange.class))
-                .filter(change -> change.subject().equals(subject))
+                .filter(change -> Subject.OsPackage.of(change).equals(subject))
                 .toList();
         return all.stream()
                 .findFirst()

@@ -288,7 +288,8 @@ final class UnitDecisions {
                 && definition.matcher(history.subject().text()).matches();
         // A released journal does not say which units a removed package had.
         Predicate<Entry> reinstalls = change -> change.undo() instanceof Undo.Steps
-                && Subjects.packages(change).stream().anyMatch(shipped -> subjects.mayRevert(shipped.subject()));
+                && Subjects.packages(change).stream()
+                        .anyMatch(shipped -> subjects.mayRevert(Subject.OsPackage.of(shipped)));
         boolean restored = sources.stream().anyMatch(UnitHistory::defines)
                 || subjects.histories().stream().anyMatch(restoresFile)
                 || unit.changes().stream().anyMatch(reinstalls);

@@ -2,6 +2,7 @@ package dev.rappel.engine.ledger;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.rappel.engine.module.PackageChange;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;

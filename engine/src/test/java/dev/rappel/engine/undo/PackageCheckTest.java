@@ -2,7 +2,7 @@ package dev.rappel.engine.undo;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.rappel.engine.ledger.PackageChange;
+import dev.rappel.engine.module.PackageChange;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

@@ -3,7 +3,7 @@ package dev.rappel.engine.ssh;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.rappel.engine.inventory.connection.SshTransport;
+import dev.rappel.engine.host.SshTransport;
 import dev.rappel.engine.platform.LocalCommand;
 import dev.rappel.engine.ssh.config.LocalUserAndHost;
 import dev.rappel.engine.ssh.config.LoginConsole;

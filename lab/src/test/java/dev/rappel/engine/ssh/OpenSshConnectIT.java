@@ -1,6 +1,6 @@
 package dev.rappel.engine.ssh;
 
-import dev.rappel.engine.inventory.connection.SshTransport;
+import dev.rappel.engine.host.SshTransport;
 import dev.rappel.testkit.LabTest;
 import org.junit.jupiter.api.Tag;
 

@@ -1,5 +1,6 @@
 package dev.rappel.engine.inventory.connection;
 
+import dev.rappel.engine.host.SshTransport;
 import dev.rappel.engine.inventory.Host;
 import dev.rappel.engine.inventory.HostNameAndPort;
 import dev.rappel.engine.inventory.InventoryErrorCode;

@@ -6,10 +6,10 @@ import dev.rappel.engine.host.ProbeResult;
 import dev.rappel.engine.host.UnitStatus;
 import dev.rappel.engine.ledger.Entry;
 import dev.rappel.engine.ledger.HostRecord;
-import dev.rappel.engine.ledger.PackageChange;
 import dev.rappel.engine.ledger.Place;
 import dev.rappel.engine.ledger.ServiceWatch;
 import dev.rappel.engine.ledger.Subject;
+import dev.rappel.engine.module.PackageChange;
 import dev.rappel.engine.module.ServiceInstance;
 import dev.rappel.engine.module.WaitCondition;
 import dev.rappel.engine.run.access.RunHosts;
@@ -123,7 +123,7 @@ final class RestoredHostCheck {
     void requireStates() throws Failure, InterruptedException {
         for (Reversal.Expected machine : expected) {
             List<Subject.OsPackage> packages =
-                    machine.packages().stream().map(PackageChange::subject).toList();
+                    machine.packages().stream().map(Subject.OsPackage::of).toList();
             List<States.Aspect> units = machine.ranBefore().isEmpty() ? List.of() : List.of(States.Aspect.UNITS);
             States now = packages.isEmpty() && units.isEmpty()
                     ? new States()
@@ -131,7 +131,9 @@ final class RestoredHostCheck {
                             () -> SubjectQuery.observe(hosts.open(machine.change()), packages, units, log.secrets()));
             Optional<PackageChange> unrestored = machine.findUnrestored(now);
             if (unrestored.isPresent()) {
-                throw Failure.of(Failure.Kind.STUCK, unrestored.get().subject().text() + " is not as before the run")
+                throw Failure.of(
+                                Failure.Kind.STUCK,
+                                Subject.OsPackage.of(unrestored.get()).text() + " is not as before the run")
                         .why("all rollback steps completed");
             }
             // A unit that the run has not touched may have been stopped since, and matters only if it has failed.

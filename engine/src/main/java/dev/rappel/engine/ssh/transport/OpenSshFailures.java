@@ -1,6 +1,6 @@
 package dev.rappel.engine.ssh.transport;
 
-import dev.rappel.engine.inventory.connection.SshTransport;
+import dev.rappel.engine.host.SshTransport;
 import dev.rappel.engine.ssh.config.SignOnOutput;
 import dev.rappel.engine.ssh.config.SshSettings;
 import dev.rappel.engine.ssh.transport.OpenSshLog.Finding;

@@ -1,6 +1,6 @@
 package dev.rappel.engine.ssh.transport;
 
-import dev.rappel.engine.inventory.connection.SshTransport;
+import dev.rappel.engine.host.SshTransport;
 import dev.rappel.engine.ssh.config.LoginConsole;
 import dev.rappel.engine.ssh.config.SshConfigQuery;
 import dev.rappel.engine.ssh.keys.KeyPassphraseSource;

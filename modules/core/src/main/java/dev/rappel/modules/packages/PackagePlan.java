@@ -1,6 +1,6 @@
 package dev.rappel.modules.packages;
 
-import dev.rappel.engine.ledger.PackageChange;
+import dev.rappel.engine.module.PackageChange;
 import dev.rappel.engine.module.ScriptResult;
 import dev.rappel.engine.text.Failure;
 import java.util.ArrayList;

@@ -1,12 +1,12 @@
 package dev.rappel.modules.etcd.guard;
 
-import dev.rappel.engine.ledger.PackageChange;
 import dev.rappel.engine.module.Act;
 import dev.rappel.engine.module.CommandOutline;
 import dev.rappel.engine.module.GuardSettings;
 import dev.rappel.engine.module.Hazard;
 import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.module.Notices;
+import dev.rappel.engine.module.PackageChange;
 import dev.rappel.engine.module.PendingChange;
 import dev.rappel.engine.module.Safeguard;
 import dev.rappel.engine.module.ServiceMember;

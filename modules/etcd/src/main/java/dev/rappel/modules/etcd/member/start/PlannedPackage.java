@@ -1,9 +1,9 @@
 package dev.rappel.modules.etcd.member.start;
 
-import dev.rappel.engine.ledger.PackageChange;
 import dev.rappel.engine.module.Act;
 import dev.rappel.engine.module.CommandOutline;
 import dev.rappel.engine.module.HostAccess;
+import dev.rappel.engine.module.PackageChange;
 import dev.rappel.engine.module.PendingChange;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.value.VersionNumber;

@@ -8,13 +8,13 @@ import static dev.rappel.modules.etcd.member.start.TestChanges.install;
 import static dev.rappel.modules.etcd.member.start.TestChanges.shell;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.rappel.engine.ledger.PackageChange;
 import dev.rappel.engine.module.Act;
 import dev.rappel.engine.module.Disruption;
 import dev.rappel.engine.module.Effect;
 import dev.rappel.engine.module.GuardSettings;
 import dev.rappel.engine.module.Hazard;
 import dev.rappel.engine.module.Notices;
+import dev.rappel.engine.module.PackageChange;
 import dev.rappel.engine.module.PendingChange;
 import dev.rappel.engine.module.Safeguard;
 import dev.rappel.engine.module.ServiceMember;

@@ -1,6 +1,5 @@
-package dev.rappel.engine.ledger;
+package dev.rappel.engine.module;
 
-import dev.rappel.engine.module.Effect;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -28,10 +27,6 @@ public record PackageChange(String name, String before, String after, List<Strin
 
     public PackageChange {
         units = List.copyOf(units);
-    }
-
-    public Subject.OsPackage subject() {
-        return new Subject.OsPackage(name);
     }
 
     /** Returns the change that reverts this one. */

@@ -1,4 +1,4 @@
-package dev.rappel.engine.inventory.connection;
+package dev.rappel.engine.host;
 
 /** Which client logs in to a host and its jump hosts: the values of {@value #VARIABLE}. */
 public enum SshTransport {
