@@ -14,7 +14,11 @@
   <dependencies>
     <dependency>
       <groupId>dev.rappel</groupId>
-      <artifactId>rappel-engine</artifactId>
+      <artifactId>rappel-report</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>dev.rappel</groupId>
+      <artifactId>rappel-ssh</artifactId>
     </dependency>
     <dependency>
       <groupId>dev.rappel</groupId>

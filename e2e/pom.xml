@@ -34,6 +34,11 @@
     </dependency>
     <dependency>
       <groupId>dev.rappel</groupId>
+      <artifactId>rappel-report</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>dev.rappel</groupId>
       <artifactId>rappel-lab</artifactId>
       <scope>test</scope>
     </dependency>

@@ -14,7 +14,12 @@
   <dependencies>
     <dependency>
       <groupId>dev.rappel</groupId>
-      <artifactId>rappel-engine</artifactId>
+      <artifactId>rappel-api</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>dev.rappel</groupId>
+      <artifactId>rappel-ssh</artifactId>
+      <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>org.yaml</groupId>

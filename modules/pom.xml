@@ -23,7 +23,12 @@
   <dependencies>
     <dependency>
       <groupId>dev.rappel</groupId>
-      <artifactId>rappel-engine</artifactId>
+      <artifactId>rappel-api</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>dev.rappel</groupId>
+      <artifactId>rappel-ssh</artifactId>
+      <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>dev.rappel</groupId>

@@ -14,6 +14,10 @@
   <dependencies>
     <dependency>
       <groupId>dev.rappel</groupId>
+      <artifactId>rappel-language</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>dev.rappel</groupId>
       <artifactId>rappel-modules-core</artifactId>
     </dependency>
   </dependencies>

@@ -26,7 +26,7 @@ import picocli.CommandLine;
 @Tag("full")
 final class ManualFactsTest {
     private static final List<String> SOURCES = List.of(
-            "engine",
+            "engine/api", "engine/language", "engine/ssh", "engine/core", "engine/fleet", "engine/report",
             "ansible",
             "modules/core",
             "modules/etcd",

@@ -33,24 +33,7 @@ final class ModulesArchitectureTest {
                 .dependOnClassesThat(resideInAPackage(PACKAGE + "*..").and(resideOutsideOfPackages(known)));
     }
 
-    @ArchTest
-    static final ArchRule modules_use_only_the_module_api_of_the_engine = noClasses()
-            .should()
-            .dependOnClassesThat()
-            .resideInAnyPackage(
-                    "dev.rappel.engine.event..",
-                    "dev.rappel.engine.expr..",
-                    "dev.rappel.engine.inventory..",
-                    "dev.rappel.engine.journal..",
-                    "dev.rappel.engine.json..",
-                    "dev.rappel.engine.plan..",
-                    "dev.rappel.engine.playbook..",
-                    "dev.rappel.engine.report..",
-                    "dev.rappel.engine.run..",
-                    "dev.rappel.engine.ssh..",
-                    "dev.rappel.engine.template..",
-                    "dev.rappel.lab..",
-                    "dev.rappel.cli..");
+
 
     @ArchTest
     static final ArchRule net_and_tls_are_self_contained =
