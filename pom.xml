@@ -18,6 +18,7 @@
     <module>modules</module>
     <module>ansible</module>
     <module>lab</module>
+    <module>rehearsal</module>
     <module>cli</module>
     <module>dist</module>
     <module>e2e</module>
@@ -186,6 +187,11 @@
       <dependency>
         <groupId>dev.rappel</groupId>
         <artifactId>rappel-report</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.rappel</groupId>
+        <artifactId>rappel-rehearsal</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

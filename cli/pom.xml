@@ -49,6 +49,10 @@
       <artifactId>rappel-lab</artifactId>
     </dependency>
     <dependency>
+      <groupId>dev.rappel</groupId>
+      <artifactId>rappel-rehearsal</artifactId>
+    </dependency>
+    <dependency>
       <groupId>info.picocli</groupId>
       <artifactId>picocli</artifactId>
     </dependency>

@@ -33,7 +33,7 @@ final class ManualFactsTest {
             "modules/guards",
             "modules/kubernetes",
             "modules/patroni",
-            "lab",
+            "lab", "rehearsal",
             "cli",
             "e2e",
             "testkit",

@@ -4,7 +4,7 @@ import dev.rappel.engine.text.Failure;
 import dev.rappel.lab.LabLifecycle;
 import dev.rappel.lab.LabSpec;
 import dev.rappel.lab.RunningLab;
-import dev.rappel.lab.twin.Twin;
+import dev.rappel.rehearsal.Twin;
 import picocli.CommandLine.Option;
 
 /** The {@code --name} option shared by the lab commands. */

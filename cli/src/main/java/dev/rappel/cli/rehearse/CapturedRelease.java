@@ -1,10 +1,10 @@
 package dev.rappel.cli.rehearse;
 
 import dev.rappel.engine.text.Failure;
-import dev.rappel.lab.twin.Blob;
-import dev.rappel.lab.twin.Bundle;
-import dev.rappel.lab.twin.CapturedFile;
-import dev.rappel.lab.twin.CapturedMember;
+import dev.rappel.rehearsal.Blob;
+import dev.rappel.rehearsal.Bundle;
+import dev.rappel.rehearsal.CapturedFile;
+import dev.rappel.rehearsal.CapturedMember;
 import dev.rappel.modules.etcd.EtcdRollbackAdvisor;
 import java.nio.file.Path;
 import java.util.Map;

@@ -2,7 +2,7 @@ package dev.rappel.cli.rehearse;
 
 import dev.rappel.engine.plan.resolve.Confinement;
 import dev.rappel.lab.load.LoadReport;
-import dev.rappel.lab.twin.Manifest;
+import dev.rappel.rehearsal.Manifest;
 import java.time.Duration;
 import java.util.List;
 import java.util.SequencedMap;

@@ -6,7 +6,7 @@ import dev.rappel.engine.report.RehearsalSummary;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.text.QuantityText;
 import dev.rappel.lab.load.LoadReport;
-import dev.rappel.lab.twin.Manifest;
+import dev.rappel.rehearsal.Manifest;
 import dev.rappel.modules.etcd.job.snapshot.SnapshotComparison;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -5,7 +5,7 @@ import dev.rappel.cli.session.StateDirectory;
 import dev.rappel.engine.platform.DirectoryDeleter;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.text.QuantityText;
-import dev.rappel.lab.twin.BundleWriter;
+import dev.rappel.rehearsal.BundleWriter;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;

@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import dev.rappel.cli.Main;
 import dev.rappel.cli.terminal.ExitCode;
 import dev.rappel.engine.text.Failure;
-import dev.rappel.lab.twin.Bundle;
+import dev.rappel.rehearsal.Bundle;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.charset.StandardCharsets;
