@@ -12,17 +12,17 @@
   <description>A playbook engine for rolling changes to clusters over SSH.</description>
 
   <modules>
-    <module>testkit/shards</module>
+    <module>tests/shards</module>
     <module>engine</module>
-    <module>testkit</module>
+    <module>tests/testkit</module>
     <module>modules</module>
     <module>ansible</module>
     <module>lab</module>
     <module>rehearsal</module>
     <module>cli</module>
     <module>dist</module>
-    <module>e2e</module>
-    <module>bench</module>
+    <module>tests/e2e</module>
+    <module>tests/bench</module>
   </modules>
 
   <properties>

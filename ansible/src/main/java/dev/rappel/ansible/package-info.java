@@ -6,7 +6,7 @@
  * with Ansible's semantics is an ordinary {@code Module} with its own argument record, registered as an
  * {@code AnsibleModule}; it shares its planner and scripts with the native one.
  *
- * <p>{@code DifferentialIT} runs the roles in {@code e2e/src/test/resources/ansible} with both programs.
+ * <p>{@code DifferentialIT} runs the roles in {@code tests/e2e/src/test/resources/ansible} with both programs.
  * {@code ThroughAnsibleIT} does the same for modules through ansible-core, a role's own module, action plugin and
  * filter, a kill and resume between such tasks, runtime groups, {@code async} and lookups. {@code AnsiblePluginsIT}
  * covers the other rules for filters, tests and lookups, and {@code AnsibleListsIT} Ansible's lists of keywords,

@@ -35,9 +35,9 @@ final class ManualFactsTest {
             "modules/patroni",
             "lab", "rehearsal",
             "cli",
-            "e2e",
-            "testkit",
-            "testkit/shards");
+            "tests/e2e",
+            "tests/testkit",
+            "tests/shards");
     private static final Pattern SHIPPED = Pattern.compile("(?<![/.\\w])etcd-[a-z][a-z0-9.-]*\\.(?:yml|ini)");
     private static final Pattern VARIABLE = Pattern.compile("\\betcd_[a-z_]+");
 

@@ -35,7 +35,7 @@ final class ManualTest {
 
     private static final Pattern COMMAND =
             Pattern.compile("(?:^|[`&] ?|\\s)(?:\\./)?rappel ((?:lab |inventory )?[a-z][^`#|&>\\n]*)");
-    private static final Pattern SCRIPT = Pattern.compile("(\\./[a-z.]+|bench/[a-z]+\\.sh)(?: ([a-z]+)\\b)?");
+    private static final Pattern SCRIPT = Pattern.compile("(\\./[a-z.]+|tests/bench/[a-z]+\\.sh)(?: ([a-z]+)\\b)?");
 
     /** A page of the manual, as a message or a comment names it. URLs of other projects' pages do not match. */
     private static final Pattern NAMED_PAGE = Pattern.compile("(?<![\\w/.-])docs/[\\w/-]+\\.md(?:#[\\w-]+)?");
