@@ -26,14 +26,20 @@ import picocli.CommandLine;
 @Tag("full")
 final class ManualFactsTest {
     private static final List<String> SOURCES = List.of(
-            "engine/api", "engine/language", "engine/ssh", "engine/core", "engine/fleet", "engine/report",
+            "engine/api",
+            "engine/language",
+            "engine/ssh",
+            "engine/core",
+            "engine/fleet",
+            "engine/report",
             "ansible",
             "modules/core",
             "modules/etcd",
             "modules/guards",
             "modules/kubernetes",
             "modules/patroni",
-            "lab", "rehearsal",
+            "lab",
+            "rehearsal",
             "cli",
             "tests/e2e",
             "tests/testkit",

@@ -1,11 +1,11 @@
 package dev.rappel.cli.rehearse;
 
 import dev.rappel.engine.text.Failure;
+import dev.rappel.modules.etcd.EtcdRollbackAdvisor;
 import dev.rappel.rehearsal.Blob;
 import dev.rappel.rehearsal.Bundle;
 import dev.rappel.rehearsal.CapturedFile;
 import dev.rappel.rehearsal.CapturedMember;
-import dev.rappel.modules.etcd.EtcdRollbackAdvisor;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;

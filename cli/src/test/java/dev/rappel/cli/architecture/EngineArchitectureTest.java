@@ -1,11 +1,6 @@
 package dev.rappel.cli.architecture;
 
-import com.tngtech.archunit.lang.CompositeArchRule;
-import java.util.Arrays;
-import java.util.stream.Stream;
-import java.util.stream.IntStream;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
-import static com.tngtech.archunit.library.Architectures.layeredArchitecture;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -14,10 +9,14 @@ import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTag;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
+import com.tngtech.archunit.lang.CompositeArchRule;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.List;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** The directions in which the packages may depend on each other. */
@@ -34,7 +33,8 @@ final class EngineArchitectureTest {
             fromBottom("plan", "undo", "run")));
 
     private static ArchRule fromBottom(String... names) {
-        String[] packages = Stream.of(names).map(name -> "dev.rappel.engine." + name + "..").toArray(String[]::new);
+        String[] packages =
+                Stream.of(names).map(name -> "dev.rappel.engine." + name + "..").toArray(String[]::new);
         return CompositeArchRule.of(IntStream.range(1, packages.length)
                 .mapToObj(above -> noClasses()
                         .that()
@@ -57,7 +57,9 @@ final class EngineArchitectureTest {
     void the_engine_knows_nothing_of_etcd() throws IOException {
         List<Path> sources;
         try (var files = Files.walk(Path.of("../engine"))) {
-            sources = files.filter(file -> Files.isRegularFile(file) && file.toString().contains("/src/main/")).toList();
+            sources = files.filter(
+                            file -> Files.isRegularFile(file) && file.toString().contains("/src/main/"))
+                    .toList();
         }
         assertThat(sources).isNotEmpty();
         for (Path source : sources) {

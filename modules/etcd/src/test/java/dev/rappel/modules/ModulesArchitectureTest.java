@@ -33,8 +33,6 @@ final class ModulesArchitectureTest {
                 .dependOnClassesThat(resideInAPackage(PACKAGE + "*..").and(resideOutsideOfPackages(known)));
     }
 
-
-
     @ArchTest
     static final ArchRule net_and_tls_are_self_contained =
             CompositeArchRule.of(List.of(dependsOnlyOn("net", "tls"), dependsOnlyOn("tls")));

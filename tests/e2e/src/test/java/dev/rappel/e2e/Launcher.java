@@ -14,7 +14,8 @@ import java.util.stream.Stream;
 
 /** The {@code bin/rappel} that the build has produced, with the shipped jar and Java runtime. */
 public final class Launcher {
-    private static final Path PATH = Path.of(System.getProperty("rappel.launcher", "../../dist/target/image/bin/rappel"))
+    private static final Path PATH = Path.of(
+                    System.getProperty("rappel.launcher", "../../dist/target/image/bin/rappel"))
             .toAbsolutePath()
             .normalize();
 

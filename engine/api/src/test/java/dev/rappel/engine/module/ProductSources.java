@@ -14,7 +14,7 @@ final class ProductSources {
     static List<Path> all() throws IOException {
         List<Path> modules = new ArrayList<>(List.of(Path.of("../../ansible"), Path.of("../../cli")));
         try (Stream<Path> more = Stream.concat(Files.list(Path.of("..")), Files.list(Path.of("../../modules")))) {
-more.filter(module -> Files.isDirectory(module.resolve("src/main"))).forEach(modules::add);
+            more.filter(module -> Files.isDirectory(module.resolve("src/main"))).forEach(modules::add);
         }
         List<Path> sources = new ArrayList<>();
         for (Path module : modules) {

@@ -178,7 +178,9 @@ final class UnusualMembersIT {
         }
 
         String output = Operator.run(
-                roll, ExitCodes.REFUSED, Path.of("../../playbooks/etcd-health.yml").toAbsolutePath());
+                roll,
+                ExitCodes.REFUSED,
+                Path.of("../../playbooks/etcd-health.yml").toAbsolutePath());
 
         assertThat(output).contains("could not be checked", "kv").doesNotContain("UNHEALTHY", "no quorum", "STOPPED");
         for (String host : List.of("etcd1", "etcd3")) {
