@@ -68,7 +68,7 @@
     <grpc.version>1.86.0</grpc.version>
     <java-diff-utils.version>4.18</java-diff-utils.version>
     <jazzer.version>0.30.0</jazzer.version>
-    <jetcd.version>0.8.7</jetcd.version>
+    <jetcd.version>0.8.8</jetcd.version>
     <jline.version>4.7.1</jline.version>
     <jmh.version>1.37</jmh.version>
     <jspecify.version>1.0.1</jspecify.version>
@@ -123,9 +123,9 @@
         <scope>import</scope>
       </dependency>
       <dependency>
-        <groupId>com.fasterxml.jackson</groupId>
+        <groupId>tools.jackson</groupId>
         <artifactId>jackson-bom</artifactId>
-        <version>2.23.1</version>
+        <version>3.3.1</version>
         <type>pom</type>
         <scope>import</scope>
       </dependency>
@@ -289,10 +289,6 @@
         <exclusions>
           <exclusion>
             <groupId>io.vertx</groupId>
-            <artifactId>*</artifactId>
-          </exclusion>
-          <exclusion>
-            <groupId>tools.jackson.core</groupId>
             <artifactId>*</artifactId>
           </exclusion>
           <exclusion>

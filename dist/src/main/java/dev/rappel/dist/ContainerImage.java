@@ -1,9 +1,5 @@
 package dev.rappel.dist;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.rappel.engine.module.Sha256;
 import dev.rappel.engine.text.Failure;
 import java.io.IOException;
@@ -14,13 +10,16 @@ import java.nio.file.StandardCopyOption;
 import java.time.Instant;
 import java.util.List;
 import java.util.zip.GZIPInputStream;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Writes an OCI image archive, which {@code ctr}, {@code podman}, {@code skopeo} and {@code docker load} read. */
 final class ContainerImage {
     private static final String PREFIX = "opt/rappel";
     private static final String MEDIA_TYPE = "application/vnd.oci.image.";
 
-    private final ObjectMapper json = new ObjectMapper();
     private final Path layout;
     private final Instant time;
 
@@ -53,7 +52,8 @@ final class ContainerImage {
 
     private void write(List<Path> layers, String name, String architecture) throws IOException {
         Files.createDirectories(layout.resolve("blobs/sha256"));
-        ObjectNode config = json.createObjectNode()
+        ObjectNode config = JsonMapper.shared()
+                .createObjectNode()
                 .put("created", time.toString())
                 .put("architecture", architecture)
                 .put("os", "linux");
@@ -61,20 +61,22 @@ final class ContainerImage {
         process.putArray("Entrypoint").add("/" + PREFIX + "/bin/rappel");
         process.putArray("Env").add("PATH=/" + PREFIX + "/bin:/usr/bin:/bin").add("HOME=" + ContainerBase.HOME);
         ArrayNode contents = config.putObject("rootfs").put("type", "layers").putArray("diff_ids");
-        ArrayNode descriptors = json.createArrayNode();
+        ArrayNode descriptors = JsonMapper.shared().createArrayNode();
         for (Path layer : layers) {
             contents.add("sha256:" + uncompressedDigest(layer));
             descriptors.add(store(layer, "layer.v1.tar+gzip"));
         }
-        ObjectNode manifest =
-                json.createObjectNode().put("schemaVersion", 2).put("mediaType", MEDIA_TYPE + "manifest.v1+json");
+        ObjectNode manifest = JsonMapper.shared()
+                .createObjectNode()
+                .put("schemaVersion", 2)
+                .put("mediaType", MEDIA_TYPE + "manifest.v1+json");
         manifest.set("config", store(config, "config.v1+json"));
         manifest.set("layers", descriptors);
         ObjectNode image = store(manifest, "manifest.v1+json");
         image.putObject("annotations")
                 .put("io.containerd.image.name", name)
                 .put("org.opencontainers.image.ref.name", name.substring(name.lastIndexOf(':') + 1));
-        ObjectNode index = json.createObjectNode().put("schemaVersion", 2);
+        ObjectNode index = JsonMapper.shared().createObjectNode().put("schemaVersion", 2);
         index.putArray("manifests").add(image);
         Files.writeString(layout.resolve("index.json"), index.toString());
         Files.writeString(layout.resolve("oci-layout"), "{\"imageLayoutVersion\":\"1.0.0\"}");
@@ -84,7 +86,7 @@ final class ContainerImage {
 
     /** Docker before 25 reads only this file. */
     private ArrayNode dockerManifest(JsonNode manifest, String name) {
-        ArrayNode images = json.createArrayNode();
+        ArrayNode images = JsonMapper.shared().createArrayNode();
         ObjectNode image = images.addObject().put("Config", path(manifest.path("config")));
         image.putArray("RepoTags").add(name);
         ArrayNode layers = image.putArray("Layers");
@@ -93,7 +95,7 @@ final class ContainerImage {
     }
 
     private static String path(JsonNode descriptor) {
-        return "blobs/" + descriptor.path("digest").asText().replace(':', '/');
+        return "blobs/" + descriptor.path("digest").asString("").replace(':', '/');
     }
 
     private ObjectNode store(JsonNode document, String type) throws IOException {
@@ -102,7 +104,8 @@ final class ContainerImage {
 
     /** Moves a file among the blobs, and returns its descriptor. */
     private ObjectNode store(Path file, String type) throws IOException {
-        ObjectNode descriptor = json.createObjectNode()
+        ObjectNode descriptor = JsonMapper.shared()
+                .createObjectNode()
                 .put("mediaType", MEDIA_TYPE + type)
                 .put("digest", "sha256:" + Sha256.of(file))
                 .put("size", Files.size(file));

@@ -2,8 +2,6 @@ package dev.rappel.dist;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.networknt.schema.InputFormat;
 import com.networknt.schema.Schema;
 import com.networknt.schema.SchemaRegistry;
@@ -18,6 +16,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.yaml.snakeyaml.Yaml;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 /** The schema for editors, tried with a validator. */
 final class PlaybookSchemaTest {
@@ -27,7 +27,7 @@ final class PlaybookSchemaTest {
             .getSchema(PlaybookSchema.of(Modules.installed()).toString());
 
     private List<String> mistakes(String playbook) {
-        JsonNode node = new ObjectMapper().valueToTree(new Yaml().load(playbook));
+        JsonNode node = JsonMapper.shared().valueToTree(new Yaml().load(playbook));
         return schema.validate(node.toString(), InputFormat.JSON).stream()
                 .map(Object::toString)
                 .toList();

@@ -1,12 +1,12 @@
 package dev.rappel.rehearsal;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Upgrades a manifest of format 1, as found in a bundle or in the metadata of a twin that was kept. */
 final class FirstBundleFormat {
@@ -26,7 +26,7 @@ final class FirstBundleFormat {
             return;
         }
         List<String> pending = StreamSupport.stream(notes.spliterator(), false)
-                .map(JsonNode::asText)
+                .map(each -> each.asString(""))
                 .filter(line -> line.endsWith(PENDING_RESTART_SUFFIX))
                 .flatMap(line ->
                         Stream.of(line.replace(PENDING_RESTART_SUFFIX, "").split(", ", -1)))
@@ -36,7 +36,7 @@ final class FirstBundleFormat {
             if (member.path("service") instanceof ObjectNode service && !service.has(PENDING_RESTART)) {
                 service.put(
                         PENDING_RESTART,
-                        pending.contains(member.at("/host/inventoryName").asText()));
+                        pending.contains(member.at("/host/inventoryName").asString("")));
                 describe(member.at("/tls/caFiles"), CapturedTls.Encoding.PEM)
                         .forEach(ca -> ca.putArray("certificates"));
                 describe(member.at("/tls/revocationLists"), CapturedTls.Encoding.DER);

@@ -1,7 +1,5 @@
 package dev.rappel.ansible.bridge;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.rappel.engine.inventory.config.AnsibleConfig;
 import dev.rappel.engine.playbook.read.AnsibleCoreUse;
 import dev.rappel.engine.playbook.read.AnsibleSettings;
@@ -22,6 +20,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArraySet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** One playbook's access to ansible-core, with the plugins of its directories and roles. It is thread-safe. */
 public final class AnsibleBridge {
@@ -96,7 +96,7 @@ public final class AnsibleBridge {
                                         .put("name", name),
                                 LOAD_TIMEOUT)
                         .valueStream()
-                        .map(JsonNode::asText)
+                        .map(each -> each.asString(""))
                         .collect(Collectors.toUnmodifiableSet());
             } catch (InterruptedException _) {
                 Thread.currentThread().interrupt();

@@ -1,12 +1,5 @@
 package dev.rappel.ansible.bridge;
 
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.StreamReadConstraints;
-import com.fasterxml.jackson.core.json.JsonReadFeature;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.rappel.engine.platform.Threads;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.value.DurationText;
@@ -22,6 +15,15 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.StreamReadConstraints;
+import tools.jackson.core.json.JsonFactory;
+import tools.jackson.core.json.JsonReadFeature;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * A fork of the {@link AnsibleProcess}, which serves one request at a time until it is closed.
@@ -31,7 +33,7 @@ import java.util.Optional;
  * messages with {@code ask}, each of which gets one line as its answer.
  */
 public final class AnsibleWorker implements AutoCloseable {
-    private static final ObjectMapper JSON = new ObjectMapper(JsonFactory.builder()
+    private static final ObjectMapper JSON = new JsonMapper(JsonFactory.builder()
             .enable(JsonReadFeature.ALLOW_NON_NUMERIC_NUMBERS)
             .streamReadConstraints(StreamReadConstraints.builder()
                     .maxStringLength(Integer.MAX_VALUE)
@@ -80,7 +82,7 @@ public final class AnsibleWorker implements AutoCloseable {
         }
         try {
             worker.process = ProcessHandle.of(
-                    worker.call(setup, AnsibleBridge.LOAD_TIMEOUT).asLong());
+                    worker.call(setup, AnsibleBridge.LOAD_TIMEOUT).asLong(0));
             return worker;
         } catch (Failure e) {
             worker.close();
@@ -120,7 +122,8 @@ public final class AnsibleWorker implements AutoCloseable {
             }
         }
         if (reply.has("error")) {
-            throw Failure.of(Failure.Kind.FAILED, reply.path("error").asText()).reason(Reason.RAISED);
+            throw Failure.of(Failure.Kind.FAILED, reply.path("error").asString(""))
+                    .reason(Reason.RAISED);
         }
         return reply.path("result");
     }
@@ -132,7 +135,11 @@ public final class AnsibleWorker implements AutoCloseable {
         if (line == null) {
             throw new EOFException("the worker exited");
         }
-        return JSON.readTree(line);
+        try {
+            return JSON.readTree(line);
+        } catch (JacksonException e) {
+            throw new IOException(e.getOriginalMessage(), e);
+        }
     }
 
     private static Failure lost(IOException cause) throws InterruptedException {

@@ -1,7 +1,5 @@
 package dev.rappel.ansible.bridge;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.rappel.engine.module.ModuleSpec;
 import dev.rappel.engine.text.Failure;
 import java.nio.file.Path;
@@ -11,6 +9,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** A module name as ansible-core resolves it. Ansible is asked only once a host may reach a task with that name. */
 public final class InstalledModule {
@@ -129,13 +129,13 @@ public final class InstalledModule {
         return reply.has("builtin")
                 ? new Missing(texts(reply.path("builtin")))
                 : new Found(
-                        reply.path("name").asText(),
+                        reply.path("name").asString(""),
                         texts(reply.path("files")).stream().map(Path::of).toList(),
                         texts(reply.path("arguments")),
-                        reply.path("sets_facts").asBoolean());
+                        reply.path("sets_facts").asBoolean(false));
     }
 
     private static List<String> texts(JsonNode list) {
-        return list.valueStream().map(JsonNode::asText).toList();
+        return list.valueStream().map(each -> each.asString("")).toList();
     }
 }

@@ -1,11 +1,11 @@
 package dev.rappel.ansible.bridge;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.rappel.engine.text.Failure;
 import java.time.Duration;
 import java.util.concurrent.BlockingDeque;
 import java.util.concurrent.LinkedBlockingDeque;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Reuses workers for short requests, because a new worker must load its plugins again. It is thread-safe. */
 public final class WorkerPool {

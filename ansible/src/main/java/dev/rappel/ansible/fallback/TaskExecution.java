@@ -1,8 +1,5 @@
 package dev.rappel.ansible.fallback;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.rappel.ansible.bridge.AnsibleWorker;
 import dev.rappel.ansible.bridge.InstalledModule;
 import dev.rappel.ansible.jinja.runtime.Binding;
@@ -32,6 +29,9 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Runs one call in an Ansible worker, and serves what it asks for: commands and files on the host, and variables. */
 record TaskExecution(InstalledModule module, HostAccess host, ModuleCall<FallbackArguments> call, HostScope variables) {
@@ -75,7 +75,7 @@ record TaskExecution(InstalledModule module, HostAccess host, ModuleCall<Fallbac
             reply = worker.call(request, call.args().deadline(), question -> answer(question, impact));
         }
         if (reply.hasNonNull("interpreter")) {
-            rememberInterpreter(host, reply.path("interpreter").asText());
+            rememberInterpreter(host, reply.path("interpreter").asString(""));
         }
         return (Value.MapValue) NamedSecrets.conceal("", PrivateKeys.conceal(JsonValues.value(reply.path("result"))));
     }
@@ -113,20 +113,25 @@ record TaskExecution(InstalledModule module, HostAccess host, ModuleCall<Fallbac
     }
 
     private JsonNode answer(JsonNode question, Script.Impact impact) throws Failure, InterruptedException {
-        String kind = question.path("ask").asText();
+        String kind = question.path("ask").asString("");
         return switch (kind) {
             case "exec" ->
-                exec(question.path("command").asText(), question.path("input").asText(), impact);
+                exec(
+                        question.path("command").asString(""),
+                        question.path("input").asString(""),
+                        impact);
             case "put" ->
                 put(
-                        Path.of(question.path("source").asText()),
-                        question.path("target").asText());
+                        Path.of(question.path("source").asString("")),
+                        question.path("target").asString(""));
             case "fetch" ->
-                host.read(question.path("source").asText(), MAX_FETCHED_BYTES)
+                host.read(question.path("source").asString(""), MAX_FETCHED_BYTES)
                         .<JsonNode>map(JSON::binaryNode)
                         .orElse(JSON.nullNode());
             case "pipe" ->
-                pipe(question.path("command").asText(), question.path("socket").asText());
+                pipe(
+                        question.path("command").asString(""),
+                        question.path("socket").asString(""));
             case "variable" -> VariableAnswers.answer(question, variables::lookup);
             default -> throw new IllegalStateException("unexpected question: " + kind);
         };

@@ -1,7 +1,5 @@
 package dev.rappel.ansible.plugin;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.rappel.ansible.bridge.AnsibleBridge;
 import dev.rappel.ansible.bridge.AnsibleWorker;
 import dev.rappel.ansible.bridge.WorkerPool;
@@ -22,6 +20,8 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** The Jinja plugins that ansible-core has for one playbook. It is thread-safe. */
 public final class InstalledPlugins {
@@ -56,7 +56,7 @@ public final class InstalledPlugins {
             List<String> broken = description
                     .path("broken")
                     .valueStream()
-                    .map(JsonNode::asText)
+                    .map(each -> each.asString(""))
                     .toList();
             if (!broken.isEmpty()) {
                 return Optional.of(plugin.unsupported()
@@ -66,7 +66,7 @@ public final class InstalledPlugins {
             List<String> known = description
                     .path("known")
                     .valueStream()
-                    .map(JsonNode::asText)
+                    .map(each -> each.asString(""))
                     .toList();
             return Optional.of(plugin.unsupported()
                     .note("the installed ansible-core does not have it either")
@@ -93,7 +93,7 @@ public final class InstalledPlugins {
                     .put("kind", plugin.type().label())
                     .put("name", plugin.name());
             description = workers.call(request, AnsibleBridge.LOAD_TIMEOUT, AnsibleWorker.Responder.NONE);
-            description.path("files").forEach(file -> onLoad.accept(Path.of(file.asText())));
+            description.path("files").forEach(file -> onLoad.accept(Path.of(file.asString(""))));
             descriptions.put(name, description);
         }
         return description;

@@ -1,7 +1,5 @@
 package dev.rappel.ansible.plugin;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.rappel.ansible.bridge.AnsibleWorker;
 import dev.rappel.ansible.bridge.WorkerPool;
 import dev.rappel.ansible.jinja.runtime.Binding;
@@ -19,6 +17,8 @@ import java.util.LinkedHashMap;
 import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.function.Function;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** One call of a plugin in ansible-core. The result is secret or unknown if a variable that the plugin reads is. */
 final class PluginCall {
@@ -106,7 +106,7 @@ final class PluginCall {
 
     private Binding result(JsonNode reply) {
         if (reply.has("unsupported")) {
-            String what = reply.path("unsupported").asText();
+            String what = reply.path("unsupported").asString("");
             return new Binding.Failed(error(
                     JinjaErrorCode.UNSUPPORTED, plugin.describe() + " returns " + what + ", which is not supported"));
         }

@@ -1,14 +1,14 @@
 package dev.rappel.ansible.plugin;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.rappel.ansible.jinja.runtime.Binding;
 import dev.rappel.engine.value.JsonValues;
 import dev.rappel.engine.value.Value;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Answers {@code rappel_variables.py}, so that only the variables that a plugin reads are evaluated. */
 public final class VariableAnswers {
@@ -21,8 +21,10 @@ public final class VariableAnswers {
 
     /** @param onRead receives the value that is asked for */
     static JsonNode answer(JsonNode question, Function<String, Binding> variables, Consumer<Binding> onRead) {
-        List<String> path =
-                question.path("path").valueStream().map(JsonNode::asText).toList();
+        List<String> path = question.path("path")
+                .valueStream()
+                .map(each -> each.asString(""))
+                .toList();
         Binding found = variables.apply(path.getFirst());
         for (String key : path.subList(1, path.size())) {
             found = switch (found) {
@@ -35,7 +37,7 @@ public final class VariableAnswers {
         boolean isLarge = path.equals(List.of("vars")) || (path.getFirst().equals("hostvars") && path.size() <= 2);
         if (isLarge && found instanceof Binding.Mapping mapping) {
             // Listing a host's variables evaluates them all.
-            if (question.path("list").asBoolean()) {
+            if (question.path("list").asBoolean(false)) {
                 mapping.keys().get().forEach(answer.putArray("keys")::add);
             }
             return answer.put("large", true);

@@ -2,8 +2,6 @@ package dev.rappel.ansible.jinja;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.rappel.ansible.jinja.runtime.Binding;
 import dev.rappel.ansible.jinja.runtime.JinjaContext;
 import dev.rappel.ansible.jinja.runtime.ResultExporter;
@@ -21,28 +19,30 @@ import java.util.SequencedMap;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 /** Compares with the results of ansible-core 2.19 that {@code jinja/record.py} recorded. */
 final class AnsibleCorpusTest {
-    private final ObjectMapper json = new ObjectMapper();
 
     @Test
     void every_case_has_the_same_value_or_fails_in_both() throws IOException {
         Map<String, Binding> variables = new LinkedHashMap<>();
         JinjaContext context = Templates.context(variables);
         variables.put("vars", Templates.mapping(variables));
-        json.readTree(resource("variables.json"))
+        JsonMapper.shared()
+                .readTree(resource("variables.json"))
                 .properties()
                 .forEach(field -> variables.put(field.getKey(), bind(field.getValue(), context)));
         List<String> lines = resource("results.jsonl").lines().toList();
         List<String> differences = new ArrayList<>();
         for (String line : lines) {
-            JsonNode recorded = json.readTree(line);
+            JsonNode recorded = JsonMapper.shared().readTree(line);
             JinjaTemplate.Kind kind = Arrays.stream(JinjaTemplate.Kind.values())
-                    .filter(k -> k.name().startsWith(recorded.get("kind").asText()))
+                    .filter(k -> k.name().startsWith(recorded.get("kind").asString("")))
                     .findFirst()
                     .orElseThrow();
-            Binding result = Templates.evaluate(kind, recorded.get("text").asText(), context)
+            Binding result = Templates.evaluate(kind, recorded.get("text").asString(""), context)
                     .force();
             if (recorded.has("value")
                     ? !result.equals(new Binding.Known(value(recorded.get("value"))))
@@ -69,7 +69,7 @@ final class AnsibleCorpusTest {
                     key -> node.has(key) ? bind(node.get(key), context) : new Binding.Undefined(key),
                     () -> node.propertyStream().map(Map.Entry::getKey).toList());
         }
-        return Templates.evaluate(JinjaTemplate.Kind.STRING, node.asText(), context);
+        return Templates.evaluate(JinjaTemplate.Kind.STRING, node.asString(""), context);
     }
 
     private static String resource(String name) throws IOException {
@@ -90,11 +90,11 @@ final class AnsibleCorpusTest {
                     .toList());
         }
         if (node.isNumber()) {
-            return node.isIntegralNumber() ? new Value.Int(node.asLong()) : ResultExporter.scalar(node.asDouble());
+            return node.isIntegralNumber() ? new Value.Int(node.asLong(0)) : ResultExporter.scalar(node.asDouble(0));
         }
         if (node.isBoolean()) {
-            return new Value.Bool(node.asBoolean());
+            return new Value.Bool(node.asBoolean(false));
         }
-        return node.isNull() ? new Value.Nothing() : new Value.Text(node.asText());
+        return node.isNull() ? new Value.Nothing() : new Value.Text(node.asString(""));
     }
 }

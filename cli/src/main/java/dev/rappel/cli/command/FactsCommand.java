@@ -1,8 +1,5 @@
 package dev.rappel.cli.command;
 
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import com.fasterxml.jackson.databind.node.TextNode;
 import dev.rappel.cli.help.Examples;
 import dev.rappel.cli.session.ConnectingCommandOptions;
 import dev.rappel.cli.session.InventoryOptions;
@@ -34,6 +31,9 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
+import tools.jackson.databind.node.StringNode;
 
 /** Shows the facts of hosts as playbooks see them. */
 @Command(
@@ -75,7 +75,8 @@ public final class FactsCommand implements Callable<Integer> {
         // Plans a one-task playbook, so the output is exactly what a playbook would see.
         SourceText playbook = new SourceText(
                 "rappel facts",
-                "- hosts: " + TextNode.valueOf(String.join(",", patterns)) + "\n  tasks:\n    - " + MODULE + ": {}\n");
+                "- hosts: " + StringNode.valueOf(String.join(",", patterns)) + "\n  tasks:\n    - " + MODULE
+                        + ": {}\n");
         LoadedPlaybooks loaded = LoadedPlaybooks.of(playbook, PlaybookOptions.of(hosts));
         try (PlanCreation planning = new PlanCreation(output, connectionOptions, connectionOptions.become())) {
             return switch (planning.planReachable(

@@ -1,8 +1,5 @@
 package dev.rappel.cli.command;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.rappel.engine.plan.resolve.CallResolver;
 import dev.rappel.engine.playbook.model.Hook;
 import dev.rappel.engine.playbook.model.Play;
@@ -17,6 +14,9 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * What {@code --list-hosts}, {@code --list-tasks} and {@code --list-tags} print about one play. A part that was not

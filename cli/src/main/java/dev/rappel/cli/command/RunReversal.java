@@ -1,6 +1,5 @@
 package dev.rappel.cli.command;
 
-import com.fasterxml.jackson.databind.node.TextNode;
 import dev.rappel.cli.session.History;
 import dev.rappel.cli.session.LoadedPlaybooks;
 import dev.rappel.cli.session.PlanCreation;
@@ -37,6 +36,7 @@ import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import tools.jackson.databind.node.StringNode;
 
 /** Starts or continues the {@code undo} of a run, together with the runs that have resumed it. */
 final class RunReversal {
@@ -258,11 +258,11 @@ final class RunReversal {
         // The tasks never run; they make the session connect to the delegates. A JSON string is also a YAML scalar.
         String play = Stream.concat(
                         Stream.of(""),
-                        recorded.delegates(hosts).stream().map(host -> ", delegate_to: " + TextNode.valueOf(host)))
+                        recorded.delegates(hosts).stream().map(host -> ", delegate_to: " + StringNode.valueOf(host)))
                 .map(delegation -> "    - {debug: {msg: undo}" + delegation + "}\n")
                 .collect(Collectors.joining(
                         "",
-                        "- name: Undo\n  hosts: " + TextNode.valueOf(String.join(",", hosts)) + "\n  tasks:\n",
+                        "- name: Undo\n  hosts: " + StringNode.valueOf(String.join(",", hosts)) + "\n  tasks:\n",
                         ""));
         return LoadedPlaybooks.of(new SourceText("undo", play), options);
     }

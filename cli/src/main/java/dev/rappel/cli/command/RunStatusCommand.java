@@ -1,6 +1,5 @@
 package dev.rappel.cli.command;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.rappel.cli.fleet.FleetJsonView;
 import dev.rappel.cli.help.Examples;
 import dev.rappel.cli.session.History;
@@ -28,6 +27,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Shows the state of a run, even if its terminal has been closed. */
 @Command(

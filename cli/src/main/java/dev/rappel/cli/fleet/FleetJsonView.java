@@ -1,8 +1,5 @@
 package dev.rappel.cli.fleet;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.rappel.cli.terminal.CommandOutput;
 import dev.rappel.engine.event.Event;
 import dev.rappel.engine.fleet.ClusterPlans;
@@ -24,6 +21,9 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Prints a fleet command as JSON Lines. */
 public final class FleetJsonView implements FleetView {

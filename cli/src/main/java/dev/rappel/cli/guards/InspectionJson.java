@@ -1,8 +1,5 @@
 package dev.rappel.cli.guards;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.rappel.engine.journal.EventJson;
 import dev.rappel.engine.json.ValueJson;
 import dev.rappel.engine.module.GuardVerdict;
@@ -13,6 +10,9 @@ import dev.rappel.engine.text.Failure;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Renders an {@link Inspection} as JSON Lines: one for each cluster, and one for each unit or host. */
 final class InspectionJson {

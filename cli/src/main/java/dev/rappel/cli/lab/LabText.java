@@ -1,7 +1,5 @@
 package dev.rappel.cli.lab;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.text.QuantityText;
 import dev.rappel.engine.text.TextColumns;
@@ -12,11 +10,13 @@ import dev.rappel.lab.cluster.ClusterSpec;
 import dev.rappel.lab.cluster.KeyFormat;
 import dev.rappel.lab.cluster.TlsMode;
 import dev.rappel.lab.host.LabHost;
-import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 /** Prints descriptions of a lab. */
 final class LabText {
@@ -45,18 +45,18 @@ final class LabText {
         TextColumns table = new TextColumns();
         table.row("endpoint", "version", "role");
         try {
-            for (JsonNode member : new ObjectMapper().readTree(json)) {
+            for (JsonNode member : JsonMapper.shared().readTree(json)) {
                 JsonNode status = member.path("Status");
                 boolean leads =
                         status.path("leader").equals(status.path("header").path("member_id"));
                 table.row(
-                        member.path("Endpoint").asText(),
-                        status.path("version").asText(),
-                        leads ? "leader" : status.path("isLearner").asBoolean() ? "learner" : "follower");
+                        member.path("Endpoint").asString(""),
+                        status.path("version").asString(""),
+                        leads ? "leader" : status.path("isLearner").asBoolean(false) ? "learner" : "follower");
             }
-        } catch (IOException e) {
+        } catch (JacksonException e) {
             throw Failure.of(Failure.Kind.FAILED, "cannot parse etcdctl's endpoint status")
-                    .because(e);
+                    .why(e.getOriginalMessage());
         }
         return table.text().stripTrailing() + "\n";
     }

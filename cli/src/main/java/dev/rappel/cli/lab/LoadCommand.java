@@ -1,6 +1,5 @@
 package dev.rappel.cli.lab;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.rappel.cli.help.Examples;
 import dev.rappel.cli.progress.CommandProgress;
 import dev.rappel.cli.terminal.Streams;
@@ -28,6 +27,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
+import tools.jackson.databind.node.ObjectNode;
 
 /** {@code rappel lab load}: generates load and verifies every acknowledged write. */
 @Command(

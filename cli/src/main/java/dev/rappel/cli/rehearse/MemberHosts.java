@@ -1,6 +1,5 @@
 package dev.rappel.cli.rehearse;
 
-import com.fasterxml.jackson.databind.node.TextNode;
 import dev.rappel.cli.session.LoadedPlaybooks;
 import dev.rappel.cli.session.PlaybookOptions;
 import dev.rappel.engine.inventory.Host;
@@ -21,6 +20,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import tools.jackson.databind.node.StringNode;
 
 /**
  * The hosts of a cluster's members, as a play that reads from them. Their variables are resolved as in any playbook.
@@ -51,7 +51,7 @@ record MemberHosts(LoadedPlaybooks loaded, PlaybookOptions options) {
         DiagnosticCollector configProblems = new DiagnosticCollector();
         PlaybookOptions own = options.forOwnPlaybook(configProblems);
         // A JSON string is also a YAML scalar.
-        String play = "- hosts: %s\n  become: true\n  tasks:\n    - %s\n".formatted(TextNode.valueOf(pattern), task);
+        String play = "- hosts: %s\n  become: true\n  tasks:\n    - %s\n".formatted(StringNode.valueOf(pattern), task);
         LoadedPlaybooks loaded =
                 LoadedPlaybooks.of(new SourceText(directory.resolve("--members").toString(), play), own);
         configProblems.sorted().forEach(loaded.problems()::add);

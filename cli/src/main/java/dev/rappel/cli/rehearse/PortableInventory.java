@@ -1,6 +1,5 @@
 package dev.rappel.cli.rehearse;
 
-import com.fasterxml.jackson.databind.node.TextNode;
 import dev.rappel.engine.inventory.Host;
 import dev.rappel.engine.inventory.HostGroup;
 import dev.rappel.engine.inventory.Inventory;
@@ -20,6 +19,7 @@ import java.util.SequencedMap;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import tools.jackson.databind.node.StringNode;
 
 /**
  * An inventory that can leave the machine: all hosts and groups, without connection settings and secrets. Performs no
@@ -205,6 +205,6 @@ final class PortableInventory {
     }
 
     private static String quoted(String text) {
-        return TextNode.valueOf(text).toString();
+        return StringNode.valueOf(text).toString();
     }
 }

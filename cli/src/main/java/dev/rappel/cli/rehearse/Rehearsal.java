@@ -1,6 +1,5 @@
 package dev.rappel.cli.rehearse;
 
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import dev.rappel.cli.command.PlaybookFinder;
 import dev.rappel.cli.progress.CommandProgress;
 import dev.rappel.cli.session.PlaybookOptions;
@@ -32,6 +31,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.stream.Stream;
+import tools.jackson.databind.node.JsonNodeFactory;
 
 /**
  * Runs the playbook and its rollback on a twin while a load client writes and reads, then compares the twin's data

@@ -1,12 +1,12 @@
 package dev.rappel.cli.rehearse;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.rappel.engine.journal.EventJson;
 import dev.rappel.engine.report.RehearsalSummary;
 import dev.rappel.modules.etcd.job.snapshot.SnapshotComparison;
 import java.util.Locale;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Converts the result of a rehearsal to the last line of {@code --json}. */
 record RehearsalJson(RehearsalResult result, EventJson events) {

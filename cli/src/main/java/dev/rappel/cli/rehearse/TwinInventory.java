@@ -1,7 +1,5 @@
 package dev.rappel.cli.rehearse;
 
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.rappel.cli.session.PlaybookOptions;
 import dev.rappel.engine.inventory.Host;
 import dev.rappel.engine.inventory.Inventory;
@@ -24,6 +22,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * The inventory that playbooks see in a rehearsal: the bundle's, with placeholder addresses for hosts outside the twin.

@@ -1,14 +1,13 @@
 package dev.rappel.cli.session;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.DeserializationFeature;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.TextNode;
 import dev.rappel.engine.plan.AdHocTask;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.text.SourceText;
 import java.util.regex.Pattern;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.StringNode;
 
 /** Writes the task of {@code rappel exec} as an Ansible playbook. Its parts are JSON, so they cannot add any YAML. */
 final class AdHocPlaybook {
@@ -28,7 +27,7 @@ final class AdHocPlaybook {
               tasks:
                 - %s: %s
             """.formatted(
-                        yaml(TextNode.valueOf(task.pattern())),
+                        yaml(StringNode.valueOf(task.pattern())),
                         task.module(),
                         task.arguments().isBlank() ? "{}" : yaml(arguments(task.arguments()))));
     }
@@ -36,14 +35,12 @@ final class AdHocPlaybook {
     /** As in Ansible, text that is not a JSON object is free-form or has the form {@code name=value}. */
     private static JsonNode arguments(String text) {
         if (!text.stripLeading().startsWith("{")) {
-            return TextNode.valueOf(text);
+            return StringNode.valueOf(text);
         }
         try {
-            return new ObjectMapper()
-                    .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
-                    .readTree(text);
-        } catch (JsonProcessingException notJson) {
-            return TextNode.valueOf(text);
+            return JsonMapper.shared().readTree(text);
+        } catch (JacksonException notJson) {
+            return StringNode.valueOf(text);
         }
     }
 

@@ -1,6 +1,5 @@
 package dev.rappel.cli.session;
 
-import com.fasterxml.jackson.databind.node.TextNode;
 import dev.rappel.engine.expr.ExpressionErrorCode;
 import dev.rappel.engine.inventory.Inventory;
 import dev.rappel.engine.inventory.InventoryVariable;
@@ -37,6 +36,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.Set;
+import tools.jackson.databind.node.StringNode;
 
 /** Reads and checks the configuration, inventories and playbooks of one command. */
 final class PlaybookLoader {
@@ -173,7 +173,7 @@ final class PlaybookLoader {
     private static Playbook readRole(Path directory, PlaybookContext request, DiagnosticCollector problems) {
         Path role = directory.toAbsolutePath().normalize();
         // A JSON string is also a YAML scalar.
-        String play = "- hosts: all\n  roles:\n    - role: " + TextNode.valueOf(role.toString()) + "\n";
+        String play = "- hosts: all\n  roles:\n    - role: " + StringNode.valueOf(role.toString()) + "\n";
         return new PlaybookReader(request.with(request.ansible().enable()), problems)
                 .read(new SourceText(directory.toString(), play), role.resolveSibling("role.yml"));
     }

@@ -1,9 +1,5 @@
 package dev.rappel.cli.terminal;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import com.fasterxml.jackson.databind.node.TextNode;
 import dev.rappel.engine.secret.KnownSecrets;
 import dev.rappel.engine.text.TerminalCapabilities;
 import java.io.PrintWriter;
@@ -11,6 +7,10 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArraySet;
 import java.util.regex.Pattern;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
+import tools.jackson.databind.node.StringNode;
 
 /**
  * The one exit for text: whatever Rappel prints is masked and has its control characters escaped here. Views do both
@@ -97,8 +97,8 @@ public final class SafeWriter extends PrintWriter {
 
     private JsonNode masked(JsonNode node) {
         return switch (node) {
-            case TextNode text
-            when !IDENTIFIER.matcher(text.textValue()).matches() -> TextNode.valueOf(mask(text.textValue()));
+            case StringNode text
+            when !IDENTIFIER.matcher(text.stringValue()).matches() -> StringNode.valueOf(mask(text.stringValue()));
             case ArrayNode array ->
                 array.arrayNode().addAll(array.valueStream().map(this::masked).toList());
             case ObjectNode object -> {

@@ -5,7 +5,6 @@ import static dev.rappel.testkit.ExitCodes.NEEDS_ATTENTION;
 import static dev.rappel.testkit.ExitCodes.REFUSED;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -17,6 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import tools.jackson.databind.json.JsonMapper;
 
 /** What projects such as Kubespray rely on. */
 @Tag("full")
@@ -206,10 +206,10 @@ final class LargeProjectsTest {
         Path plan = directory.resolve("plan.json");
         rappel("plan", "--out", plan.toString()).expect(0);
 
-        assertThat(new ObjectMapper().readTree(plan.toFile()).at("/plays/0/tasks"))
-                .filteredOn(task -> task.path("title").asText().equals("file"))
+        assertThat(JsonMapper.shared().readTree(plan.toFile()).at("/plays/0/tasks"))
+                .filteredOn(task -> task.path("title").asString("").equals("file"))
                 .hasSizeGreaterThan(6)
-                .allSatisfy(task -> assertThat(task.findValuesAsText("scope")).contains("removals"));
+                .allSatisfy(task -> assertThat(task.findValuesAsString("scope")).contains("removals"));
     }
 
     @ParameterizedTest

@@ -2,8 +2,6 @@ package dev.rappel.cli.ansible;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -16,11 +14,12 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 /** Compares what each playbook of the corpus does with the trace that {@code record.py} took from ansible-core. */
 @Tag("full")
 final class PlaybookCorpusTest {
-    private static final ObjectMapper JSON = new ObjectMapper();
 
     static List<String> playbooks() throws IOException {
         try (Stream<Path> files = Files.list(LocalRuns.CORPUS)) {
@@ -51,21 +50,21 @@ final class PlaybookCorpusTest {
         Map<String, String> messages = new TreeMap<>();
         Map<String, Integer> changed = new HashMap<>();
         for (String line : events.lines().toList()) {
-            JsonNode event = JSON.readTree(line);
-            switch (event.path("event").asText()) {
+            JsonNode event = JsonMapper.shared().readTree(line);
+            switch (event.path("event").asString("")) {
                 case "message" -> {
-                    if (!event.path("text").asText().startsWith("ignored: ")) {
+                    if (!event.path("text").asString("").startsWith("ignored: ")) {
                         messages.merge(
-                                event.path("host").asText(),
-                                ("  " + event.path("text").asText()).stripTrailing() + "\n",
+                                event.path("host").asString(""),
+                                ("  " + event.path("text").asString("")).stripTrailing() + "\n",
                                 String::concat);
                     }
                 }
                 case "run_ended" ->
                     event.path("hosts")
                             .forEach(host -> changed.put(
-                                    host.path("host").asText(),
-                                    host.path("changed").asInt()));
+                                    host.path("host").asString(""),
+                                    host.path("changed").asInt(0)));
                 default -> {}
             }
         }

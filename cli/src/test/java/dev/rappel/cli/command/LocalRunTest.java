@@ -2,8 +2,6 @@ package dev.rappel.cli.command;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.rappel.cli.RappelProcess;
 import dev.rappel.cli.terminal.ExitCode;
 import dev.rappel.engine.secret.SecretMasker;
@@ -17,6 +15,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 /** Runs the command against the control machine. */
 @Tag("full")
@@ -318,12 +318,12 @@ final class LocalRunTest {
                 .as(output)
                 .isEqualTo(3);
         JsonNode next =
-                new ObjectMapper().readTree(output.lines().toList().getLast()).path("next");
+                JsonMapper.shared().readTree(output.lines().toList().getLast()).path("next");
         assertThat(next).hasSize(2);
         Files.createFile(ready);
         for (JsonNode command : next) {
             String[] arguments = Stream.concat(
-                            command.path("arguments").valueStream().map(JsonNode::asText), Stream.of("-y"))
+                            command.path("arguments").valueStream().map(each -> each.asString("")), Stream.of("-y"))
                     .toArray(String[]::new);
             assertThat(rappel(directory, arguments)).as(output).isZero();
             assertThat(output).contains("here  rc=0");

@@ -7,8 +7,6 @@ import static dev.rappel.testkit.ExitCodes.UNREACHABLE;
 import static dev.rappel.testkit.ExitCodes.USAGE;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.rappel.cli.ansible.LocalRuns;
 import dev.rappel.cli.ansible.LocalRuns.Outcome;
 import dev.rappel.engine.text.syntax.ShellWords;
@@ -22,6 +20,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 /** The options with which {@code run} reports on playbooks instead of running them. */
 @Tag("full")
@@ -60,7 +60,7 @@ final class RunPreviewTest {
     }
 
     private static List<JsonNode> json(Outcome outcome) throws IOException {
-        return new ObjectMapper()
+        return JsonMapper.shared()
                 .readerFor(JsonNode.class)
                 .<JsonNode>readValues(outcome.out())
                 .readAll();
@@ -168,7 +168,7 @@ final class RunPreviewTest {
                 .satisfies(play -> {
                     assertThat(play.path("hosts")).hasToString("[\"web1\",\"web2\"]");
                     assertThat(play.path("tags")).hasToString("[\"app\",\"cmd\"]");
-                    assertThat(play.path("tasks").findValuesAsText("name")).containsExactly("Touch {{cluster}}");
+                    assertThat(play.path("tasks").findValuesAsString("name")).containsExactly("Touch {{cluster}}");
                 });
     }
 
@@ -195,7 +195,7 @@ final class RunPreviewTest {
                 .contains("2 clusters   a b")
                 .containsOnlyOnce("Write");
         assertThat(json(rappel(run + "--list-hosts -l web2 --json").expect(0)))
-                .extracting(play -> play.path("cluster").asText())
+                .extracting(play -> play.path("cluster").asString(""))
                 .containsExactly("b");
         assertThat(rappel(run + "--list-hosts --shard 1/2").expect(0).out()
                         + rappel(run + "--list-hosts --shard 2/2").expect(0).out())

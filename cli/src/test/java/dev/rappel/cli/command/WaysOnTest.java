@@ -4,8 +4,6 @@ import static dev.rappel.testkit.ExitCodes.REFUSED;
 import static dev.rappel.testkit.ExitCodes.UNREACHABLE;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.rappel.cli.ansible.LocalRuns;
 import dev.rappel.cli.ansible.LocalRuns.Outcome;
 import java.io.IOException;
@@ -26,11 +24,12 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 /** Ends runs in every way, on three names of this machine, and tries both the commands that they offer and the others. */
 @Tag("full")
 final class WaysOnTest {
-    private static final ObjectMapper JSON = new ObjectMapper();
     private static final List<String> HOSTS = List.of("one", "two", "three");
     private static final String EDIT = "copy: {dest: '@/{{inventory_hostname}}.conf', content: new}";
 
@@ -104,13 +103,13 @@ final class WaysOnTest {
     }
 
     private static JsonNode last(Outcome outcome) throws IOException {
-        return JSON.readTree(outcome.out().lines().toList().getLast());
+        return JsonMapper.shared().readTree(outcome.out().lines().toList().getLast());
     }
 
     private JsonNode status(String... name) throws Exception {
         Outcome status = rappel(
                 Stream.concat(Stream.of("status", "--json"), Stream.of(name)).toArray(String[]::new));
-        return JSON.readTree(status.out().lines().findFirst().orElseThrow());
+        return JsonMapper.shared().readTree(status.out().lines().findFirst().orElseThrow());
     }
 
     /** Runs a playbook that stops on a host, and then removes the cause. Returns the run's status. */
@@ -148,7 +147,7 @@ final class WaysOnTest {
 
     /** Cuts the latest journal off before or after an event. The run has changed nothing since. */
     private void kill(String event, int after) throws Exception {
-        Path journal = Path.of(status().path("journal").asText());
+        Path journal = Path.of(status().path("journal").asString(""));
         List<String> lines = Files.readAllLines(journal);
         long before = lines.stream()
                 .takeWhile(line -> !line.contains("\"event\":\"" + event + "\""))
@@ -165,14 +164,15 @@ final class WaysOnTest {
     private static Optional<JsonNode> offered(JsonNode event, String purpose, boolean withoutLostHosts) {
         return event.path("next")
                 .valueStream()
-                .filter(command ->
-                        command.path("purpose").asText().equals(purpose) && command.has("without") == withoutLostHosts)
+                .filter(command -> command.path("purpose").asString("").equals(purpose)
+                        && command.has("without") == withoutLostHosts)
                 .findFirst();
     }
 
     private Outcome follow(JsonNode command) throws InterruptedException {
-        return rappel(Stream.concat(command.path("arguments").valueStream().map(JsonNode::asText), Stream.of("-y"))
-                .toArray(String[]::new));
+        return rappel(
+                Stream.concat(command.path("arguments").valueStream().map(each -> each.asString("")), Stream.of("-y"))
+                        .toArray(String[]::new));
     }
 
     static Stream<Arguments> stops() {
@@ -205,7 +205,7 @@ final class WaysOnTest {
 
         resumed.expect(0);
         assertThat(contents(HOSTS)).containsOnly("new");
-        assertThat(status(stopped.path("run").asText()).path("next")).isEmpty();
+        assertThat(status(stopped.path("run").asString("")).path("next")).isEmpty();
     }
 
     @ParameterizedTest
@@ -220,7 +220,7 @@ final class WaysOnTest {
             assertThat(follow(undo.get()).expect(0).out()).doesNotContain("Nothing to undo");
             assertThat(contents(HOSTS)).containsOnly("old");
         } else {
-            Outcome refused = rappel("undo", "-y", stopped.path("run").asText());
+            Outcome refused = rappel("undo", "-y", stopped.path("run").asString(""));
             assertThat(refused.code() == 4 || refused.out().contains("Nothing to undo"))
                     .as(refused.text())
                     .isTrue();
@@ -231,7 +231,7 @@ final class WaysOnTest {
         assertThat(rollback.isPresent()).isEqualTo(work == Work.FILE_WITH_ROLLBACK_PLAYBOOK);
         if (rollback.isPresent()) {
             follow(rollback.get()).expect(0);
-            assertThat(status(stopped.path("run").asText()).path("next")).isEmpty();
+            assertThat(status(stopped.path("run").asString("")).path("next")).isEmpty();
             assertThat(contents(HOSTS)).containsOnly("old");
         }
     }
@@ -279,7 +279,7 @@ final class WaysOnTest {
     @ParameterizedTest
     @ValueSource(strings = {"resume", "undo"})
     void a_host_that_returns_after_all_is_taken_up_again(String verb) throws Exception {
-        String run = stop(Work.FILE, "two", Ending.KILLED_IN_TASK).path("run").asText();
+        String run = stop(Work.FILE, "two", Ending.KILLED_IN_TASK).path("run").asString("");
         rappel("resume", "-y", "-l", "!two").expect(0);
 
         assertThat(rappel(verb, "-y", run, "-l", "all").expect(0).out()).doesNotContain("Left out");
@@ -302,7 +302,7 @@ final class WaysOnTest {
     void a_run_whose_only_host_is_lost_can_be_closed(String verb) throws Exception {
         String run = stop(Work.FILE, "two", Ending.KILLED_IN_TASK, "-l", "two")
                 .path("run")
-                .asText();
+                .asString("");
         writeInventory("hosts.ini", except("two"));
         assertThat(rappel(verb, "-y").expect(REFUSED).text()).contains("it lacks two", "-l '!two'");
 

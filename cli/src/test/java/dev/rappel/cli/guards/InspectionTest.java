@@ -2,7 +2,6 @@ package dev.rappel.cli.guards;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.rappel.cli.guards.Inspection.Finding;
 import dev.rappel.engine.module.GuardVerdict;
 import dev.rappel.engine.module.ModuleCall;
@@ -19,6 +18,7 @@ import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.node.ObjectNode;
 
 final class InspectionTest {
     private static final GuardVerdict REFUSED =

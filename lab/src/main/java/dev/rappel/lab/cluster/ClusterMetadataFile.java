@@ -1,9 +1,5 @@
 package dev.rappel.lab.cluster;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.rappel.engine.platform.AtomicFile;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.lab.host.LabHost;
@@ -15,19 +11,23 @@ import java.time.Clock;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Persists a cluster's static configuration between commands, as {@code cluster.json} in the lab
  * directory. Runtime state is always queried from the members.
  */
 final class ClusterMetadataFile {
-    private static final ObjectMapper JSON = new ObjectMapper();
 
     private ClusterMetadataFile() {}
 
     static void save(LabCluster cluster) throws Failure {
         ClusterSpec spec = cluster.spec();
-        ObjectNode root = JSON.createObjectNode();
+        ObjectNode root = JsonMapper.shared().createObjectNode();
         root.put("version", spec.version().toString());
         root.put("members", spec.members());
         root.put(
@@ -40,8 +40,8 @@ final class ClusterMetadataFile {
         root.put("separateWal", spec.separateWal());
         root.put("learner", spec.learner());
         root.put("restart", spec.restart().name());
-        root.set("flags", JSON.valueToTree(spec.flags()));
-        root.set("environment", JSON.valueToTree(spec.environment()));
+        root.set("flags", JsonMapper.shared().valueToTree(spec.flags()));
+        root.set("environment", JsonMapper.shared().valueToTree(spec.environment()));
         root.put("token", cluster.token());
         ArrayNode hosts = root.putArray("hosts");
         for (PlacedMember placed : cluster.placedMembers()) {
@@ -64,16 +64,16 @@ final class ClusterMetadataFile {
             return Optional.empty();
         }
         try {
-            JsonNode root = JSON.readTree(Files.readString(file));
+            JsonNode root = JsonMapper.shared().readTree(Files.readString(file));
             ClusterSpec spec = spec(root);
             List<PlacedMember> placedMembers = new ArrayList<>();
             for (JsonNode entry : root.path("hosts")) {
-                String name = entry.path("name").asText();
+                String name = entry.path("name").asString("");
                 LabHost host = hosts.stream()
                         .filter(h -> h.name().equals(name))
                         .findFirst()
                         .orElseThrow(() -> unreadable(file, "unknown host " + name));
-                boolean learner = entry.path("learner").asBoolean();
+                boolean learner = entry.path("learner").asBoolean(false);
                 placedMembers.add(new PlacedMember(LabMember.of(name, host.address(), spec.tls(), learner), host));
             }
             Optional<CertificateAuthority> pki = switch (spec.tls()) {
@@ -81,8 +81,8 @@ final class ClusterMetadataFile {
                 case TlsMode.Mutual(KeyFormat form) ->
                     Optional.of(CertificateAuthority.open(directory.resolve("pki"), form, Clock.systemUTC()));
             };
-            return Optional.of(new LabCluster(spec, root.path("token").asText(), placedMembers, directory, pki));
-        } catch (IOException | IllegalArgumentException e) {
+            return Optional.of(new LabCluster(spec, root.path("token").asString(""), placedMembers, directory, pki));
+        } catch (IOException | JacksonException | IllegalArgumentException e) {
             throw unreadable(file, String.valueOf(e.getMessage())).cause(e);
         }
     }
@@ -98,20 +98,20 @@ final class ClusterMetadataFile {
     }
 
     private static ClusterSpec spec(JsonNode root) throws Failure {
-        String tls = root.path("tls").asText();
+        String tls = root.path("tls").asString("");
         ClusterSpec spec = ClusterSpec.of(
-                        root.path("members").asInt(),
-                        EtcdVersion.parse(root.path("version").asText()))
-                .style(ConfigStyle.of(root.path("config").asText()))
+                        root.path("members").asInt(0),
+                        EtcdVersion.parse(root.path("version").asString("")))
+                .style(ConfigStyle.of(root.path("config").asString("")))
                 .tls(tls.equals("off") ? TlsMode.off() : TlsMode.mutual(KeyFormat.of(tls)))
-                .restart(RestartPolicy.valueOf(root.path("restart").asText()));
-        spec = root.path("separateWal").asBoolean() ? spec.withSeparateWal() : spec;
-        spec = root.path("learner").asBoolean() ? spec.withLearner() : spec;
+                .restart(RestartPolicy.valueOf(root.path("restart").asString("")));
+        spec = root.path("separateWal").asBoolean(false) ? spec.withSeparateWal() : spec;
+        spec = root.path("learner").asBoolean(false) ? spec.withLearner() : spec;
         for (var flag : root.path("flags").properties()) {
-            spec = spec.flag(flag.getKey(), flag.getValue().asText());
+            spec = spec.flag(flag.getKey(), flag.getValue().asString(""));
         }
         for (var variable : root.path("environment").properties()) {
-            spec = spec.variable(variable.getKey(), variable.getValue().asText());
+            spec = spec.variable(variable.getKey(), variable.getValue().asString(""));
         }
         return spec;
     }

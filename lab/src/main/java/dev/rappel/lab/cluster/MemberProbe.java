@@ -1,8 +1,5 @@
 package dev.rappel.lab.cluster;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.rappel.engine.platform.LocalCommand;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.lab.release.EtcdVersion;
@@ -10,10 +7,12 @@ import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 /** Queries a member's status from its own host. */
 public final class MemberProbe {
-    private static final ObjectMapper JSON = new ObjectMapper();
 
     /**
      * Prints the state of the unit that runs the member, which is either etcd.service or the kubelet. A missing unit
@@ -70,26 +69,27 @@ public final class MemberProbe {
     /** Parses the /version response and the JSON output of {@code etcdctl endpoint status}. */
     public static Optional<LabMemberStatus.Answer> answer(String version, String status) {
         try {
-            JsonNode versions = JSON.readTree(version);
-            JsonNode endpointStatus = JSON.readTree(status).path(0).path("Status");
+            JsonNode versions = JsonMapper.shared().readTree(version);
+            JsonNode endpointStatus =
+                    JsonMapper.shared().readTree(status).path(0).path("Status");
             JsonNode header = endpointStatus.path("header");
             if (header.isMissingNode()) {
                 return Optional.empty();
             }
-            String id = header.path("member_id").asText();
+            String id = header.path("member_id").asString("");
             return Optional.of(new LabMemberStatus.Answer(
-                    EtcdVersion.parse(versions.path("etcdserver").asText()),
-                    versions.path("etcdcluster").asText(),
-                    Optional.of(versions.path("storage").asText())
+                    EtcdVersion.parse(versions.path("etcdserver").asString("")),
+                    versions.path("etcdcluster").asString(""),
+                    Optional.of(versions.path("storage").asString(""))
                             .filter(text -> !text.isEmpty() && !text.equals("unknown")),
                     new BigInteger(id).toString(16),
-                    endpointStatus.path("leader").asText().equals(id),
-                    endpointStatus.path("isLearner").asBoolean(),
-                    endpointStatus.path("raftTerm").asLong(),
-                    endpointStatus.path("raftIndex").asLong(),
-                    header.path("revision").asLong(),
-                    endpointStatus.path("dbSize").asLong()));
-        } catch (JsonProcessingException | NumberFormatException | Failure e) {
+                    endpointStatus.path("leader").asString("").equals(id),
+                    endpointStatus.path("isLearner").asBoolean(false),
+                    endpointStatus.path("raftTerm").asLong(0),
+                    endpointStatus.path("raftIndex").asLong(0),
+                    header.path("revision").asLong(0),
+                    endpointStatus.path("dbSize").asLong(0)));
+        } catch (JacksonException | NumberFormatException | Failure e) {
             return Optional.empty();
         }
     }

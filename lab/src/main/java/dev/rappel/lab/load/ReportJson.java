@@ -1,16 +1,15 @@
 package dev.rappel.lab.load;
 
-import com.fasterxml.jackson.databind.json.JsonMapper;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.time.Duration;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Renders a report as JSON. */
 record ReportJson(LoadReport report) {
-    private static final JsonMapper MAPPER = JsonMapper.builder().build();
 
     ObjectNode tree() {
-        ObjectNode top = MAPPER.createObjectNode();
+        ObjectNode top = JsonMapper.shared().createObjectNode();
         top.put("verdict", report.verdict().name());
         top.put("began", report.began().toString());
         top.put("lastedMs", millis(report.lasted()));

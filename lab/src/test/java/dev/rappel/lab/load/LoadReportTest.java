@@ -2,8 +2,6 @@ package dev.rappel.lab.load;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import java.net.URI;
 import java.time.Duration;
 import java.time.Instant;
@@ -11,6 +9,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 final class LoadReportTest {
     private static final Instant BEGAN = Instant.parse("2026-01-01T10:00:00Z");
@@ -73,17 +73,17 @@ final class LoadReportTest {
                 .readTree(report(10, List.of(LOST), 0, Optional.empty())
                         .jsonTree()
                         .toString());
-        assertThat(json.at("/verdict").asText()).isEqualTo("LOST");
-        assertThat(json.at("/lost/0/key").asText()).isEqualTo("p/w0/00000003");
+        assertThat(json.at("/verdict").asString("")).isEqualTo("LOST");
+        assertThat(json.at("/lost/0/key").asString("")).isEqualTo("p/w0/00000003");
         assertThat(json.at("/lost/0/found").isNull()).isTrue();
-        assertThat(json.at("/writes/p50Ms").asDouble()).isEqualTo(1.5);
-        assertThat(json.at("/writes/slowestMs").asDouble()).isEqualTo(5000);
-        assertThat(json.at("/leases/verdict").asText()).isEqualTo("OFF");
-        assertThat(json.at("/watches/verdict").asText()).isEqualTo("OFF");
-        assertThat(json.at("/writes/errors/0/count").asLong()).isEqualTo(2);
-        assertThat(json.at("/leadership/changes").asInt()).isEqualTo(1);
-        assertThat(json.at("/phases/0/name").asText()).isEqualTo("start");
-        assertThat(json.at("/verification/members/0/complete").asBoolean()).isTrue();
+        assertThat(json.at("/writes/p50Ms").asDouble(0)).isEqualTo(1.5);
+        assertThat(json.at("/writes/slowestMs").asDouble(0)).isEqualTo(5000);
+        assertThat(json.at("/leases/verdict").asString("")).isEqualTo("OFF");
+        assertThat(json.at("/watches/verdict").asString("")).isEqualTo("OFF");
+        assertThat(json.at("/writes/errors/0/count").asLong(0)).isEqualTo(2);
+        assertThat(json.at("/leadership/changes").asInt(0)).isEqualTo(1);
+        assertThat(json.at("/phases/0/name").asString("")).isEqualTo("start");
+        assertThat(json.at("/verification/members/0/complete").asBoolean(false)).isTrue();
     }
 
     @Test
@@ -96,8 +96,8 @@ final class LoadReportTest {
         assertThat(report.text())
                 .startsWith("no write lost: ")
                 .contains("\nLOST: 1 lease lost\n", "1f  renewed 10:00:00.000  noticed 10:00:03.000  revoked");
-        assertThat(report.jsonTree().at("/verdict").asText()).isEqualTo("KEPT");
-        assertThat(report.jsonTree().at("/leases/lost/0/cause").asText()).isEqualTo("REVOKED");
+        assertThat(report.jsonTree().at("/verdict").asString("")).isEqualTo("KEPT");
+        assertThat(report.jsonTree().at("/leases/lost/0/cause").asString("")).isEqualTo("REVOKED");
     }
 
     @Test
@@ -109,8 +109,8 @@ final class LoadReportTest {
         assertThat(report.ok()).isFalse();
         assertThat(report.text())
                 .contains("\nFAULTY: 1 watch event ", "watch 2  revision 77  p/w0/00000003  out of order");
-        assertThat(report.jsonTree().at("/verdict").asText()).isEqualTo("KEPT");
-        assertThat(report.jsonTree().at("/watches/faults/0/kind").asText()).isEqualTo("OUT_OF_ORDER");
+        assertThat(report.jsonTree().at("/verdict").asString("")).isEqualTo("KEPT");
+        assertThat(report.jsonTree().at("/watches/faults/0/kind").asString("")).isEqualTo("OUT_OF_ORDER");
     }
 
     private LoadReport report(long writes, List<LostWrite> lost, long wrongReads, Optional<ErrorKind> problem) {

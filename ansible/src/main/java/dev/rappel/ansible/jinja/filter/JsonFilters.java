@@ -1,9 +1,5 @@
 package dev.rappel.ansible.jinja.filter;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.DeserializationFeature;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.rappel.ansible.jinja.runtime.Arguments;
 import dev.rappel.ansible.jinja.runtime.Budget;
 import dev.rappel.ansible.jinja.runtime.JinjaException;
@@ -15,13 +11,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 /** Filters that read JSON, and write it as Python's {@code json.dumps} does. */
 public final class JsonFilters {
-    /** Holds the parser, which is slow to create and rarely needed. */
-    private static final class Parser {
-        static final ObjectMapper INSTANCE = new ObjectMapper().enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS);
-    }
 
     private record Writer(PythonJson json, boolean sorted) {
         String write(Object value, String margin) {
@@ -115,8 +110,8 @@ public final class JsonFilters {
 
     private static Object parse(String text) {
         try {
-            return convert(Parser.INSTANCE.readTree(text), 0);
-        } catch (JsonProcessingException e) {
+            return convert(JsonMapper.shared().readTree(text), 0);
+        } catch (JacksonException e) {
             throw JinjaException.badValue("invalid JSON: " + e.getOriginalMessage());
         }
     }
@@ -133,9 +128,9 @@ public final class JsonFilters {
             case NUMBER ->
                 node.isIntegralNumber()
                         ? (Object) Py.whole(node.bigIntegerValue())
-                        : (Object) Py.finite(node.doubleValue());
-            case STRING -> node.textValue();
-            case BOOLEAN -> node.booleanValue();
+                        : (Object) Py.finite(node.doubleValue(0));
+            case STRING -> node.stringValue();
+            case BOOLEAN -> node.booleanValue(false);
             case NULL -> Py.Constant.NONE;
             default -> throw JinjaException.badValue("invalid JSON: the text is empty");
         };

@@ -2,10 +2,6 @@ package dev.rappel.engine.json;
 
 import static java.util.function.Predicate.not;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.rappel.engine.value.Value;
 import java.time.Duration;
 import java.util.Comparator;
@@ -18,20 +14,26 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.BiFunction;
 import java.util.function.Function;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Converts a type to and from JSON. In both directions, a missing node stands for an absent field. */
 public record Codec<T>(BiFunction<T, Encoding, JsonNode> writer, Function<JsonNode, T> reader) {
     public static final JsonNodeFactory JSON = JsonNodeFactory.instance;
 
     public static final Codec<String> TEXT =
-            new Codec<>((text, to) -> to.values().text(text), JsonNode::asText);
-    public static final Codec<String> UNMASKED = new Codec<>((text, _) -> JSON.textNode(text), JsonNode::asText);
-    public static final Codec<Boolean> BOOLEAN = new Codec<>((flag, _) -> JSON.booleanNode(flag), JsonNode::asBoolean);
-    static final Codec<Integer> INT = new Codec<>((number, _) -> JSON.numberNode(number), JsonNode::asInt);
-    static final Codec<Long> LONG = new Codec<>((number, _) -> JSON.numberNode(number), JsonNode::asLong);
+            new Codec<>((text, to) -> to.values().text(text), each -> each.asString(""));
+    public static final Codec<String> UNMASKED =
+            new Codec<>((text, _) -> JSON.stringNode(text), each -> each.asString(""));
+    public static final Codec<Boolean> BOOLEAN =
+            new Codec<>((flag, _) -> JSON.booleanNode(flag), each -> each.asBoolean(false));
+    static final Codec<Integer> INT = new Codec<>((number, _) -> JSON.numberNode(number), each -> each.asInt(0));
+    static final Codec<Long> LONG = new Codec<>((number, _) -> JSON.numberNode(number), each -> each.asLong(0));
     static final Codec<Duration> SECONDS = new Codec<>(
             (time, _) -> JSON.numberNode(time.toMillis() / 1000.0),
-            node -> Duration.ofMillis(Math.round(node.doubleValue() * 1000)));
+            node -> Duration.ofMillis(Math.round(node.doubleValue(0) * 1000)));
     static final Codec<Value> VALUE = new Codec<>((value, to) -> to.values().write(value), ValueJson::read);
     static final Codec<Value.MapValue> MAP_VALUE = new Codec<>(
             VALUE::write,
@@ -95,10 +97,10 @@ public record Codec<T>(BiFunction<T, Encoding, JsonNode> writer, Function<JsonNo
 
     /** @throws IllegalArgumentException if the object has no such string field */
     public static String requireText(JsonNode object, String field) {
-        if (!object.path(field).isTextual()) {
+        if (!object.path(field).isString()) {
             throw new IllegalArgumentException("missing string field \"" + field + "\"");
         }
-        return object.path(field).textValue();
+        return object.path(field).stringValue();
     }
 
     private JsonNode writeList(List<T> values, Encoding encoding) {

@@ -1,9 +1,9 @@
 package dev.rappel.engine.json;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.rappel.engine.secret.KnownSecrets;
 import dev.rappel.engine.value.Value;
 import java.util.function.Function;
+import tools.jackson.databind.JsonNode;
 
 /**
  * The settings that a {@link Codec} writes with.

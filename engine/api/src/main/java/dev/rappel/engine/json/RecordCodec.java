@@ -1,7 +1,5 @@
 package dev.rappel.engine.json;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.Method;
 import java.lang.reflect.RecordComponent;
@@ -9,6 +7,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Stores a record as a JSON object, by matching its components with the declared fields by position. */
 final class RecordCodec<R extends Record> {
@@ -63,7 +63,7 @@ final class RecordCodec<R extends Record> {
     }
 
     private static boolean isEmpty(JsonNode node) {
-        return node.isBoolean() ? !node.booleanValue() : node.isContainerNode() && node.isEmpty();
+        return node.isBoolean() ? !node.booleanValue(false) : node.isContainer() && node.isEmpty();
     }
 
     R read(JsonNode object) {

@@ -1,8 +1,8 @@
 package dev.rappel.engine.json;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
 
 /** Declares a field of a record in a {@link Schema}, where its name alone is not enough. */
 public final class StoredField {

@@ -1,13 +1,5 @@
 package dev.rappel.engine.json;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.BooleanNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.LongNode;
-import com.fasterxml.jackson.databind.node.NullNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import com.fasterxml.jackson.databind.node.TextNode;
 import dev.rappel.engine.secret.KnownSecrets;
 import dev.rappel.engine.secret.SecretMasker;
 import dev.rappel.engine.value.DataSize;
@@ -23,6 +15,14 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.SequencedMap;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.BooleanNode;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.LongNode;
+import tools.jackson.databind.node.NullNode;
+import tools.jackson.databind.node.ObjectNode;
+import tools.jackson.databind.node.StringNode;
 
 /**
  * Serializes values as JSON. Strings, integers, booleans, lists and maps use their JSON types;
@@ -93,21 +93,21 @@ public final class ValueJson {
         return UNMASKED.write(SecretTexts.reveal(value)).toString();
     }
 
-    public TextNode text(String text) {
-        return TextNode.valueOf(secrets.mask(text));
+    public StringNode text(String text) {
+        return StringNode.valueOf(secrets.mask(text));
     }
 
     /** Serializes the content of a file, in which the values of keys with secret names are masked too. */
     public JsonNode content(Value content) {
         return content instanceof Value.Text(String text)
-                ? TextNode.valueOf(secrets.maskContent(text))
+                ? StringNode.valueOf(secrets.maskContent(text))
                 : write(content);
     }
 
     /** Masks a secret that only its name gives away, because it is short or a number. */
     private JsonNode entry(String name, Value value) {
         Optional<JsonNode> masked = switch (value) {
-            case Value.Text(String text) -> secrets.maskEntry(name, text).map(TextNode::valueOf);
+            case Value.Text(String text) -> secrets.maskEntry(name, text).map(StringNode::valueOf);
             case Value.Int number -> secrets.maskEntry(name, number.written()).map(mask -> tagged("$whole", mask));
             default -> Optional.empty();
         };
@@ -117,7 +117,7 @@ public final class ValueJson {
     /** Restores the known secrets in all strings and field names of a document that was written with seals. */
     public static JsonNode unseal(JsonNode node, KnownSecrets secrets) {
         return switch (node) {
-            case TextNode text -> TextNode.valueOf(secrets.unseal(text.textValue()));
+            case StringNode text -> StringNode.valueOf(secrets.unseal(text.stringValue()));
             case ArrayNode array -> {
                 ArrayNode copy = array.arrayNode();
                 array.forEach(element -> copy.add(unseal(element, secrets)));
@@ -147,14 +147,14 @@ public final class ValueJson {
      * @throws IllegalArgumentException if the node was not produced by {@link #write}
      */
     public static Value read(JsonNode node) {
-        if (node.isTextual()) {
-            return new Value.Text(node.textValue());
+        if (node.isString()) {
+            return new Value.Text(node.stringValue());
         }
         if (node.isIntegralNumber()) {
-            return new Value.Int(node.longValue());
+            return new Value.Int(node.longValue(0));
         }
         if (node.isBoolean()) {
-            return new Value.Bool(node.booleanValue());
+            return new Value.Bool(node.booleanValue(false));
         }
         if (node.isNull()) {
             return new Value.Nothing();
@@ -169,15 +169,15 @@ public final class ValueJson {
     }
 
     private static Value object(JsonNode node) {
-        String first = node.isEmpty() ? "" : node.fieldNames().next();
-        String written = node.path(first).asText();
+        String first = node.isEmpty() ? "" : node.propertyNames().iterator().next();
+        String written = node.path(first).asString("");
         return switch (first) {
             case SECRET -> new Value.Secret(new Value.Nothing());
             case FIELDS -> plain(node.get(FIELDS));
             // A number that was masked has only its text.
             case "$whole" ->
-                new Value.Int(node.path("number").asLong(node.path(first).asLong()), written);
-            case "$bool" -> new Value.Bool(node.path("truth").booleanValue(), written);
+                new Value.Int(node.path("number").asLong(node.path(first).asLong(0)), written);
+            case "$bool" -> new Value.Bool(node.path("truth").booleanValue(false), written);
             case "$decimal" ->
                 new Value.Decimal(
                         YamlScalarRules.parseInteger(written)

@@ -1,10 +1,5 @@
 package dev.rappel.engine.secret;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.rappel.engine.platform.DurableFiles;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.text.SavedText;
@@ -20,6 +15,11 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * The private file beside a plan, journal or fleet log, with the values that were masked in that document and are
@@ -27,7 +27,6 @@ import java.util.stream.Collectors;
  * exists only if there are any, and never holds a value that is marked as secret.
  */
 public final class SecretsFile {
-    private static final ObjectMapper MAPPER = new ObjectMapper();
 
     private static final String SEALED = "sealed";
 
@@ -144,19 +143,22 @@ public final class SecretsFile {
 
     private void restore(String line) {
         try {
-            JsonNode node = MAPPER.readTree(line);
+            JsonNode node = JsonMapper.shared().readTree(line);
             if (node.has(SEALED)) {
                 secrets.key()
                         .sealer()
-                        .open(node.get(SEALED).asText())
+                        .open(node.get(SEALED).asString(""))
                         .ifPresentOrElse(this::restore, () -> hasOtherKey = true);
-            } else if (node.path("value").isTextual()) {
+            } else if (node.path("value").isString()) {
                 secrets.restore(new KnownSecrets.Kept(
-                        node.path("digest").asText(),
-                        node.path("value").asText(),
-                        node.path("names").valueStream().map(JsonNode::asText).collect(Collectors.toSet())));
+                        node.path("digest").asString(""),
+                        node.path("value").asString(""),
+                        node.path("names")
+                                .valueStream()
+                                .map(each -> each.asString(""))
+                                .collect(Collectors.toSet())));
             }
-        } catch (JsonProcessingException incomplete) {
+        } catch (JacksonException incomplete) {
             // The value is reported as missing where it is needed.
         }
     }

@@ -1,42 +1,34 @@
 package dev.rappel.engine.value;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.DeserializationFeature;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.stream.StreamSupport;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Converts between playbook values and JSON. */
 public final class JsonValues {
-    private static final ObjectMapper MAPPER = new ObjectMapper();
     private static final JsonNodeFactory JSON = JsonNodeFactory.instance;
 
     private JsonValues() {}
 
     /** Parses JSON; returns {@code Value.Nothing} if the text is invalid. */
     public static Value read(String text) {
-        try {
-            JsonNode node = MAPPER.readTree(text);
-            return node == null ? new Value.Nothing() : value(node);
-        } catch (JsonProcessingException e) {
-            return new Value.Nothing();
-        }
+        return parse(text).orElseGet(Value.Nothing::new);
     }
 
     /** Parses a text that is exactly one JSON value; returns empty for any other text. */
     public static Optional<Value> parse(String text) {
         try {
-            JsonNode node = MAPPER.reader(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
-                    .readTree(text);
+            JsonNode node = JsonMapper.shared().readTree(text);
             return node.isMissingNode() ? Optional.empty() : Optional.of(value(node));
-        } catch (JsonProcessingException e) {
+        } catch (JacksonException e) {
             return Optional.empty();
         }
     }
@@ -53,15 +45,15 @@ public final class JsonValues {
                     .toList());
         }
         if (node.isBoolean()) {
-            return new Value.Bool(node.booleanValue());
+            return new Value.Bool(node.booleanValue(false));
         }
         if (node.isNumber()) {
             if (!node.isIntegralNumber()) {
-                return new Value.Decimal(node.doubleValue());
+                return new Value.Decimal(node.doubleValue(0));
             }
             return Value.whole(node.bigIntegerValue());
         }
-        return node.isTextual() ? new Value.Text(node.textValue()) : new Value.Nothing();
+        return node.isString() ? new Value.Text(node.stringValue()) : new Value.Nothing();
     }
 
     /** Serializes a value as JSON, revealing its secrets. */
@@ -89,7 +81,7 @@ public final class JsonValues {
                 fields.forEach((name, field) -> object.set(name, node(field)));
                 yield object;
             }
-            case Value.Scalar scalar -> JSON.textNode(scalar.written());
+            case Value.Scalar scalar -> JSON.stringNode(scalar.written());
         };
     }
 }

@@ -7,8 +7,6 @@ import static dev.rappel.engine.json.StoredField.omitEmpty;
 import static dev.rappel.engine.json.StoredField.unmasked;
 import static dev.rappel.engine.json.StoredField.unstored;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.rappel.engine.event.EndState;
 import dev.rappel.engine.event.Event;
 import dev.rappel.engine.event.NextCommand;
@@ -28,6 +26,8 @@ import dev.rappel.engine.text.Failure;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Serializes each event as a JSON object, with {@code event} and {@code at} first and a fixed field
@@ -161,7 +161,9 @@ public final class EventJson {
                 unstored("remedy", _ -> Optional.empty()));
         SCHEMA.sealed(
                 GuardVerdict.class,
-                node -> node.path("allowed").booleanValue() ? GuardVerdict.Allowed.class : GuardVerdict.Denied.class);
+                node -> node.path("allowed").booleanValue(false)
+                        ? GuardVerdict.Allowed.class
+                        : GuardVerdict.Denied.class);
         event("guarded", Event.GuardAsked.class, PLACE, ACT, inline("verdict"));
         NoticesJson.declareIn(SCHEMA);
         event("hazard_accepted", Event.HazardAccepted.class, PLACE, "hazard");

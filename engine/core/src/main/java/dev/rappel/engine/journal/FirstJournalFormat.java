@@ -1,6 +1,5 @@
 package dev.rappel.engine.journal;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.rappel.engine.event.Event;
 import dev.rappel.engine.event.Event.HostStatus;
 import dev.rappel.engine.event.Event.HostSummary;
@@ -24,6 +23,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import tools.jackson.databind.JsonNode;
 
 /** Reads journals in format 1, whose lines have a {@code kind} field instead of an event name. */
 final class FirstJournalFormat {
@@ -156,7 +156,7 @@ final class FirstJournalFormat {
     private void ended(Instant at, Line line) {
         List<HostSummary> hosts = new ArrayList<>();
         line.node().path("hosts").properties().forEach(host -> {
-            HostStatus status = HostStatus.valueOf(host.getValue().asText());
+            HostStatus status = HostStatus.valueOf(host.getValue().asString(""));
             hosts.add(new HostSummary(host.getKey(), status, 0, 0, 0));
         });
         Optional<Failure> failure =
@@ -201,7 +201,7 @@ final class FirstJournalFormat {
         }
 
         String text(String field) {
-            return node.path(field).asText();
+            return node.path(field).asString("");
         }
 
         List<String> texts(String field) {
@@ -209,11 +209,11 @@ final class FirstJournalFormat {
         }
 
         int count(String field) {
-            return node.path(field).intValue();
+            return node.path(field).intValue(0);
         }
 
         boolean bool(String field) {
-            return node.path(field).booleanValue();
+            return node.path(field).booleanValue(false);
         }
 
         Value.MapValue fields(String field) {

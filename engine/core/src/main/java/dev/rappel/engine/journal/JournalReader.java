@@ -1,8 +1,5 @@
 package dev.rappel.engine.journal;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.rappel.engine.event.Event;
 import dev.rappel.engine.secret.DigestKey;
 import dev.rappel.engine.secret.DigestKeyFile;
@@ -17,13 +14,15 @@ import java.time.DateTimeException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 /**
  * Reads the events of a journal, tolerating a last line truncated by a killed run. A journal
  * without a {@code format} field is in format 1.
  */
 public final class JournalReader {
-    private static final ObjectMapper JSON = new ObjectMapper();
 
     private static final int TAIL_BYTES = 16 << 10;
 
@@ -54,12 +53,12 @@ public final class JournalReader {
     /** Whether a run has succeeded, and lists neither a next command nor work that stays. Parses only the last line, and is false if in doubt. */
     public static boolean endsWithNothingLeft(Path file) {
         try {
-            return EventJson.read(JSON.readTree(lastLine(file))) instanceof Event.RunEnded ended
+            return EventJson.read(JsonMapper.shared().readTree(lastLine(file))) instanceof Event.RunEnded ended
                     && ended.failure().isEmpty()
                     && !ended.isIncomplete()
                     && ended.next().isEmpty()
                     && ended.state().remaining().isEmpty();
-        } catch (IOException | IllegalArgumentException | DateTimeException e) {
+        } catch (IOException | JacksonException | IllegalArgumentException | DateTimeException e) {
             return false;
         }
     }
@@ -129,12 +128,12 @@ public final class JournalReader {
 
     private JsonNode line(String text, long expected) throws Failure {
         try {
-            JsonNode node = JSON.readTree(text);
-            if (node.path("seq").longValue() == expected) {
+            JsonNode node = JsonMapper.shared().readTree(text);
+            if (node.path("seq").longValue(0) == expected) {
                 isComplete &= SealedFields.open(node, keys);
                 return node;
             }
-        } catch (JsonProcessingException e) {
+        } catch (JacksonException e) {
             throw broken(expected).cause(e);
         }
         throw broken(expected);

@@ -5,8 +5,6 @@ import static dev.rappel.engine.json.StoredField.inline;
 import static dev.rappel.engine.json.StoredField.omitEmpty;
 import static dev.rappel.engine.json.StoredField.unmasked;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.rappel.engine.host.RunAs;
 import dev.rappel.engine.json.Codec;
 import dev.rappel.engine.json.Encoding;
@@ -46,6 +44,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** The stored form of a ledger and its parts, which events use too. */
 final class LedgerJson {

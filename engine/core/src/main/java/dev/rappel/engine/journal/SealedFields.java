@@ -1,10 +1,5 @@
 package dev.rappel.engine.journal;
 
-import com.fasterxml.jackson.core.JsonPointer;
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.rappel.engine.json.Codec;
 import dev.rappel.engine.plan.saved.PrivateContentJson;
 import dev.rappel.engine.secret.DigestKey;
@@ -12,6 +7,10 @@ import dev.rappel.engine.secret.SecretMasker;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import tools.jackson.core.JsonPointer;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Encrypts the parts of a journal's line that Rappel does not print, and that a resume or a rollback needs: results,
@@ -20,8 +19,7 @@ import java.util.Optional;
  */
 final class SealedFields {
     private static final String SEALED = "sealed";
-    private static final ObjectMapper MAPPER = new ObjectMapper();
-    private static final JsonNode MASK = Codec.JSON.textNode(SecretMasker.MASK);
+    private static final JsonNode MASK = Codec.JSON.stringNode(SecretMasker.MASK);
 
     private SealedFields() {}
 
@@ -45,7 +43,7 @@ final class SealedFields {
             if (!standIn.equals(value)) {
                 sealed.set(pointer + "/" + field.getKey(), value);
                 field.setValue(standIn);
-            } else if (value.isContainerNode()) {
+            } else if (value.isContainer()) {
                 extract(value, pointer + JsonPointer.empty().appendProperty(field.getKey()), sealed);
             }
         }
@@ -54,7 +52,7 @@ final class SealedFields {
     /** Returns the value itself if it stays readable. A mask keeps a step from being run without its arguments. */
     private static JsonNode standIn(JsonNode parent, String name, JsonNode value) {
         return switch (name) {
-            case "result" -> value.isTextual() ? MASK : flagsOf(value);
+            case "result" -> value.isString() ? MASK : flagsOf(value);
             case "facts", "done", "checkpoint", "environment" -> flagsOf(value);
             case "parameters" ->
                 value.isEmpty() ? value : Codec.JSON.arrayNode().add(MASK);
@@ -74,7 +72,7 @@ final class SealedFields {
 
     /** Tells a message that every run prints from one that needs {@code -v}, and from the content of an upload. */
     private static boolean isPrinted(JsonNode withText) {
-        return withText.has("event") && withText.path("verbosity").asInt() == 0;
+        return withText.has("event") && withText.path("verbosity").asInt(0) == 0;
     }
 
     /** Keeps fields such as {@code changed} and {@code failed}, which the state of a run depends on. */
@@ -90,14 +88,14 @@ final class SealedFields {
     }
 
     /** Restores a line with the first key that fits, and returns whether it is now complete. */
-    static boolean open(JsonNode line, List<DigestKey> keys) throws JsonProcessingException {
+    static boolean open(JsonNode line, List<DigestKey> keys) {
         if (!line.has(SEALED)) {
             return true;
         }
         for (DigestKey key : keys) {
-            Optional<String> opened = key.sealer().open(line.get(SEALED).asText());
+            Optional<String> opened = key.sealer().open(line.get(SEALED).asString(""));
             if (opened.isPresent()) {
-                MAPPER.readTree(opened.get()).forEachEntry((path, value) -> {
+                JsonMapper.shared().readTree(opened.get()).forEachEntry((path, value) -> {
                     JsonPointer pointer = JsonPointer.compile(path);
                     line.withObject(pointer.head()).set(pointer.last().getMatchingProperty(), value);
                 });

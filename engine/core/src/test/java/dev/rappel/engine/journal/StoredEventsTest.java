@@ -2,7 +2,6 @@ package dev.rappel.engine.journal;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.rappel.engine.Golden;
 import dev.rappel.engine.event.Event;
 import dev.rappel.engine.secret.KnownSecrets;
@@ -16,6 +15,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.ObjectMapper;
+import tools.jackson.databind.json.JsonMapper;
 
 /**
  * Pins the stored form of events. {@code journal.jsonl} has one event of each type with its optional fields set. Its
@@ -30,7 +31,7 @@ final class StoredEventsTest {
     @BeforeEach
     void readEvents() throws IOException {
         secrets.add(SECRET);
-        ObjectMapper mapper = new ObjectMapper();
+        ObjectMapper mapper = JsonMapper.shared();
         for (String line : Files.readAllLines(Path.of("src/test/resources/golden/event/journal.jsonl"))) {
             events.add(EventJson.read(mapper.readTree(line.replace(SecretMasker.MASK, SECRET))));
         }

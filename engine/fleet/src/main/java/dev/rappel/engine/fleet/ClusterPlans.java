@@ -1,7 +1,5 @@
 package dev.rappel.engine.fleet;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.rappel.engine.plan.Plan;
 import dev.rappel.engine.plan.saved.PlanFile;
 import dev.rappel.engine.plan.saved.PlanJson;
@@ -20,6 +18,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * The plans of a fleet's clusters, kept in a file so that memory does not grow with the fleet. Thread-safe.
@@ -35,7 +36,6 @@ public final class ClusterPlans implements AutoCloseable {
     /** @param uncomparable see {@link SecretDigests#uncomparable} */
     public record Saved(Path file, FleetRequest request, ClusterPlans plans, SortedSet<String> uncomparable) {}
 
-    private final ObjectMapper mapper = new ObjectMapper();
     private final Map<String, Position> positions = new HashMap<>();
     private final RandomAccessFile file;
     private final KnownSecrets secrets;
@@ -67,18 +67,18 @@ public final class ClusterPlans implements AutoCloseable {
         ClusterPlans plans = temporary(secrets);
         int number = 1;
         try (BufferedReader lines = SavedText.open(path)) {
-            FleetRequest request = FleetJson.readRequest(plans.mapper.readTree(lines.readLine()));
+            FleetRequest request = FleetJson.readRequest(JsonMapper.shared().readTree(lines.readLine()));
             SortedSet<String> uncomparable = new TreeSet<>();
             for (String line = lines.readLine(); line != null; line = lines.readLine()) {
                 number++;
                 if (!line.isBlank()) {
-                    Plan plan = PlanJson.read(plans.mapper.readTree(line));
+                    Plan plan = PlanJson.read(JsonMapper.shared().readTree(line));
                     plans.put(plan);
                     uncomparable.addAll(SecretDigests.uncomparable(plan, secrets));
                 }
             }
             return Optional.of(new Saved(path, request, plans, uncomparable));
-        } catch (IOException | IllegalArgumentException e) {
+        } catch (IOException | JacksonException | IllegalArgumentException e) {
             plans.close();
             throw Failure.of(Failure.Kind.INVALID, path + ":" + number + " is not a valid plan")
                     .why(String.valueOf(e.getMessage()).lines().findFirst().orElse(""))
@@ -118,7 +118,9 @@ public final class ClusterPlans implements AutoCloseable {
     public synchronized Optional<Plan> get(String cluster) throws Failure {
         Position position = positions.get(cluster);
         try {
-            return position == null ? Optional.empty() : Optional.of(PlanJson.read(mapper.readTree(line(position))));
+            return position == null
+                    ? Optional.empty()
+                    : Optional.of(PlanJson.read(JsonMapper.shared().readTree(line(position))));
         } catch (IOException e) {
             throw unusable(e);
         }
@@ -132,7 +134,8 @@ public final class ClusterPlans implements AutoCloseable {
     }
 
     public synchronized PlanFile.Written save(FleetRequest request, Path destination) throws Failure {
-        ObjectNode header = mapper.createObjectNode().put("kind", KIND).put("format", FleetJson.FORMAT);
+        ObjectNode header =
+                JsonMapper.shared().createObjectNode().put("kind", KIND).put("format", FleetJson.FORMAT);
         header.setAll(new FleetJson(secrets).write(request));
         return PlanFile.write(destination, secrets, out -> {
             out.accept(header + "\n");

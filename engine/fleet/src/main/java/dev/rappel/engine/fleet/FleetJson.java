@@ -6,8 +6,6 @@ import static dev.rappel.engine.json.StoredField.inline;
 import static dev.rappel.engine.json.StoredField.omitEmpty;
 import static dev.rappel.engine.json.StoredField.unmasked;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.rappel.engine.journal.EventJson;
 import dev.rappel.engine.json.Codec;
 import dev.rappel.engine.json.Encoding;
@@ -25,6 +23,8 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Serializes fleet logs and plans, with secrets masked. */
 public record FleetJson(KnownSecrets secrets) {
@@ -127,7 +127,7 @@ public record FleetJson(KnownSecrets secrets) {
     }
 
     private static Class<? extends FleetEntry> entryType(JsonNode node) {
-        return switch (node.path("event").asText()) {
+        return switch (node.path("event").asString("")) {
             case "started" -> {
                 requireFormat(node);
                 yield FleetEntry.Started.class;
@@ -162,7 +162,7 @@ public record FleetJson(KnownSecrets secrets) {
     }
 
     private static void requireFormat(JsonNode node) {
-        if (node.path("format").asInt() != FORMAT) {
+        if (node.path("format").asInt(0) != FORMAT) {
             throw new IllegalArgumentException(
                     "it has format " + node.path("format") + ", but this version of rappel requires format " + FORMAT);
         }

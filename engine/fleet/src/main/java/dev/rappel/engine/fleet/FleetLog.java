@@ -1,6 +1,5 @@
 package dev.rappel.engine.fleet;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.rappel.engine.platform.DurableFiles;
 import dev.rappel.engine.secret.KnownSecrets;
 import dev.rappel.engine.secret.SecretsFile;
@@ -20,6 +19,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.json.JsonMapper;
 
 /**
  * The log of a fleet run: {@link FleetEntry} lines that all its shards append to. A shard decides and writes under one
@@ -165,7 +166,6 @@ public final class FleetLog implements AutoCloseable {
     private static final class Reader {
         private static final int CHUNK_BYTES = 8192;
 
-        private final ObjectMapper mapper = new ObjectMapper();
         private final Path file;
         private Optional<FleetState> state = Optional.empty();
         private long position;
@@ -205,7 +205,7 @@ public final class FleetLog implements AutoCloseable {
 
         private void apply(byte[] line) throws Failure {
             try {
-                FleetEntry entry = FleetJson.read(mapper.readTree(line));
+                FleetEntry entry = FleetJson.read(JsonMapper.shared().readTree(line));
                 if (state.isEmpty() && entry instanceof FleetEntry.Started started) {
                     state = Optional.of(new FleetState(started));
                 } else {
@@ -214,7 +214,7 @@ public final class FleetLog implements AutoCloseable {
                 }
                 position += line.length;
                 lines++;
-            } catch (IOException | IllegalArgumentException | DateTimeException e) {
+            } catch (JacksonException | IllegalArgumentException | DateTimeException e) {
                 throw Failure.of(Failure.Kind.INVALID, file + ":" + (lines + 1) + " is not a valid entry")
                         .why(String.valueOf(e.getMessage()).lines().findFirst().orElse(""))
                         .help("start a new run; it observes each cluster before changing it")

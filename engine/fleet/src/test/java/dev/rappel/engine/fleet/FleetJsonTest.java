@@ -3,8 +3,6 @@ package dev.rappel.engine.fleet;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.rappel.engine.module.ServiceInstance;
 import dev.rappel.engine.plan.Plan;
 import dev.rappel.engine.secret.KnownSecrets;
@@ -18,6 +16,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 /** The format of a fleet log stays that of the released version. */
 final class FleetJsonTest {
@@ -85,7 +85,7 @@ final class FleetJsonTest {
 
     @Test
     void the_printed_form_of_a_cluster_has_no_baseline() throws IOException {
-        assertThat(json.write(cluster(WITH_SERVICES)).fieldNames())
+        assertThat(json.write(cluster(WITH_SERVICES)).propertyNames().iterator())
                 .toIterable()
                 .containsExactly("cluster", "state", "wave", "shard", "took", "runs", "next");
     }
@@ -106,10 +106,10 @@ final class FleetJsonTest {
     }
 
     private static FleetEntry read(String line) throws IOException {
-        return FleetJson.read(new ObjectMapper().readTree(line));
+        return FleetJson.read(JsonMapper.shared().readTree(line));
     }
 
     private static JsonNode tree(String line) throws IOException {
-        return new ObjectMapper().readTree(line);
+        return JsonMapper.shared().readTree(line);
     }
 }

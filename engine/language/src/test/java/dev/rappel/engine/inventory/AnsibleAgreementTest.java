@@ -2,7 +2,6 @@ package dev.rappel.engine.inventory;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.rappel.engine.inventory.pattern.HostLimit;
 import dev.rappel.engine.inventory.pattern.HostPattern;
 import dev.rappel.engine.inventory.read.InventoryReader;
@@ -17,6 +16,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import tools.jackson.databind.JsonNode;
 
 /** The inventories kept as test data come out as Ansible itself reads them. */
 final class AnsibleAgreementTest {
@@ -102,10 +102,10 @@ final class AnsibleAgreementTest {
     void host_is_the_same(AnsibleCase of) throws Exception {
         JsonNode expected = of.expectedJson("host.json");
         Inventory inventory = read(of);
-        String name = expected.fieldNames().next();
+        String name = expected.propertyNames().iterator().next();
         Host host = inventory.host(name).orElseThrow();
-        JsonNode shown = new com.fasterxml.jackson.databind.ObjectMapper()
-                .readTree(new AnsibleInventoryView(inventory).host(host));
+        JsonNode shown =
+                new tools.jackson.databind.ObjectMapper().readTree(new AnsibleInventoryView(inventory).host(host));
         if (!of.name().equals("secrets")) {
             assertThat(shown).isEqualTo(expected.get(name));
         }
@@ -118,8 +118,8 @@ final class AnsibleAgreementTest {
     record Selected(AnsibleCase of, JsonNode row) {
         @Override
         public String toString() {
-            return of + " " + row.get("pattern").asText() + " "
-                    + row.get("limit").asText();
+            return of + " " + row.get("pattern").asString("") + " "
+                    + row.get("limit").asString("");
         }
     }
 
@@ -132,8 +132,8 @@ final class AnsibleAgreementTest {
     @ParameterizedTest
     @MethodSource("patterns")
     void patterns_select_the_same_hosts_in_the_same_order(Selected selected) {
-        String text = selected.row().get("pattern").asText();
-        String limited = selected.row().get("limit").asText();
+        String text = selected.row().get("pattern").asString("");
+        String limited = selected.row().get("limit").asString("");
         if (REFUSED.contains(text)) {
             return;
         }
@@ -147,8 +147,8 @@ final class AnsibleAgreementTest {
                 .stream().map(Host::name).toList();
         List<String> expected = new ArrayList<>();
         // Ansible ends with an error where a position does not exist.
-        selected.row().get("hosts").forEach(host -> expected.add(host.asText()));
-        if (selected.row().get("ordered").asBoolean()) {
+        selected.row().get("hosts").forEach(host -> expected.add(host.asString("")));
+        if (selected.row().get("ordered").asBoolean(false)) {
             assertThat(hosts).isEqualTo(expected);
         } else {
             assertThat(hosts).containsExactlyInAnyOrderElementsOf(expected);

@@ -1,7 +1,5 @@
 package dev.rappel.engine.inventory;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.rappel.engine.inventory.read.InventoryReader;
 import dev.rappel.engine.text.DiagnosticCollector;
 import java.io.IOException;
@@ -12,6 +10,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 /**
  * One of the inventories in {@code src/test/resources/inventories}, with what Ansible says of it.
@@ -61,7 +61,7 @@ record AnsibleCase(Path directory) {
 
     JsonNode expectedJson(String file) {
         try {
-            return new ObjectMapper().readTree(expected(file));
+            return JsonMapper.shared().readTree(expected(file));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -2,14 +2,14 @@ package dev.rappel.engine.journal;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.rappel.engine.event.Event;
 import dev.rappel.engine.report.Samples;
 import dev.rappel.engine.secret.KnownSecrets;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
 
 final class EventJsonTest {
     @Test

@@ -4,7 +4,6 @@ import static dev.rappel.engine.run.PlayYaml.play;
 import static dev.rappel.engine.run.PlayYaml.roll;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.rappel.engine.event.Event;
 import dev.rappel.engine.plan.Plan;
 import dev.rappel.engine.plan.saved.PlanDifference;
@@ -21,6 +20,7 @@ import java.time.ZoneOffset;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.node.ObjectNode;
 
 /** What a plan says and approves beyond the acts that it shows. */
 final class MoreWorkTest {
@@ -157,7 +157,7 @@ final class MoreWorkTest {
                 "keep: {key: '{{item}}', value: one, mode: shown}, loop: [a, b], delegate_to: h1",
                 DROP));
         ObjectNode json = new PlanJson(trial.secrets).write(plan());
-        assertThat(json.findValuesAsText("scope"))
+        assertThat(json.findValuesAsString("scope"))
                 .contains("acts", "subjects", "any_subject", "removals", "role", "anything");
         assertThat(PlanJson.read(json).plays()).isEqualTo(plan().plays());
     }

@@ -1,12 +1,5 @@
 package dev.rappel.modules.kubelet;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.DeserializationFeature;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.json.JsonMapper;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.rappel.engine.text.Diagnostic;
 import dev.rappel.engine.text.DiagnosticCode;
 import dev.rappel.engine.text.DiagnosticCollector;
@@ -22,6 +15,12 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Decodes a manifest in the kubelet's three steps: YAML to JSON, JSON to a pod, validation. Of the last two it makes only
@@ -32,10 +31,6 @@ final class PodDecoder {
     /** The fields that name a secret or a ConfigMap, which the kubelet cannot resolve for a static pod. */
     private static final List<String> API_REFERENCES =
             List.of("secretKeyRef", "secretRef", "configMapKeyRef", "configMapRef", "configMap", "secret");
-
-    private static final JsonMapper JSON = JsonMapper.builder()
-            .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
-            .build();
 
     /** The kubelet takes the last of two equal keys, reads only the first document, and ignores tags. */
     private static final Set<DiagnosticCode> TOLERATED =
@@ -63,8 +58,8 @@ final class PodDecoder {
 
     private static PodDefinition fromJson(String text) {
         try {
-            return new PodDecoder().pod(JSON.readTree(text));
-        } catch (JsonProcessingException e) {
+            return new PodDecoder().pod(JsonMapper.shared().readTree(text));
+        } catch (JacksonException e) {
             // Its message quotes the content, which may be secret.
             return new PodDefinition.Invalid("it is not valid JSON"
                     + (e.getLocation() == null
@@ -106,13 +101,13 @@ final class PodDecoder {
             case YamlNode.Scalar scalar
             when scalar.style() == YamlNode.Style.PLAIN && !scalar.text().contains(":") ->
                 JsonValues.node(YamlScalarRules.resolve(scalar.text()));
-            case YamlNode.Scalar scalar -> factory.textNode(scalar.text());
+            case YamlNode.Scalar scalar -> factory.stringNode(scalar.text());
         };
     }
 
     private PodDefinition pod(JsonNode root) {
-        if (!root.path("kind").asText().equals("Pod")
-                || !root.path("apiVersion").asText().equals("v1")) {
+        if (!root.path("kind").asString("").equals("Pod")
+                || !root.path("apiVersion").asString("").equals("v1")) {
             return new PodDefinition.Invalid("it lacks `apiVersion: v1` or `kind: Pod`");
         }
         JsonNode metadata = root.path("metadata");
@@ -152,16 +147,18 @@ final class PodDecoder {
         }
         Set<String> mountPaths = new HashSet<>();
         for (JsonNode mount : items(container.path("volumeMounts"), "volumeMounts")) {
-            require(mountPaths.add(mount.path("mountPath").asText()), "two items of volumeMounts have one mountPath");
             require(
-                    volumes.contains(mount.path("name").asText()),
+                    mountPaths.add(mount.path("mountPath").asString("")),
+                    "two items of volumeMounts have one mountPath");
+            require(
+                    volumes.contains(mount.path("name").asString("")),
                     "an item of volumeMounts names no volume of the pod");
         }
         for (String field : List.of("requests", "limits")) {
             for (JsonNode amount : container.path("resources").path(field)) {
                 require(
-                        !amount.isTextual()
-                                || QUANTITY.matcher(amount.asText().strip()).matches(),
+                        !amount.isString()
+                                || QUANTITY.matcher(amount.asString("").strip()).matches(),
                         "a value in resources." + field + " is not a quantity such as 512Mi or 100m");
             }
         }
@@ -170,12 +167,12 @@ final class PodDecoder {
                 .path("requests")
                 .forEachEntry((resource, request) -> require(
                         !Quantity.exceeds(
-                                request.asText(),
+                                request.asString(""),
                                 container
                                         .path("resources")
                                         .path("limits")
                                         .path(resource)
-                                        .asText()),
+                                        .asString("")),
                         "resources.requests." + resource + " is above its limit"));
         for (String probe : List.of("startupProbe", "livenessProbe", "readinessProbe")) {
             container
@@ -199,8 +196,8 @@ final class PodDecoder {
     }
 
     private String text(JsonNode node, String what) {
-        require(node.isTextual() || isAbsent(node), what + " is not a string: quote it");
-        return node.isTextual() ? node.asText() : "";
+        require(node.isString() || isAbsent(node), what + " is not a string: quote it");
+        return node.isString() ? node.asString("") : "";
     }
 
     private static boolean isAbsent(JsonNode node) {

@@ -2,8 +2,6 @@ package dev.rappel.modules.kubelet;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import dev.rappel.engine.platform.LocalCommand;
 import dev.rappel.lab.LabLifecycle;
 import dev.rappel.lab.LabSpec;
@@ -26,6 +24,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 /** A real kubelet runs the pods that {@link ManifestDirectory} predicts, after edits and after its own restart. */
 @LabTest
@@ -108,11 +108,11 @@ final class KubeletOracleIT {
                 new JsonMapper().readTree(node.exec(LIST_PODS).out()).path("items")) {
             JsonNode container = pod.at("/spec/containers/0");
             pods.put(
-                    pod.at("/metadata/namespace").asText() + "/"
-                            + pod.at("/metadata/name").asText().replace("-etcd1", ""),
+                    pod.at("/metadata/namespace").asString("") + "/"
+                            + pod.at("/metadata/name").asString("").replace("-etcd1", ""),
                     Stream.of("command", "args")
                             .flatMap(field -> container.path(field).valueStream())
-                            .map(JsonNode::asText)
+                            .map(each -> each.asString(""))
                             .toList());
         }
         return pods;

@@ -1,7 +1,5 @@
 package dev.rappel.modules.etcd;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.rappel.modules.etcd.access.rpc.DataHash;
 import dev.rappel.modules.etcd.access.rpc.ListedMember;
 import dev.rappel.modules.etcd.access.rpc.MemberStatus;
@@ -20,6 +18,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 /**
  * A recording of a manual downgrade from 3.5.33 to 3.4.45: the members' responses, systemd
@@ -28,7 +28,6 @@ import java.util.Optional;
 public final class Trace34 {
     public static final List<String> HOSTS = List.of("h1", "h2", "h3");
 
-    private static final ObjectMapper JSON = new ObjectMapper();
     private static final String DIRECTORY = "trace-3.5-to-3.4/";
 
     /** The recorded steps, by their titles in the timeline. */
@@ -148,19 +147,16 @@ public final class Trace34 {
         for (JsonNode node : json(text("member-list.json")).path("members")) {
             members.add(new ListedMember(
                     Recorded.number(node, "ID"),
-                    node.path("name").textValue(),
-                    List.of(node.path("peerURLs").path(0).textValue()),
-                    List.of(node.path("clientURLs").path(0).textValue()),
+                    node.path("name").stringValue(),
+                    List.of(node.path("peerURLs").path(0).stringValue()),
+                    List.of(node.path("clientURLs").path(0).stringValue()),
                     false));
         }
         return members;
     }
 
     private static JsonNode json(String text) {
-        try {
-            return JSON.readTree(text);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+
+        return JsonMapper.shared().readTree(text);
     }
 }

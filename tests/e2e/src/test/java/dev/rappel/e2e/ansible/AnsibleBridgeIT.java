@@ -3,8 +3,6 @@ package dev.rappel.e2e.ansible;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import com.fasterxml.jackson.databind.node.TextNode;
 import dev.rappel.ansible.bridge.AnsibleBridge;
 import dev.rappel.ansible.bridge.AnsibleWorker;
 import dev.rappel.engine.playbook.read.AnsibleCoreUse;
@@ -17,6 +15,8 @@ import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.node.ObjectNode;
+import tools.jackson.databind.node.StringNode;
 
 /** The protocol, against a real ansible-core. */
 @Tag("slow")
@@ -40,16 +40,16 @@ final class AnsibleBridgeIT {
                     .isNotEqualTo(second.call(request("os.getpid"), TIMEOUT));
             String modulus = "7".repeat(1233);
             assertThat(first.call(request("json.loads").put("s", modulus), TIMEOUT)
-                            .asText())
+                            .asString(""))
                     .isEqualTo(modulus);
 
             ObjectNode ask = request("rappel_channel.ask").put("question", "größe\n");
             assertThat(first.call(
                                     ask,
                                     TIMEOUT,
-                                    question -> TextNode.valueOf(
-                                            question.path("ask").asText() + "?"))
-                            .asText())
+                                    question -> StringNode.valueOf(
+                                            question.path("ask").asString("") + "?"))
+                            .asString(""))
                     .isEqualTo("größe\n?");
         }
         assertThat(use.version()).contains(AnsibleCore.VERSION);
@@ -59,7 +59,7 @@ final class AnsibleBridgeIT {
     void a_worker_that_exceeds_its_timeout_is_killed() throws Exception {
         try (AnsibleWorker worker = bridge(AnsibleCore.install().bin()).openWorker()) {
             ProcessHandle process = ProcessHandle.of(
-                            worker.call(request("os.getpid"), TIMEOUT).asLong())
+                            worker.call(request("os.getpid"), TIMEOUT).asLong(0))
                     .orElseThrow();
 
             assertThatThrownBy(() -> worker.call(request("signal.pause"), Duration.ofSeconds(1)))
@@ -72,7 +72,7 @@ final class AnsibleBridgeIT {
     void a_wrapper_is_asked_for_its_interpreter(@TempDir Path directory) throws Exception {
         launcher(directory, "#!/bin/sh\nexec '" + AnsibleCore.install().bin() + "/ansible-playbook' \"$@\"\n");
 
-        assertThat(bridge(directory).call(request("os.getpid"), TIMEOUT).asLong())
+        assertThat(bridge(directory).call(request("os.getpid"), TIMEOUT).asLong(0))
                 .isPositive();
     }
 

@@ -2,8 +2,6 @@ package dev.rappel.e2e.ansible;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.rappel.e2e.commands.Site;
 import dev.rappel.engine.platform.LocalCommand;
 import dev.rappel.lab.host.DebianPackages;
@@ -27,6 +25,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 /** Goes through ansible-core's own lists. Each entry works, has no effect, or is refused as the manual says. */
 @LabTest
@@ -35,7 +35,6 @@ import org.junit.jupiter.api.io.TempDir;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @SuppressWarnings("NullAway.Init")
 final class AnsibleListsIT {
-    private static final ObjectMapper JSON = new ObjectMapper();
     private static final String HOST = "host1";
 
     /** Where each kind of keyword goes in a play; the keyword replaces KEYWORD. The first word names Ansible's list. */
@@ -89,9 +88,9 @@ final class AnsibleListsIT {
 
     @Test
     void keywords() throws Exception {
-        JsonNode lists = JSON.readTree(ansible("python", "keywords.py"));
+        JsonNode lists = JsonMapper.shared().readTree(ansible("python", "keywords.py"));
         JsonNode samples = lists.path("samples");
-        assertThat(names(JSON.readTree(ansible("ansible-doc", "-t", "keyword", "-l", "--json"))))
+        assertThat(names(JsonMapper.shared().readTree(ansible("ansible-doc", "-t", "keyword", "-l", "--json"))))
                 .filteredOn(keyword -> !keyword.startsWith("accelerate")) // Only their description is left.
                 .allMatch(keyword -> manual().contains("`" + keyword + "`"));
         List<String> keywords = new ArrayList<>();
@@ -99,7 +98,7 @@ final class AnsibleListsIT {
         for (String place : PLACES) {
             String[] parts = place.split(" ", 2);
             for (JsonNode name : lists.path(parts[0])) {
-                String keyword = name.asText();
+                String keyword = name.asString("");
                 assertThat(samples.has(keyword)).as("a sample of " + keyword).isTrue();
                 if (!samples.path(keyword).isNull() && !parts[1].matches(".*\\b" + keyword + ":.*")) {
                     keywords.add(keyword);
@@ -133,15 +132,16 @@ final class AnsibleListsIT {
     void settings() throws Exception {
         String section = manual().replaceFirst("(?s).*## ansible.cfg(.*?)\n## .*", "$1");
         Map<String, List<String>> others = new TreeMap<>();
-        for (JsonNode setting : JSON.readTree(ansible("ansible-config", "list", "-t", "base", "--format", "json"))) {
+        for (JsonNode setting :
+                JsonMapper.shared().readTree(ansible("ansible-config", "list", "-t", "base", "--format", "json"))) {
             JsonNode ini = setting.path("ini").path(0);
-            String key = ini.path("key").asText();
-            String name = ini.path("section").asText() + "." + key;
+            String key = ini.path("key").asString("");
+            String name = ini.path("section").asString("") + "." + key;
             if (!key.isEmpty()
                     && !section.contains("`" + key)
-                    && !section.contains("`[" + ini.path("section").asText())
+                    && !section.contains("`[" + ini.path("section").asString(""))
                     && WITHOUT_EFFECT.values().stream().noneMatch(name::matches)) {
-                others.computeIfAbsent(ini.path("section").asText(), _ -> new ArrayList<>())
+                others.computeIfAbsent(ini.path("section").asString(""), _ -> new ArrayList<>())
                         .add(key);
             }
         }
@@ -163,17 +163,18 @@ final class AnsibleListsIT {
     @Test
     void facts() throws Exception {
         var _ = ansible.run(directory, "facts.yml", HOST);
-        JsonNode facts = JSON.readTree(site.on(HOST, "cat /tmp/facts.json"));
+        JsonNode facts = JsonMapper.shared().readTree(site.on(HOST, "cat /tmp/facts.json"));
         List<String> conditions = new ArrayList<>(List.of(
                 "ansible_distribution_file_variety == 'Debian'",
                 "discovered_interpreter_python == '"
-                        + facts.path("discovered_interpreter_python").asText() + "'"));
+                        + facts.path("discovered_interpreter_python").asString("") + "'"));
         names(facts).stream()
                 .filter(name -> !name.startsWith("_"))
                 .forEach(name -> conditions.add("ansible_facts['" + name + "'] is defined"));
         Files.writeString(
                 directory.resolve("read-facts.yml"),
-                "- {hosts: all, become: true, tasks: [{assert: {that: " + JSON.writeValueAsString(conditions) + "}}]}");
+                "- {hosts: all, become: true, tasks: [{assert: {that: "
+                        + JsonMapper.shared().writeValueAsString(conditions) + "}}]}");
 
         LocalCommand.Result with = rappel("run", "read-facts.yml");
         LocalCommand.Result without = rappel("run", "read-facts.yml", "--no-ansible-core");

@@ -2,15 +2,11 @@ package dev.rappel.e2e.ansible;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.rappel.e2e.commands.Site;
 import dev.rappel.engine.platform.LocalCommand;
 import dev.rappel.shards.Seed;
 import dev.rappel.testkit.LabName;
 import dev.rappel.testkit.LabTest;
-import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.List;
@@ -20,6 +16,8 @@ import java.util.function.Consumer;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 /**
  * Kills a run of the test roles once in each task that changes the host, and resumes it. The kills alternate between
@@ -79,7 +77,6 @@ final class InterruptedRolesIT {
         /** What a command leaves when it is killed is up to its author. */
         private static final Set<String> COMMANDS = Set.of("command", "shell", "script", "raw");
 
-        private final ObjectMapper json = new ObjectMapper();
         private final Set<Integer> tasks = new HashSet<>();
         private final Set<String> modules = new TreeSet<>();
         private long process;
@@ -88,30 +85,28 @@ final class InterruptedRolesIT {
 
         @Override
         public void accept(String line) {
-            JsonNode event = line.startsWith("{") ? parse(line) : json.missingNode();
-            String type = event.path("event").asText();
+            JsonNode event =
+                    line.startsWith("{") ? parse(line) : JsonMapper.shared().missingNode();
+            String type = event.path("event").asString("");
             String target = (tasks.size() + Seed.value()) % 2 == 0 ? "act_started" : "act_ended";
             if (type.equals("run_started")) {
-                process = event.path("process").asLong();
+                process = event.path("process").asLong(0);
             } else if (type.equals("change_started")) {
-                module = event.path("module").asText().replaceFirst(".*\\.", "");
+                module = event.path("module").asString("").replaceFirst(".*\\.", "");
             } else if (type.equals(target)
                     && process != 0
                     && !COMMANDS.contains(module)
-                    && tasks.add(event.path("task").asInt())) {
+                    && tasks.add(event.path("task").asInt(0))) {
                 ProcessHandle.of(process).ifPresent(ProcessHandle::destroyForcibly);
                 process = 0;
                 modules.add(module);
-                lastKill = event.path("title").asText() + " at " + type;
+                lastKill = event.path("title").asString("") + " at " + type;
             }
         }
 
         private JsonNode parse(String line) {
-            try {
-                return json.readTree(line);
-            } catch (JsonProcessingException e) {
-                throw new UncheckedIOException(e);
-            }
+
+            return JsonMapper.shared().readTree(line);
         }
     }
 }

@@ -6,8 +6,6 @@ import static dev.rappel.testkit.ExitCodes.REFUSED;
 import static dev.rappel.testkit.ExitCodes.ROLLED_BACK;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.rappel.engine.platform.LocalCommand;
 import dev.rappel.testkit.LabName;
 import dev.rappel.testkit.LabTest;
@@ -19,6 +17,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 /** A command that fails: how it is reported, and how earlier changes are rolled back. */
 @LabTest
@@ -140,17 +140,17 @@ final class FailingCommandIT {
 
         assertThat(blocked.status()).as(blocked.out() + blocked.err()).isEqualTo(REFUSED);
         JsonNode failed =
-                new ObjectMapper().readTree(blocked.out().lines().toList().getLast());
-        assertThat(failed.path("event").asText()).isEqualTo("failed");
+                JsonMapper.shared().readTree(blocked.out().lines().toList().getLast());
+        assertThat(failed.path("event").asString("")).isEqualTo("failed");
         assertThat(failed.path("next")).hasSize(1);
         JsonNode next = failed.path("next").path(0);
-        assertThat(next.path("purpose").asText()).isEqualTo("plan");
-        assertThat(next.path("line").asText()).startsWith("rappel plan ");
+        assertThat(next.path("purpose").asString("")).isEqualTo("plan");
+        assertThat(next.path("line").asString("")).startsWith("rappel plan ");
 
         String _ = site.on("host2", "install -d -m 777 /tmp/reports");
         LocalCommand.Result plan = site.rappel(next.path("arguments")
                         .valueStream()
-                        .map(JsonNode::asText)
+                        .map(each -> each.asString(""))
                         .toArray(String[]::new))
                 .run();
 

@@ -3,8 +3,6 @@ package dev.rappel.e2e.etcd;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.rappel.engine.module.ShellResource;
 import dev.rappel.engine.platform.LocalCommand;
 import dev.rappel.lab.cluster.LabMember;
@@ -27,6 +25,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 /**
  * Debian's Alertmanager and HAProxy for the example {@code change-window}, on the loopback interface. HAProxy is in TCP
@@ -41,7 +41,6 @@ public final class ChangeWindowServices implements AutoCloseable {
     public static final String AUTHOR = "rappel-change-window";
 
     private static final Duration TIMEOUT = Duration.ofMinutes(1);
-    private static final ObjectMapper JSON = new ObjectMapper();
     private static final int NAME_COLUMN = 3;
     private static final int ADMIN_STATE_COLUMN = 6;
 
@@ -178,7 +177,7 @@ public final class ChangeWindowServices implements AutoCloseable {
     /** Returns the silences that have not expired. */
     public List<Silence> silences() throws IOException, InterruptedException {
         return allSilences().stream()
-                .filter(silence -> !silence.at("/status/state").asText().equals("expired"))
+                .filter(silence -> !silence.at("/status/state").asString("").equals("expired"))
                 .map(ChangeWindowServices::silenceOf)
                 .toList();
     }
@@ -186,7 +185,7 @@ public final class ChangeWindowServices implements AutoCloseable {
     /** Returns the silences that have expired or were removed. */
     public List<Silence> expiredSilences() throws IOException, InterruptedException {
         return allSilences().stream()
-                .filter(silence -> silence.at("/status/state").asText().equals("expired"))
+                .filter(silence -> silence.at("/status/state").asString("").equals("expired"))
                 .map(ChangeWindowServices::silenceOf)
                 .toList();
     }
@@ -197,19 +196,22 @@ public final class ChangeWindowServices implements AutoCloseable {
 
     private static Silence silenceOf(JsonNode silence) {
         return new Silence(
-                silence.at("/matchers/0/value").asText().replace(":2379", ""),
-                silence.path("createdBy").asText());
+                silence.at("/matchers/0/value").asString("").replace(":2379", ""),
+                silence.path("createdBy").asString(""));
     }
 
     /** Adds a silence for an hour, with the matcher that the example uses. */
     public void add(Silence silence) throws IOException, InterruptedException {
         Instant now = Instant.now();
-        String body = JSON.writeValueAsString(Map.of(
-                "matchers", List.of(Map.of("name", "instance", "value", silence.member() + ":2379", "isRegex", false)),
-                "startsAt", now.toString(),
-                "endsAt", now.plus(Duration.ofHours(1)).toString(),
-                "createdBy", silence.author(),
-                "comment", "added by a test"));
+        String body = JsonMapper.shared()
+                .writeValueAsString(Map.of(
+                        "matchers",
+                                List.of(Map.of(
+                                        "name", "instance", "value", silence.member() + ":2379", "isRegex", false)),
+                        "startsAt", now.toString(),
+                        "endsAt", now.plus(Duration.ofHours(1)).toString(),
+                        "createdBy", silence.author(),
+                        "comment", "added by a test"));
         silencesApi(HttpRequest.newBuilder()
                 .header("Content-Type", "application/json")
                 .POST(HttpRequest.BodyPublishers.ofString(body)));
@@ -222,7 +224,7 @@ public final class ChangeWindowServices implements AutoCloseable {
                         .build(),
                 HttpResponse.BodyHandlers.ofString());
         assertThat(response.statusCode()).as(response.body()).isEqualTo(200);
-        return JSON.readTree(response.body());
+        return JsonMapper.shared().readTree(response.body());
     }
 
     private String alertmanagerUrl() {

@@ -1,10 +1,10 @@
 package dev.rappel.e2e.etcd;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.util.List;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
+import tools.jackson.databind.JsonNode;
 
 /**
  * The moment at which a fault is injected: shortly after the nth event of a kind. Counting events
@@ -44,7 +44,7 @@ public record FaultMoment(String name, Predicate<JsonNode> kind, int number, int
     }
 
     public static boolean is(JsonNode event, String name) {
-        return event.path("event").asText().equals(name);
+        return event.path("event").asString("").equals(name);
     }
 
     private static boolean restarts(JsonNode event) {
@@ -52,11 +52,11 @@ public record FaultMoment(String name, Predicate<JsonNode> kind, int number, int
     }
 
     private static boolean allowed(JsonNode event) {
-        return is(event, "guarded") && event.path("allowed").asBoolean() && disrupts(event);
+        return is(event, "guarded") && event.path("allowed").asBoolean(false) && disrupts(event);
     }
 
     public static boolean disrupts(JsonNode event) {
-        return event.path("act").path("disrupts").asBoolean();
+        return event.path("act").path("disrupts").asBoolean(false);
     }
 
     @Override

@@ -1,8 +1,5 @@
 package dev.rappel.e2e.etcd;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.rappel.e2e.Launcher;
 import dev.rappel.engine.platform.LocalCommand;
 import java.io.BufferedReader;
@@ -14,13 +11,15 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 /**
  * A running {@code rappel … --json} process, whose events can be awaited and which can be
  * signalled.
  */
 public final class FaultedRun {
-    private static final ObjectMapper JSON = new ObjectMapper();
 
     private final Process process;
     private final Thread reader;
@@ -69,8 +68,8 @@ public final class FaultedRun {
 
     private synchronized void add(String line) {
         try {
-            events.add(JSON.readTree(line));
-        } catch (JsonProcessingException e) {
+            events.add(JsonMapper.shared().readTree(line));
+        } catch (JacksonException e) {
             // A killed process can leave a truncated line.
             return;
         } finally {
@@ -97,8 +96,8 @@ public final class FaultedRun {
     /** The host of the most recently started task, if any. */
     public Optional<String> host() {
         return events().reversed().stream()
-                .filter(event -> event.path("event").asText().equals("task_started"))
-                .map(event -> event.path("host").asText())
+                .filter(event -> event.path("event").asString("").equals("task_started"))
+                .map(event -> event.path("host").asString(""))
                 .findFirst();
     }
 

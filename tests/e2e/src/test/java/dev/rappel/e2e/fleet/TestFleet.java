@@ -2,7 +2,6 @@ package dev.rappel.e2e.fleet;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.rappel.e2e.etcd.TestSite;
 import dev.rappel.lab.host.LabHost;
 import dev.rappel.lab.load.LoadClient;
@@ -18,6 +17,7 @@ import java.util.Map;
 import java.util.SequencedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import tools.jackson.databind.json.JsonMapper;
 
 /** Three-member etcd clusters that share the hosts of a lab, each with its own unit, binary and ports. */
 final class TestFleet implements AutoCloseable {
@@ -117,11 +117,11 @@ final class TestFleet implements AutoCloseable {
     /** Returns each cluster's state and wave, such as {@code done 2}, from a line of {@code status --json}. */
     static Map<String, String> states(String status) throws IOException {
         Map<String, String> states = new TreeMap<>();
-        new ObjectMapper()
+        JsonMapper.shared()
                 .readTree(status)
                 .path("clusters")
                 .forEach(row -> states.put(
-                        row.path("cluster").asText(), row.path("state").asText() + " " + row.path("wave")));
+                        row.path("cluster").asString(""), row.path("state").asString("") + " " + row.path("wave")));
         return states;
     }
 

@@ -4,7 +4,6 @@ import static dev.rappel.testkit.ExitCodes.REFUSED;
 import static dev.rappel.testkit.ExitCodes.ROLLED_BACK;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.rappel.e2e.etcd.Command;
 import dev.rappel.engine.platform.LocalCommand;
 import dev.rappel.lab.host.LabHost;
@@ -32,6 +31,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestMethodOrder;
+import tools.jackson.databind.json.JsonMapper;
 
 /**
  * What every bundled guard must pass: an ordinary Ansible play without {@code serial} changes a setting on three real
@@ -43,8 +43,6 @@ import org.junit.jupiter.api.TestMethodOrder;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 abstract class GuardScenario {
-
-    private static final ObjectMapper JSON = new ObjectMapper();
 
     /**
      * @param guard the name in {@code rappel_guards}, and the prefix of the guard's variables
@@ -334,9 +332,10 @@ abstract class GuardScenario {
         Map<String, Object> vars = new LinkedHashMap<>(variables);
         vars.put("ansible_user", lab.hosts().getFirst().user());
         vars.put("ansible_ssh_common_args", "-F " + lab.sshConfig());
-        JSON.writeValue(
-                command.directory().resolve("inventory.yml").toFile(),
-                Map.of("all", Map.of("hosts", hosts, "vars", vars)));
+        JsonMapper.shared()
+                .writeValue(
+                        command.directory().resolve("inventory.yml").toFile(),
+                        Map.of("all", Map.of("hosts", hosts, "vars", vars)));
         return List.of("-i", "inventory.yml");
     }
 

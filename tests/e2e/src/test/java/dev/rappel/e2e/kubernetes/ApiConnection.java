@@ -1,7 +1,5 @@
 package dev.rappel.e2e.kubernetes;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.StringReader;
@@ -26,11 +24,12 @@ import javax.net.ssl.TrustManagerFactory;
 import org.bouncycastle.openssl.PEMKeyPair;
 import org.bouncycastle.openssl.PEMParser;
 import org.bouncycastle.openssl.jcajce.JcaPEMKeyConverter;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 /** An administrator's HTTP client for one API server. */
 record ApiConnection(HttpClient http, URI server) implements AutoCloseable {
     private static final Duration TIMEOUT = Duration.ofSeconds(6);
-    private static final ObjectMapper JSON = new ObjectMapper();
 
     static ApiConnection open(Path kubeconfig, String address) throws IOException, GeneralSecurityException {
         HttpClient http = HttpClient.newBuilder()
@@ -80,7 +79,7 @@ record ApiConnection(HttpClient http, URI server) implements AutoCloseable {
     }
 
     static JsonNode parse(String text) throws IOException {
-        return JSON.readTree(text);
+        return JsonMapper.shared().readTree(text);
     }
 
     private HttpRequest.Builder request(String path) {

@@ -2,7 +2,6 @@ package dev.rappel.e2e.kubernetes;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.rappel.lab.host.LabHost;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -21,6 +20,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
 
 /** Writes ConfigMaps through each API server, watches them through each, and polls each one's readiness. */
 public final class KubernetesClient implements AutoCloseable {
@@ -125,18 +125,18 @@ public final class KubernetesClient implements AutoCloseable {
                 if (version.isEmpty()) {
                     JsonNode list = server.api.list(configMaps);
                     server.seen.addAll(names(list));
-                    version = list.at("/metadata/resourceVersion").asText();
+                    version = list.at("/metadata/resourceVersion").asString("");
                 }
                 try (Stream<String> lines = server.api.watch(configMaps, version)) {
                     for (var events = lines.iterator(); events.hasNext(); ) {
                         JsonNode event = ApiConnection.parse(events.next());
-                        if (event.at("/object/code").asInt() == 410) {
+                        if (event.at("/object/code").asInt(0) == 410) {
                             relists.incrementAndGet();
                             version = "";
                         } else if (event.at("/object/metadata").has("resourceVersion")) {
-                            server.seen.add(event.at("/object/metadata/name").asText());
+                            server.seen.add(event.at("/object/metadata/name").asString(""));
                             version =
-                                    event.at("/object/metadata/resourceVersion").asText();
+                                    event.at("/object/metadata/resourceVersion").asString("");
                         }
                     }
                 }
@@ -149,7 +149,7 @@ public final class KubernetesClient implements AutoCloseable {
 
     private static Set<String> names(JsonNode list) {
         Set<String> names = new HashSet<>();
-        list.path("items").forEach(item -> names.add(item.at("/metadata/name").asText()));
+        list.path("items").forEach(item -> names.add(item.at("/metadata/name").asString("")));
         return names;
     }
 

@@ -7,8 +7,6 @@ import static dev.rappel.engine.json.StoredField.omitEmpty;
 import static dev.rappel.engine.json.StoredField.unmasked;
 import static dev.rappel.engine.json.StoredField.unstored;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.rappel.engine.command.InferredEffects;
 import dev.rappel.engine.command.InferredReload;
 import dev.rappel.engine.json.Codec;
@@ -37,6 +35,8 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** The stored form of acts, steps and rollbacks, for plans and journals. */
 public final class ActJson {
@@ -182,10 +182,10 @@ public final class ActJson {
         return new Act(
                 KIND.read(node.path("kind")),
                 subject,
-                node.path("place").asText(subject),
+                node.path("place").asString(subject),
                 Codec.requireText(node, "description"),
                 SCHEMA.codec(Act.Difference.class).optional().read(node.path("difference")),
-                node.path("disrupts").booleanValue(),
+                node.path("disrupts").booleanValue(false),
                 SCHEMA.codec(Step.class).list().read(node.path("steps")),
                 readEffects(node));
     }
@@ -196,37 +196,37 @@ public final class ActJson {
             effects.add(new ActDetails(Codec.TEXT.byName().read(act.get("details"))));
         }
         PrivateContentJson.read(act).ifPresent(effects::add);
-        if (act.path("follows_role").booleanValue()) {
+        if (act.path("follows_role").booleanValue(false)) {
             effects.add(Approval.FOLLOWS_ROLE);
         }
-        if (act.path("precaution").booleanValue()) {
+        if (act.path("precaution").booleanValue(false)) {
             effects.add(Approval.PRECAUTION);
         }
-        if (act.path("outage").booleanValue()) {
+        if (act.path("outage").booleanValue(false)) {
             // The target is not saved: no guard is asked about an outage.
             effects.add(new Disruption(new Disruption.WholeHost(), Disruption.Extent.OUTAGE));
         }
         effects.addAll(SCHEMA.codec(Disruption.class).list().read(act.path("interrupts")));
         effects.addAll(SCHEMA.codec(ServiceStart.class).list().read(act.path("starts")));
-        if (act.path("stalls").booleanValue()) {
+        if (act.path("stalls").booleanValue(false)) {
             effects.add(new Disruption.Stall());
         }
-        if (act.path("reloads").booleanValue()) {
+        if (act.path("reloads").booleanValue(false)) {
             effects.add(new Disruption.Reload());
         }
-        if (act.path("replaces_service").booleanValue()) {
+        if (act.path("replaces_service").booleanValue(false)) {
             effects.add(new ServiceReplacement());
         }
-        if (act.path("control_machine").booleanValue()) {
+        if (act.path("control_machine").booleanValue(false)) {
             effects.add(new ControlMachineWrite());
         }
         if (act.has("reverted_by")) {
-            effects.add(new RevertedByPlaybook(act.get("reverted_by").asText()));
+            effects.add(new RevertedByPlaybook(act.get("reverted_by").asString("")));
         }
         effects.addAll(SCHEMA.codec(HadProcesses.class).list().read(act.path("had_processes")));
         effects.addAll(SCHEMA.codec(PackageChange.class).list().read(act.path("packages")));
         if (!act.has("packages")
-                && act.path("subject").asText().equals(PackageChange.ACT_SUBJECT)
+                && act.path("subject").asString("").equals(PackageChange.ACT_SUBJECT)
                 && act.has("details")) {
             effects.addAll(PackageChange.fromDetails(Codec.TEXT.byName().read(act.get("details"))));
         }
@@ -252,8 +252,8 @@ public final class ActJson {
     }
 
     private static FileContent readContent(JsonNode node) {
-        String sha256 = node.path("sha256").asText("");
-        long size = node.path("size").longValue();
+        String sha256 = node.path("sha256").asString("");
+        long size = node.path("size").longValue(0);
         return node.has("file")
                 ? new FileContent.Local(Path.of(Codec.requireText(node, "file")), sha256, size)
                 : new FileContent.Inline(ValueJson.read(node.path("text")), sha256, size);

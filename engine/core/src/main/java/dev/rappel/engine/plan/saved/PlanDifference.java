@@ -1,6 +1,5 @@
 package dev.rappel.engine.plan.saved;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.rappel.engine.host.LocalFileDigest;
 import dev.rappel.engine.json.ValueJson;
 import dev.rappel.engine.module.Act;
@@ -27,6 +26,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.UnaryOperator;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Finds the differences that make a saved plan stale. Compares local files and service identities, and checks the acts

@@ -1,8 +1,5 @@
 package dev.rappel.engine.plan.saved;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.rappel.engine.plan.Plan;
 import dev.rappel.engine.platform.DurableFiles;
 import dev.rappel.engine.platform.OutputFile;
@@ -24,6 +21,9 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.regex.Pattern;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 /** Reads and writes plan files. They are written atomically and readable only by their owner. */
 public final class PlanFile {
@@ -141,9 +141,9 @@ public final class PlanFile {
             if (!startsWithObject(file)) {
                 return Optional.empty();
             }
-            JsonNode node = new ObjectMapper().readTree(SavedText.read(file));
+            JsonNode node = JsonMapper.shared().readTree(SavedText.read(file));
             return PlanJson.isPlan(node) ? Optional.of(PlanJson.read(node)) : Optional.empty();
-        } catch (JsonProcessingException | IllegalArgumentException e) {
+        } catch (JacksonException | IllegalArgumentException e) {
             throw Failure.of(Failure.Kind.INVALID, file + " is not a valid plan")
                     .why(String.valueOf(e.getMessage()).lines().findFirst().orElse(""))
                     .help("regenerate the plan with `rappel plan`")

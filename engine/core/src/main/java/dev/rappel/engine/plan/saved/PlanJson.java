@@ -6,8 +6,6 @@ import static dev.rappel.engine.json.StoredField.omitEmpty;
 import static dev.rappel.engine.json.StoredField.unmasked;
 import static dev.rappel.engine.json.StoredField.unstored;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.rappel.engine.inventory.config.AnsibleConfig;
 import dev.rappel.engine.json.Codec;
 import dev.rappel.engine.json.Encoding;
@@ -43,6 +41,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Serializes a plan as JSON, for both plan files and machine-readable output. */
 public final class PlanJson {
@@ -214,7 +214,7 @@ public final class PlanJson {
 
     /** Whether the node looks like a plan, in any format version. */
     public static boolean isPlan(JsonNode node) {
-        return node.path("kind").asText().equals(KIND);
+        return node.path("kind").asString("").equals(KIND);
     }
 
     public ObjectNode write(Plan plan) {
@@ -234,9 +234,9 @@ public final class PlanJson {
         if (!isPlan(node)) {
             throw new IllegalArgumentException("the file is not a Rappel plan");
         }
-        if (node.path("format").asInt() != FORMAT) {
+        if (node.path("format").asInt(0) != FORMAT) {
             throw new IllegalArgumentException("the plan uses format "
-                    + node.path("format").asText() + ", but this version of rappel requires format " + FORMAT);
+                    + node.path("format").asString("") + ", but this version of rappel requires format " + FORMAT);
         }
         try {
             Plan plan = SCHEMA.codec(Plan.class).read(node);
@@ -256,7 +256,7 @@ public final class PlanJson {
     /** Ignores a value that this version does not know. */
     private static Optional<Handover> readHandover(JsonNode node) {
         return Stream.of(Handover.values())
-                .filter(handover -> handover.name().equalsIgnoreCase(node.asText()))
+                .filter(handover -> handover.name().equalsIgnoreCase(node.asString("")))
                 .findFirst();
     }
 }

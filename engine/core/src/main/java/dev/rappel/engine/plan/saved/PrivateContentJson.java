@@ -1,7 +1,5 @@
 package dev.rappel.engine.plan.saved;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.rappel.engine.json.Codec;
 import dev.rappel.engine.json.Encoding;
 import dev.rappel.engine.module.Act;
@@ -25,6 +23,8 @@ import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** The stored form of an act with {@link HiddenContent}. A keyed digest stands for what is left out. */
 public final class PrivateContentJson {
@@ -170,7 +170,7 @@ public final class PrivateContentJson {
         JsonNode mark = act.get(FIELD);
         Optional<ChangedLines> lines = mark.has("added")
                 ? Optional.of(new ChangedLines(
-                        mark.path("added").asInt(), mark.path("removed").asInt()))
+                        mark.path("added").asInt(0), mark.path("removed").asInt(0)))
                 : Optional.empty();
         return Optional.of(new HiddenContent(
                 SCOPE.read(mark.path("scope")),

@@ -4,7 +4,6 @@ import static dev.rappel.engine.json.StoredField.field;
 import static dev.rappel.engine.json.StoredField.unmasked;
 import static dev.rappel.engine.json.StoredField.unstored;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.rappel.engine.host.RunAs;
 import dev.rappel.engine.json.Codec;
 import dev.rappel.engine.json.Schema;
@@ -22,6 +21,7 @@ import dev.rappel.engine.value.Value;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import tools.jackson.databind.JsonNode;
 
 /** Reads the field {@code resumed} of a plan, which in journals of format 2 is all that a run knew of the run before it. */
 final class ResumeStateJson {

@@ -1,9 +1,5 @@
 package dev.rappel.engine.plan.saved;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import com.fasterxml.jackson.databind.node.TextNode;
 import dev.rappel.engine.module.Act;
 import dev.rappel.engine.module.HiddenContent;
 import dev.rappel.engine.module.Sha256;
@@ -23,6 +19,10 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
+import tools.jackson.databind.node.StringNode;
 
 /** Recognizes the files that hold secrets, and computes and compares their {@link Plan.SecretDigest}s. */
 public final class SecretDigests {
@@ -137,7 +137,7 @@ public final class SecretDigests {
         } else if (node instanceof ArrayNode array) {
             IntStream.range(0, array.size()).forEach(i -> array.set(i, without(hashes, array.get(i))));
         }
-        return node.isTextual() && hashes.contains(node.asText()) ? TextNode.valueOf("") : node;
+        return node.isString() && hashes.contains(node.asString("")) ? StringNode.valueOf("") : node;
     }
 
     private static String keyed(String sha256, DigestKey key) {

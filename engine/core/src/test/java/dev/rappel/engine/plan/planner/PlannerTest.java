@@ -3,7 +3,6 @@ package dev.rappel.engine.plan.planner;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.rappel.engine.host.Hosts;
 import dev.rappel.engine.host.RunAs;
 import dev.rappel.engine.ledger.TaskIndex;
@@ -32,6 +31,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.ObjectMapper;
+import tools.jackson.databind.json.JsonMapper;
 
 final class PlannerTest {
     private final Map<String, Map<String, String>> notes = new HashMap<>();
@@ -329,7 +330,7 @@ final class PlannerTest {
     void a_plan_is_the_same_after_it_was_written_and_read() throws Exception {
         notes.put("h2", Map.of("/a", "one"));
         Plan plan = plan(ONE);
-        ObjectMapper json = new ObjectMapper();
+        ObjectMapper json = JsonMapper.shared();
         String written = json.writeValueAsString(new PlanJson(secrets).write(plan));
         Plan read = PlanJson.read(json.readTree(written));
         assertThat(read).isEqualTo(plan);

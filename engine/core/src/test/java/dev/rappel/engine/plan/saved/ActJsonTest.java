@@ -2,8 +2,6 @@ package dev.rappel.engine.plan.saved;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.rappel.engine.json.Codec;
 import dev.rappel.engine.json.Encoding;
 import dev.rappel.engine.json.ValueJson;
@@ -26,13 +24,14 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedMap;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 final class ActJsonTest {
-    private static final ObjectMapper JSON = new ObjectMapper();
     private final KnownSecrets secrets = new KnownSecrets();
 
     private static JsonNode again(JsonNode node) throws Exception {
-        return JSON.readTree(JSON.writeValueAsString(node));
+        return JsonMapper.shared().readTree(JsonMapper.shared().writeValueAsString(node));
     }
 
     private static Value.MapValue fields(Map<String, Value> fields) {
@@ -115,7 +114,8 @@ final class ActJsonTest {
                 false,
                 List.of(new Step.Run(
                         Script.of("cat", Duration.ofSeconds(1), new Value.Secret(new Value.Text("another"))))));
-        String written = JSON.writeValueAsString(ActJson.SCHEMA.write(act, new Encoding(secrets, false)));
+        String written =
+                JsonMapper.shared().writeValueAsString(ActJson.SCHEMA.write(act, new Encoding(secrets, false)));
         assertThat(written).doesNotContain("s3cr3t-word", "old-one", "another");
     }
 }

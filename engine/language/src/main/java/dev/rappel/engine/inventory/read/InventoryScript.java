@@ -1,22 +1,20 @@
 package dev.rappel.engine.inventory.read;
 
-import com.fasterxml.jackson.databind.DeserializationFeature;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.rappel.engine.inventory.DirectoryListing;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.text.SourceText;
-import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Runs a dynamic inventory script, following Ansible's protocol. */
 final class InventoryScript {
-    private final ObjectMapper json = new ObjectMapper().enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS);
     private final Path script;
     private final Duration timeout;
 
@@ -34,7 +32,7 @@ final class InventoryScript {
         if (!inventory.path("_meta").path("hostvars").isObject()) {
             Set<String> hosts = new LinkedHashSet<>();
             for (JsonNode group : inventory) {
-                (group.isArray() ? group : group.path("hosts")).forEach(host -> hosts.add(host.asText()));
+                (group.isArray() ? group : group.path("hosts")).forEach(host -> hosts.add(host.asString("")));
             }
             ObjectNode variables = inventory.putObject("_meta").putObject("hostvars");
             for (String host : hosts) {
@@ -48,8 +46,8 @@ final class InventoryScript {
         byte[] output = LocalProgram.output(script, arguments, timeout);
         JsonNode parsed;
         try {
-            parsed = json.readTree(output);
-        } catch (IOException e) {
+            parsed = JsonMapper.shared().readTree(output);
+        } catch (JacksonException e) {
             // The parser's message quotes the output, which may contain passwords.
             throw notAnObject(arguments);
         }
@@ -57,7 +55,7 @@ final class InventoryScript {
             return object;
         }
         if (parsed.isMissingNode() && arguments.contains("--host")) {
-            return json.createObjectNode();
+            return JsonMapper.shared().createObjectNode();
         }
         throw notAnObject(arguments);
     }

@@ -1,8 +1,5 @@
 package dev.rappel.engine.playbook.read;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.rappel.engine.module.DeclaredArgument;
 import dev.rappel.engine.module.ModuleSpec;
 import dev.rappel.engine.playbook.check.AnsibleArguments;
@@ -11,6 +8,9 @@ import dev.rappel.engine.registry.Modules;
 import dev.rappel.engine.value.ValueType;
 import java.util.List;
 import java.util.Map;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Generates the JSON Schema that editors use for playbook completion and validation. It is looser

@@ -1,11 +1,11 @@
 package dev.rappel.modules.patroni.cluster;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.rappel.modules.net.RequestTarget;
 import dev.rappel.modules.patroni.host.Postmaster;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
 
 /**
  * A member as {@code GET /cluster} lists it.
@@ -19,17 +19,17 @@ public record ClusterMember(JsonNode listing, Optional<PatroniStatus> status, Op
     }
 
     public String name() {
-        return listing.path("name").asText();
+        return listing.path("name").asString("");
     }
 
     /** Returns the names and addresses under which an inventory may list its host. */
     public Stream<String> hostNames() {
-        return Stream.of(name(), listing.path("host").asText(), apiHost()).filter(name -> !name.isEmpty());
+        return Stream.of(name(), listing.path("host").asString(""), apiHost()).filter(name -> !name.isEmpty());
     }
 
     private String apiHost() {
         try {
-            return RequestTarget.of(listing.path("api_url").asText()).host();
+            return RequestTarget.of(listing.path("api_url").asString("")).host();
         } catch (IllegalArgumentException invalid) {
             return "";
         }
@@ -37,11 +37,11 @@ public record ClusterMember(JsonNode listing, Optional<PatroniStatus> status, Op
 
     /** Whether it holds the leader key. */
     public boolean isLeader() {
-        return Set.of("leader", "standby_leader").contains(listing.path("role").asText());
+        return Set.of("leader", "standby_leader").contains(listing.path("role").asString(""));
     }
 
     boolean isStandbyLeader() {
-        return listing.path("role").asText().equals("standby_leader");
+        return listing.path("role").asString("").equals("standby_leader");
     }
 
     /** Whether it streams or restores from an archive; empty if that is unknown. */
@@ -67,7 +67,7 @@ public record ClusterMember(JsonNode listing, Optional<PatroniStatus> status, Op
     /** Whether Patroni has recorded it as a synchronous standby. */
     public boolean isSynchronous() {
         return Set.of("sync_standby", "quorum_standby")
-                .contains(listing.path("role").asText());
+                .contains(listing.path("role").asString(""));
     }
 
     public boolean isRunning() {
@@ -106,13 +106,12 @@ public record ClusterMember(JsonNode listing, Optional<PatroniStatus> status, Op
 
     /** The member that it is meant to stream from, if that is not simply the leader. */
     public Optional<String> source() {
-        return Optional.ofNullable(listing.at("/tags/replicatefrom").textValue())
-                .filter(_ -> !isLeader());
+        return listing.at("/tags/replicatefrom").stringValueOpt().filter(_ -> !isLeader());
     }
 
     /** Like Patroni, takes any value but false, 0 and an empty string as set. */
     private boolean hasTag(String name) {
         JsonNode tag = listing.path("tags").path(name);
-        return tag.isTextual() ? !tag.asText().isEmpty() : tag.asBoolean();
+        return tag.isString() ? !tag.asString("").isEmpty() : tag.asBoolean(false);
     }
 }

@@ -1,6 +1,6 @@
 package dev.rappel.modules.patroni.cluster;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import tools.jackson.databind.JsonNode;
 
 /** The cluster's configuration, from {@code GET /config}, with Patroni's defaults. */
 public record DynamicConfig(JsonNode json) {
@@ -30,6 +30,6 @@ public record DynamicConfig(JsonNode json) {
     }
 
     private boolean isOn(String setting) {
-        return json.path(setting).asText().matches("(?i)true|on|yes|1|quorum");
+        return json.path(setting).asString("").matches("(?i)true|on|yes|1|quorum");
     }
 }

@@ -1,8 +1,5 @@
 package dev.rappel.modules.patroni.cluster;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.platform.PemReader;
 import dev.rappel.engine.text.Failure;
@@ -23,10 +20,12 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 /** Sends requests from a member's host, with the certificates and the password in that member's configuration. */
 public final class PatroniApi {
-    private static final ObjectMapper MAPPER = new ObjectMapper();
     private static final long MAX_PEM_BYTES = 1 << 20;
 
     private final HostAccess host;
@@ -72,10 +71,10 @@ public final class PatroniApi {
         HttpReply reply = send(url, HostHttpClient.Request.GET, settings.apiTimeout());
         try {
             if (reply.status() == 200) {
-                return MAPPER.readTree(reply.text());
+                return JsonMapper.shared().readTree(reply.text());
             }
             throw Failure.of(Failure.Kind.FAILED, url + " returned status " + reply.status());
-        } catch (JsonProcessingException e) {
+        } catch (JacksonException e) {
             throw Failure.of(Failure.Kind.FAILED, url + " did not return JSON");
         }
     }
@@ -107,7 +106,7 @@ public final class PatroniApi {
         return send(
                 ownUrl(path),
                 new HostHttpClient.Request(
-                        "POST", headers, MAPPER.valueToTree(body).toString()),
+                        "POST", headers, JsonMapper.shared().valueToTree(body).toString()),
                 timeout);
     }
 

@@ -1,6 +1,5 @@
 package dev.rappel.modules.patroni.cluster;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.module.Parallel;
 import dev.rappel.engine.text.Failure;
@@ -12,6 +11,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import tools.jackson.databind.JsonNode;
 
 /** Queries a cluster from the host of one of its members. */
 public record PatroniQuery(HostAccess host, PatroniProcess process, PatroniSettings settings) {
@@ -48,7 +48,7 @@ public record PatroniQuery(HostAccess host, PatroniProcess process, PatroniSetti
                 process.name(),
                 members,
                 config,
-                cluster.path("pause").asBoolean(),
+                cluster.path("pause").asBoolean(false),
                 cluster.has("scheduled_switchover")));
     }
 
@@ -113,7 +113,7 @@ public record PatroniQuery(HostAccess host, PatroniProcess process, PatroniSetti
 
     private static ClusterMember query(PatroniApi api, ClusterMember listed) throws Failure, InterruptedException {
         return new ClusterMember(
-                listed.listing(), api.statusAt(listed.listing().path("api_url").asText()));
+                listed.listing(), api.statusAt(listed.listing().path("api_url").asString("")));
     }
 
     /** Returns the pending changes to the limits of this host's server; empty if it is not running. */

@@ -1,11 +1,11 @@
 package dev.rappel.modules.patroni.cluster;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.rappel.engine.value.VersionNumber;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import tools.jackson.databind.JsonNode;
 
 /**
  * A member's own view of itself, from {@code GET /patroni}.
@@ -38,31 +38,31 @@ public record PatroniStatus(
     public static PatroniStatus parse(JsonNode json) {
         Map<String, String> standbys = new HashMap<>();
         for (JsonNode sender : json.path("replication")) {
-            if (sender.path("state").asText().equals("streaming")) {
+            if (sender.path("state").asString("").equals("streaming")) {
                 standbys.put(
-                        sender.path("application_name").asText(),
-                        sender.path("sync_state").asText());
+                        sender.path("application_name").asString(""),
+                        sender.path("sync_state").asString(""));
             }
         }
-        String version = json.at("/patroni/version").asText();
+        String version = json.at("/patroni/version").asString("");
         JsonNode wal = json.path("xlog");
         long replayed = Math.max(
-                wal.path("location").asLong(), wal.path("replayed_location").asLong());
+                wal.path("location").asLong(0), wal.path("replayed_location").asLong(0));
         return new PatroniStatus(
-                json.path("state").asText(),
-                LEADING_ROLES.contains(json.path("role").asText()),
-                Math.max(replayed, wal.path("received_location").asLong()),
+                json.path("state").asString(""),
+                LEADING_ROLES.contains(json.path("role").asString("")),
+                Math.max(replayed, wal.path("received_location").asLong(0)),
                 replayed,
                 standbys,
                 VersionNumber.parse(version)
                         .filter(known -> known.compareTo(FIRST_WITH_REPLICATION_STATE) >= 0)
                         .map(_ -> json.has("replication_state")),
-                json.path("pending_restart").asBoolean(),
-                json.path("watchdog_failed").asBoolean(),
-                json.path("cluster_unlocked").asBoolean()
-                        && !json.path("failsafe_mode_is_active").asBoolean()
-                        && !json.path("pause").asBoolean(),
-                json.path("database_system_identifier").asText(),
+                json.path("pending_restart").asBoolean(false),
+                json.path("watchdog_failed").asBoolean(false),
+                json.path("cluster_unlocked").asBoolean(false)
+                        && !json.path("failsafe_mode_is_active").asBoolean(false)
+                        && !json.path("pause").asBoolean(false),
+                json.path("database_system_identifier").asString(""),
                 version);
     }
 

@@ -1,8 +1,5 @@
 package dev.rappel.modules.patroni.host;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -12,13 +9,15 @@ import org.yaml.snakeyaml.LoaderOptions;
 import org.yaml.snakeyaml.Yaml;
 import org.yaml.snakeyaml.constructor.SafeConstructor;
 import org.yaml.snakeyaml.error.YAMLException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ObjectNode;
 
 /** The local configuration of a Patroni process: its YAML, overridden by its environment. Contains passwords. */
 public final class PatroniConfig {
-    private static final ObjectMapper MAPPER = new ObjectMapper();
     private static final List<String> ETCD_LOCATIONS = List.of("host", "hosts", "url", "proxy", "srv");
 
-    private final ObjectNode tree = MAPPER.createObjectNode();
+    private final ObjectNode tree = JsonMapper.shared().createObjectNode();
     private final Map<String, String> environment;
 
     private PatroniConfig(Map<String, String> environment) {
@@ -37,7 +36,7 @@ public final class PatroniConfig {
             try {
                 Object document = new Yaml(new SafeConstructor(new LoaderOptions())).load(text);
                 if (document != null) {
-                    merge(config.tree, MAPPER.valueToTree(document));
+                    merge(config.tree, JsonMapper.shared().valueToTree(document));
                 }
             } catch (YAMLException | IllegalArgumentException invalid) {
                 return Optional.empty();
@@ -64,7 +63,7 @@ public final class PatroniConfig {
         return Optional.ofNullable(environment.get("PATRONI_" + variable.toUpperCase(Locale.ROOT)))
                 .or(() -> node.isMissingNode() || node.isNull()
                         ? Optional.empty()
-                        : Optional.of(node.isValueNode() ? node.asText() : node.toString()))
+                        : Optional.of(node.isValueNode() ? node.asString("") : node.toString()))
                 .filter(value -> !value.isEmpty());
     }
 

@@ -2,10 +2,10 @@ package dev.rappel.modules.patroni.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.rappel.modules.patroni.host.Postmaster;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.json.JsonMapper;
 
 final class LimitChangeTest {
     @Test
@@ -13,7 +13,7 @@ final class LimitChangeTest {
         Postmaster postmaster = new Postmaster(false, """
             /usr/bin/postgres "-D" "/data" "--max_connections=200" "--max_wal_senders=10" "--max_worker_processes=8"
             """, false, Map.of());
-        DynamicConfig config = new DynamicConfig(new ObjectMapper().readTree("""
+        DynamicConfig config = new DynamicConfig(JsonMapper.shared().readTree("""
             {"postgresql": {"parameters": {"max_wal_senders": 1, "max_worker_processes": "16"}}}
             """));
 

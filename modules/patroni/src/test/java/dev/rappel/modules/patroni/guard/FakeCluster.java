@@ -1,7 +1,5 @@
 package dev.rappel.modules.patroni.guard;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import dev.rappel.engine.module.HostAccess;
@@ -17,12 +15,13 @@ import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ObjectNode;
 
 /** The REST APIs and the hosts of a healthy cluster, with the primary a and the replicas b and c. */
 final class FakeCluster implements AutoCloseable {
-    private static final ObjectMapper JSON = new ObjectMapper();
 
-    final ObjectNode config = JSON.createObjectNode();
+    final ObjectNode config = JsonMapper.shared().createObjectNode();
     final Member a = new Member("a", "leader", "primary");
     final Member b = new Member("b", "replica", "replica");
     final Member c = new Member("c", "replica", "replica");
@@ -37,8 +36,8 @@ final class FakeCluster implements AutoCloseable {
 
     /** A member and its host. */
     final class Member extends VirtualTimeHost {
-        final ObjectNode listing = JSON.createObjectNode();
-        final ObjectNode status = JSON.createObjectNode();
+        final ObjectNode listing = JsonMapper.shared().createObjectNode();
+        final ObjectNode status = JsonMapper.shared().createObjectNode();
 
         /** What postmaster.sh prints. */
         String postmaster = "binary /usr/bin/postgres\n";
@@ -130,14 +129,15 @@ final class FakeCluster implements AutoCloseable {
                 exchange.sendResponseHeaders(postStatus, -1);
                 return;
             }
-            ObjectNode cluster = JSON.createObjectNode();
+            ObjectNode cluster = JsonMapper.shared().createObjectNode();
             cluster.putArray("members").add(a.listing).add(b.listing).add(c.listing);
-            byte[] body = JSON.writeValueAsBytes(
-                    switch (exchange.getRequestURI().getPath().substring(2)) {
-                        case "/cluster" -> cluster;
-                        case "/config" -> config;
-                        default -> member.status;
-                    });
+            byte[] body = JsonMapper.shared()
+                    .writeValueAsBytes(
+                            switch (exchange.getRequestURI().getPath().substring(2)) {
+                                case "/cluster" -> cluster;
+                                case "/config" -> config;
+                                default -> member.status;
+                            });
             exchange.sendResponseHeaders(200, body.length);
             exchange.getResponseBody().write(body);
         }

@@ -3,7 +3,6 @@ package dev.rappel.modules.patroni.guard;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.rappel.engine.module.Disruption;
 import dev.rappel.engine.module.GuardSettings;
 import dev.rappel.engine.module.GuardVerdict;
@@ -32,6 +31,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import tools.jackson.databind.json.JsonMapper;
 
 /** The guard, from the output of its scripts and the replies of the REST API to its verdict. */
 final class PatroniGuardTest {
@@ -104,10 +104,10 @@ final class PatroniGuardTest {
         access = new PatroniSettings(Duration.ZERO, Duration.ZERO, TIMEOUT, TIMEOUT, true);
         assertThatThrownBy(() -> member(cluster.a).prepare(cluster.a, SpareRules.SWITCHOVER))
                 .hasMessageContaining("Patroni answered 400");
-        return new ObjectMapper()
+        return JsonMapper.shared()
                 .readTree(cluster.posts.getLast())
                 .path("candidate")
-                .asText();
+                .asString("");
     }
 
     @Test

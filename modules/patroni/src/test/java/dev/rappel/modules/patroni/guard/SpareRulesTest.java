@@ -2,8 +2,6 @@ package dev.rappel.modules.patroni.guard;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.rappel.engine.module.GuardVerdict;
 import dev.rappel.modules.patroni.cluster.ClusterMember;
 import dev.rappel.modules.patroni.cluster.ClusterView;
@@ -20,11 +18,12 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ObjectNode;
 
 final class SpareRulesTest {
-    private static final ObjectMapper JSON = new ObjectMapper();
 
-    private final ObjectNode config = JSON.createObjectNode();
+    private final ObjectNode config = JsonMapper.shared().createObjectNode();
     private final Map<String, ObjectNode> listings = new TreeMap<>();
     private final Map<String, ObjectNode> statuses = new TreeMap<>();
     private final Map<String, String> streaming = new TreeMap<>(Map.of("b", "async", "c", "async"));
@@ -41,9 +40,13 @@ final class SpareRulesTest {
     SpareRulesTest() {
         for (String name : List.of("a", "b", "c")) {
             boolean leads = name.equals("a");
-            listings.put(name, JSON.createObjectNode().put("name", name).put("role", leads ? "leader" : "replica"));
-            ObjectNode status =
-                    JSON.createObjectNode().put("state", "running").put("role", leads ? "master" : "replica");
+            listings.put(
+                    name,
+                    JsonMapper.shared().createObjectNode().put("name", name).put("role", leads ? "leader" : "replica"));
+            ObjectNode status = JsonMapper.shared()
+                    .createObjectNode()
+                    .put("state", "running")
+                    .put("role", leads ? "master" : "replica");
             status.putObject("xlog").put(leads ? "location" : "replayed_location", 5000);
             statuses.put(name, status);
         }

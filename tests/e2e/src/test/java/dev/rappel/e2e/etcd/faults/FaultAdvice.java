@@ -1,11 +1,11 @@
 package dev.rappel.e2e.etcd.faults;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Parses the next commands from a failed run's help text, as an operator would. Health checks are
@@ -29,7 +29,7 @@ record FaultAdvice(String text) {
         StringBuilder all = new StringBuilder();
         for (JsonNode event : events) {
             for (JsonNode help : event.path("failure").findValues("help")) {
-                all.append(help.asText()).append('\n');
+                all.append(help.asString("")).append('\n');
             }
         }
         // Earlier runs are listed below the newest.

@@ -1,6 +1,5 @@
 package dev.rappel.e2e.etcd.faults;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.rappel.e2e.etcd.FaultMoment;
 import dev.rappel.e2e.etcd.Outage;
 import dev.rappel.lab.cluster.LabMember;
@@ -14,6 +13,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Probes each member several times a second, and reports members that Rappel stopped while another
@@ -119,9 +119,9 @@ final class FaultWatch {
     private static boolean byRappel(String host, Instant at, List<JsonNode> events) {
         boolean working = false;
         for (JsonNode event : events) {
-            if (event.path("host").asText().equals(host)
-                    && Instant.parse(event.path("at").asText()).isBefore(at)) {
-                switch (event.path("event").asText()) {
+            if (event.path("host").asString("").equals(host)
+                    && Instant.parse(event.path("at").asString("")).isBefore(at)) {
+                switch (event.path("event").asString("")) {
                     case "act_started" -> working = FaultMoment.disrupts(event);
                     case "undo_started" -> working = true;
                     case "act_ended", "undo_ended" -> working = false;

@@ -2,7 +2,6 @@ package dev.rappel.e2e.etcd.faults;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.rappel.e2e.Launcher;
 import dev.rappel.e2e.etcd.FaultMoment;
 import dev.rappel.e2e.etcd.FaultedRun;
@@ -18,6 +17,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import tools.jackson.databind.JsonNode;
 
 /**
  * One downgrade or rollback with one fault, after which Rappel's suggested commands are run as an
@@ -96,7 +96,7 @@ final class RandomTurn {
         events.addAll(run.events());
         System.out.println("rappel " + String.join(" ", words) + ": " + exit);
         for (JsonNode event : run.events()) {
-            event.path("failure").findValuesAsText("what").forEach(System.out::println);
+            event.path("failure").findValuesAsString("what").forEach(System.out::println);
         }
         return exit;
     }

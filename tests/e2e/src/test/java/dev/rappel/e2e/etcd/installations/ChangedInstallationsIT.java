@@ -2,8 +2,6 @@ package dev.rappel.e2e.etcd.installations;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.core.json.JsonWriteFeature;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.rappel.e2e.etcd.SharedLab;
 import dev.rappel.e2e.etcd.TestSite;
 import dev.rappel.engine.platform.LocalCommand;
@@ -20,6 +18,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import tools.jackson.core.json.JsonWriteFeature;
+import tools.jackson.databind.json.JsonMapper;
 
 /** An operator changes a running member from one value of a trait to the next, with generic modules. */
 @LabTest
@@ -109,8 +109,9 @@ final class ChangedInstallationsIT {
     }
 
     private static String playbook(List<Map<String, Object>> tasks) throws Exception {
-        return new ObjectMapper()
-                .enable(JsonWriteFeature.ESCAPE_NON_ASCII.mappedFeature())
+        return JsonMapper.shared()
+                .writer()
+                .with(JsonWriteFeature.ESCAPE_NON_ASCII)
                 .writeValueAsString(
                         List.of(Map.of("hosts", "etcd", "become", true, "gather_facts", false, "tasks", tasks)));
     }

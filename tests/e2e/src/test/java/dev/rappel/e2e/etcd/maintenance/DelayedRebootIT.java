@@ -3,7 +3,6 @@ package dev.rappel.e2e.etcd.maintenance;
 import static dev.rappel.e2e.etcd.Operator.exec;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.rappel.e2e.etcd.Command;
 import dev.rappel.e2e.etcd.FaultMoment;
 import dev.rappel.e2e.etcd.FaultedRun;
@@ -34,6 +33,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.JsonNode;
 
 /** logind delays every reboot for an inhibitor, as it does for a kubelet. The member serves meanwhile. */
 @LabTest

@@ -4,8 +4,6 @@ import static dev.rappel.testkit.ExitCodes.REFUSED;
 import static dev.rappel.testkit.ExitCodes.UNREACHABLE;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.rappel.e2e.etcd.Command;
 import dev.rappel.e2e.etcd.Operator;
 import dev.rappel.e2e.etcd.TestRoll;
@@ -34,6 +32,8 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 /** {@code etcd-health.yml} reports real clusters, and the playbooks that it names fix what it warns about. */
 @LabTest
@@ -41,7 +41,6 @@ import org.junit.jupiter.api.Test;
 @Tag("slow")
 final class HealthIT {
     private static final Path HEALTH = Command.PLAYBOOKS.resolve("etcd-health.yml");
-    private static final ObjectMapper JSON = new ObjectMapper();
 
     private static TestSite site;
 
@@ -68,7 +67,7 @@ final class HealthIT {
                 .filter(line -> line.contains("\"healthy_members\""))
                 .findFirst()
                 .orElseThrow();
-        return JSON.readTree(event).path("result");
+        return JsonMapper.shared().readTree(event).path("result");
     }
 
     /** Runs the first playbook that the only warning names, with its options. */
@@ -79,9 +78,9 @@ final class HealthIT {
 
     private static String runRemedy(TestRoll roll, String kind, Path directory, String... options) throws Exception {
         JsonNode warnings = result(roll, 0, options).path("warnings");
-        assertThat(warnings.findValuesAsText("kind")).containsOnly(kind);
+        assertThat(warnings.findValuesAsString("kind")).containsOnly(kind);
         Matcher command = Pattern.compile("(etcd-[\\w.-]+\\.yml)((?: -e [\\w=.]+)*)")
-                .matcher(warnings.path(0).path("remedy").asText());
+                .matcher(warnings.path(0).path("remedy").asString(""));
         assertThat(command.find()).isTrue();
         String[] arguments = Stream.of(("-y" + command.group(2)).split(" ", -1))
                 .map(argument -> argument.replace("DIR", directory.toString()))
@@ -103,28 +102,28 @@ final class HealthIT {
 
         JsonNode members =
                 result(roll, 0, "-l", "etcd2", "-e", user, "-e", password).path("members");
-        assertThat(members.findValuesAsText("role"))
+        assertThat(members.findValuesAsString("role"))
                 .containsExactlyInAnyOrder("leader", "follower", "follower", "learner");
         assertThat(members.findValues("fsync_p99_ms")).hasSize(4).allMatch(JsonNode::isNumber);
         assertThat(members.findValues("certificate_expiry"))
-                .filteredOn(JsonNode::isTextual)
+                .filteredOn(JsonNode::isString)
                 .hasSize(1);
 
         roll.host("etcd1").exec("systemctl stop etcd");
         JsonNode degraded = result(roll, REFUSED, "-e", user, "-e", password);
-        assertThat(degraded.path("state").asText()).isEqualTo("degraded");
+        assertThat(degraded.path("state").asString("")).isEqualTo("degraded");
         assertThat(result(roll, REFUSED, "-e", user, "-e", "etcd_auth_password=wrong-pw")
                         .path("state")
-                        .asText())
+                        .asString(""))
                 .isEqualTo("unknown");
-        assertThat(degraded.path("members").findValuesAsText("state"))
+        assertThat(degraded.path("members").findValuesAsString("state"))
                 .containsExactly("stopped", "healthy", "healthy", "healthy");
 
         for (String host : roll.hosts()) {
             roll.host(host).exec("systemctl stop etcd");
         }
         assertThat(run(roll, REFUSED, HEALTH)).containsOnlyOnce("MEMBER").containsOnlyOnce("has no process");
-        assertThat(result(roll, REFUSED).path("state").asText()).isEqualTo("no_quorum");
+        assertThat(result(roll, REFUSED).path("state").asString("")).isEqualTo("no_quorum");
     }
 
     @Test
@@ -164,13 +163,13 @@ final class HealthIT {
         try {
             Path metrics = roll.directory().resolve("etcd.prom");
             JsonNode warnings = result(roll, 0, "--metrics", metrics.toString()).path("warnings");
-            assertThat(warnings.findValuesAsText("kind")).containsExactly("disk_full");
+            assertThat(warnings.findValuesAsString("kind")).containsExactly("disk_full");
             assertThat(warnings.path(0).path("members").toString()).isEqualTo("[\"etcd1\"]");
             assertThat(metrics).content().contains("rappel_etcd_warnings{kind=\"disk_full\",textfile=\"etcd\"} 1");
 
             Path stepDown = roll.directory().resolve("step-down.yml");
             for (int transfer = 0; transfer < 2; transfer++) {
-                String leader = result(roll, 0).path("leader").asText();
+                String leader = result(roll, 0).path("leader").asString("");
                 Files.writeString(
                         stepDown,
                         "- {hosts: etcd, become: true, tasks: [{etcd.leader: {}, when: 'inventory_hostname == \"%s\"'}]}"
@@ -231,8 +230,10 @@ final class HealthIT {
         editUnit(roll, "etcd2", "s/(--name[= ])etcd2/\\1etcd1/");
         Operator.exec(roll, "etcd2", "systemctl restart etcd");
         JsonNode warning = result(roll, 0).path("warnings").path(0);
-        assertThat(warning.path("kind").asText()).isEqualTo("duplicate_name");
-        assertThat(warning.path("members")).extracting(JsonNode::asText).containsExactly("etcd1", "etcd2");
+        assertThat(warning.path("kind").asString("")).isEqualTo("duplicate_name");
+        assertThat(warning.path("members"))
+                .extracting(each -> each.asString(""))
+                .containsExactly("etcd1", "etcd2");
 
         for (String host : roll.hosts()) {
             Operator.exec(roll, host, "systemctl kill -s KILL etcd; systemctl stop etcd");

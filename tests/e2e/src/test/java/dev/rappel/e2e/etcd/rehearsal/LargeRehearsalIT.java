@@ -4,8 +4,6 @@ import static dev.rappel.e2e.etcd.TestSite.NEW;
 import static dev.rappel.e2e.etcd.TestSite.OLD;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.rappel.e2e.Launcher;
 import dev.rappel.e2e.etcd.Command;
 import dev.rappel.e2e.etcd.TestRoll;
@@ -29,6 +27,8 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 /**
  * Rehearses a downgrade with 100 MB and with 1 GB of data, then runs it. Prints the peak memory of each rehearsal, and
@@ -77,7 +77,7 @@ final class LargeRehearsalIT {
             System.out.println("real downtime: " + new TreeMap<>(load.takeDowntime()));
         }
 
-        assertThat(large.result().path("snapshot_bytes").asLong()).isGreaterThan(1000 * MEGABYTE);
+        assertThat(large.result().path("snapshot_bytes").asLong(0)).isGreaterThan(1000 * MEGABYTE);
         assertThat(large.result().at("/runs/playbook/downtime_ms").size()).isEqualTo(3);
         assertThat(large.peakBytes()).isLessThan(small.peakBytes() * 3 / 2);
     }
@@ -121,11 +121,12 @@ final class LargeRehearsalIT {
         } finally {
             process.destroy();
         }
-        JsonNode result = new ObjectMapper().readTree(Files.readAllLines(output).getLast());
+        JsonNode result =
+                JsonMapper.shared().readTree(Files.readAllLines(output).getLast());
         assertThat(process.exitValue()).as(result.toString()).isZero();
         System.out.printf(
                 "rehearsal: %d MB of data, %d s, peak memory %d MB, predicted downtime in ms %s%n",
-                result.path("snapshot_bytes").asLong() / MEGABYTE,
+                result.path("snapshot_bytes").asLong(0) / MEGABYTE,
                 Duration.between(start, Instant.now()).toSeconds(),
                 peak / MEGABYTE,
                 result.at("/runs/playbook/downtime_ms"));

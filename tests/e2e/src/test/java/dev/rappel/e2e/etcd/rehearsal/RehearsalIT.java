@@ -7,8 +7,6 @@ import static dev.rappel.testkit.ExitCodes.INCOMPLETE;
 import static dev.rappel.testkit.ExitCodes.REFUSED;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.rappel.e2e.Launcher;
 import dev.rappel.e2e.etcd.Command;
 import dev.rappel.e2e.etcd.Operator;
@@ -39,6 +37,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 /** Rehearses on twins of a lab that stands for production, and checks that production notices nothing but reads. */
 @LabTest
@@ -165,8 +165,8 @@ final class RehearsalIT {
 
         assertThat(kept.status()).isZero();
         JsonNode result =
-                new ObjectMapper().readTree(kept.out().lines().toList().getLast());
-        assertThat(result.path("skipped").findValuesAsText("task"))
+                JsonMapper.shared().readTree(kept.out().lines().toList().getLast());
+        assertThat(result.path("skipped").findValuesAsString("task"))
                 .contains("Notify", "Call", "Drain", "Save", "Announce")
                 .doesNotContain("Mark");
         assertThat(local).isEmptyDirectory();
@@ -180,18 +180,18 @@ final class RehearsalIT {
                                 "--noproxy",
                                 "*",
                                 "--cacert",
-                                twin.path("cacert").asText(),
+                                twin.path("cacert").asString(""),
                                 "--cert",
-                                twin.path("cert").asText(),
+                                twin.path("cert").asString(""),
                                 "--key",
-                                twin.path("key").asText(),
-                                twin.path("endpoints").path(0).asText() + "/version")
+                                twin.path("key").asString(""),
+                                twin.path("endpoints").path(0).asString("") + "/version")
                         .expect()
                         .out())
                 .contains(OLD.toString());
         assertThat(packets("logins") + packets("others")).isZero();
         assertThat(fingerprint(roll)).isEqualTo(before);
-        List<String> remove = List.of(twin.path("remove").asText().split(" "));
+        List<String> remove = List.of(twin.path("remove").asString("").split(" "));
         assertThat(new Command(roll.directory())
                         .run(remove.subList(1, remove.size()))
                         .status())
@@ -247,8 +247,8 @@ final class RehearsalIT {
 
         assertThat(result.status()).as(result.out() + result.err()).isEqualTo(INCOMPLETE);
         JsonNode ended =
-                new ObjectMapper().readTree(result.out().lines().toList().getLast());
-        assertThat(ended.path("skipped").findValuesAsText("task")).containsOnly("Module", "Lookup");
+                JsonMapper.shared().readTree(result.out().lines().toList().getLast());
+        assertThat(ended.path("skipped").findValuesAsString("task")).containsOnly("Module", "Lookup");
         assertThat(started).doesNotExist();
         assertThat(withCommands(bin, roll, inputs, "check").err()).contains("cannot start ansible-core");
         assertThat(started).exists();

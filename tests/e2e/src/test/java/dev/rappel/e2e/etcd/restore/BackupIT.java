@@ -4,8 +4,6 @@ import static dev.rappel.testkit.ExitCodes.FAILED;
 import static dev.rappel.testkit.ExitCodes.REFUSED;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.rappel.e2e.etcd.Command;
 import dev.rappel.e2e.etcd.Operator;
 import dev.rappel.e2e.etcd.TestRoll;
@@ -33,6 +31,8 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 /** {@code etcd-backup.yml}, and restoring what it has saved. */
 @LabTest
@@ -74,9 +74,9 @@ public final class BackupIT {
         }
         Path snapshot = RecoveryIT.snapshot(roll.directory());
         JsonNode metadata =
-                new ObjectMapper().readTree(Path.of(snapshot + ".json").toFile());
-        assertThat(metadata.path("job").asText()).isEqualTo("etcd-backup");
-        List<String> written = keys(roll, metadata.path("revision").asLong());
+                JsonMapper.shared().readTree(Path.of(snapshot + ".json").toFile());
+        assertThat(metadata.path("job").asString("")).isEqualTo("etcd-backup");
+        List<String> written = keys(roll, metadata.path("revision").asLong(0));
         assertThat(written).hasSizeGreaterThanOrEqualTo((int) acknowledged);
 
         for (String host : roll.hosts()) {
@@ -196,10 +196,10 @@ public final class BackupIT {
     }
 
     private static long revision(TestRoll roll) throws Exception {
-        return new ObjectMapper()
+        return JsonMapper.shared()
                 .readTree(succeeds(roll.cluster().etcdctl("get", "k", "-w", "json")))
                 .at("/header/revision")
-                .asLong();
+                .asLong(0);
     }
 
     private static String succeeds(LocalCommand.Result result) {

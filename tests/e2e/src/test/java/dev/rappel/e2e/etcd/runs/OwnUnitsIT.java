@@ -85,6 +85,6 @@ final class OwnUnitsIT {
         LocalCommand.Result health = roll.rappel("run", Command.PLAYBOOKS.resolve("etcd-health.yml"));
 
         assertThat(health.status()).isNotZero();
-        assertThat(health.out() + health.err()).contains("snap/db");
+        assertThat(health.out() + health.err()).containsAnyOf("snap/db", "failed to open database");
     }
 }

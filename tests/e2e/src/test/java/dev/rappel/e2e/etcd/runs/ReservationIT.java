@@ -3,7 +3,6 @@ package dev.rappel.e2e.etcd.runs;
 import static dev.rappel.e2e.etcd.Operator.exec;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.rappel.e2e.etcd.FaultMoment;
 import dev.rappel.e2e.etcd.FaultedRun;
 import dev.rappel.e2e.etcd.Operator;
@@ -34,6 +33,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.JsonNode;
 
 /** Runs with their own state directories and inventories compete for one cluster. */
 @LabTest
@@ -135,7 +135,7 @@ final class ReservationIT {
         FaultedRun waiting = start(roll, RESTART, hosts.get(2), "-e", "rappel_reservation_timeout=35s");
 
         assertThat(waiting.end()).isEqualTo(6);
-        String help = waiting.events().getLast().path("failure").path("help").asText();
+        String help = waiting.events().getLast().path("failure").path("help").asString("");
         String release =
                 Operator.remedy(help, "release the reservation:\\s+(.*)").group(1);
         assertThat(LocalCommand.of(List.of("sh", "-ec", release)).run().ok())
@@ -233,7 +233,7 @@ final class ReservationIT {
                 .findFirst()
                 .orElseThrow()
                 .path("at")
-                .asText());
+                .asString(""));
     }
 
     @Test
@@ -326,7 +326,7 @@ final class ReservationIT {
 
     private static boolean isRestart(JsonNode event) {
         return FaultMoment.is(event, "act_started")
-                && event.path("act").path("disrupts").asBoolean();
+                && event.path("act").path("disrupts").asBoolean(false);
     }
 
     private static String revision(TestRoll roll) throws Exception {

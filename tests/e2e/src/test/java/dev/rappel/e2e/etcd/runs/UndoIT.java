@@ -128,11 +128,11 @@ final class UndoIT {
         String first = undo.await(event -> FaultMoment.is(event, "undo_ended"), 1)
                 .orElseThrow(() -> new AssertionError("no host was reverted: " + undo.events()))
                 .path("host")
-                .asText();
+                .asString("");
         assertThat(undo.await(
                         event -> FaultMoment.is(event, "undo_step")
-                                && !event.path("host").asText().equals(first)
-                                && event.path("title").asText().contains("systemd"),
+                                && !event.path("host").asString("").equals(first)
+                                && event.path("title").asString("").contains("systemd"),
                         1))
                 .isPresent();
         undo.kill();

@@ -1,6 +1,5 @@
 package dev.rappel.e2e.etcd.sweep;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.rappel.e2e.etcd.FaultMoment;
 import dev.rappel.e2e.etcd.FaultedRun;
 import dev.rappel.engine.module.Act;
@@ -19,6 +18,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Stops the runs on one cluster at the engine's {@code TestHaltPoint}: after each distinct changing act on its first
@@ -117,10 +117,10 @@ final class HaltPoints implements SweepMoment {
                             .forEach(act -> {
                                 String name = name(task, act);
                                 planned.add(new Point(name, 1));
-                                if (act.path("disrupts").asBoolean()) {
+                                if (act.path("disrupts").asBoolean(false)) {
                                     interrupted
                                             .computeIfAbsent(name, _ -> new HashSet<>())
-                                            .add(host.path("host").asText());
+                                            .add(host.path("host").asString(""));
                                 }
                             });
                 }
@@ -131,7 +131,7 @@ final class HaltPoints implements SweepMoment {
 
     private Point pointOf(JsonNode event) {
         String name = name(event, event.path("act"));
-        String host = event.path("host").asText();
+        String host = event.path("host").asString("");
         List<String> hosts = hostsByAct.computeIfAbsent(name, _ -> new ArrayList<>());
         if (!hosts.contains(host)) {
             hosts.add(host);
@@ -141,12 +141,12 @@ final class HaltPoints implements SweepMoment {
 
     /** Of the description, only the first word is the same in the plan and in a resumed run: stop, start, restart. */
     private static String name(JsonNode task, JsonNode act) {
-        String verb = act.path("description").asText().split("[\\s:,;]", 2)[0];
+        String verb = act.path("description").asString("").split("[\\s:,;]", 2)[0];
         String name = "%s [%s] %s %s"
                 .formatted(
-                        task.path("title").asText(),
-                        act.path("kind").asText(),
-                        act.path("subject").asText(),
+                        task.path("title").asString(""),
+                        act.path("kind").asString(""),
+                        act.path("subject").asString(""),
                         verb);
         return VARYING.matcher(name).replaceAll("#");
     }
@@ -171,12 +171,12 @@ final class HaltPoints implements SweepMoment {
                         event.path("task"),
                         event.path("turn"),
                         event.path("number"),
-                        event.path("remedy").asBoolean(),
-                        event.path("host").asText());
+                        event.path("remedy").asBoolean(false),
+                        event.path("host").asString(""));
     }
 
     private static boolean changes(JsonNode act) {
-        return Act.Kind.valueOf(act.path("kind").asText().toUpperCase(Locale.ROOT))
+        return Act.Kind.valueOf(act.path("kind").asString("").toUpperCase(Locale.ROOT))
                 .changes();
     }
 

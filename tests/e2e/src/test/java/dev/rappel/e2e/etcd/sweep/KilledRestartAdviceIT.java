@@ -82,7 +82,7 @@ final class KilledRestartAdviceIT {
         String host = run.await(event -> FaultMoment.is(event, "act_started") && FaultMoment.disrupts(event), 1)
                 .orElseThrow()
                 .path("host")
-                .asText();
+                .asString("");
         TimeUnit.MILLISECONDS.sleep(300);
         run.kill();
         var _ = run.end();

@@ -2,7 +2,6 @@ package dev.rappel.e2e.etcd.sweep;
 
 import static dev.rappel.e2e.etcd.FaultMoment.is;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.rappel.e2e.etcd.FaultedRun;
 import dev.rappel.e2e.etcd.sweep.SweepScenario.Trait;
 import java.time.Instant;
@@ -10,6 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Finds the points of a power cut in the runs on one cluster: the end of each act that is not a mere check, or in a
@@ -57,11 +57,11 @@ final class PowerCutPoints {
 
         Optional<Reached> next(JsonNode event) {
             if (is(event, "act_ended") || is(event, "undo_started")) {
-                host = event.path("host").asText();
+                host = event.path("host").asString("");
             }
             return (inRollback ? rollbackPoint(event) : actPoint(event))
                     .map(point -> new Reached(
-                            point, host, Instant.parse(event.path("at").asText())));
+                            point, host, Instant.parse(event.path("at").asString(""))));
         }
 
         private Optional<SweepPoint> actPoint(JsonNode event) {
@@ -70,7 +70,7 @@ final class PowerCutPoints {
                     .filter(SweepPoint::isPoint)
                     .map(namer::pointOf)
                     .filter(_ -> is(event, "act_ended")
-                            && !event.at("/act/kind").asText().equals("check"));
+                            && !event.at("/act/kind").asString("").equals("check"));
         }
 
         private Optional<SweepPoint> rollbackPoint(JsonNode event) {
@@ -80,7 +80,7 @@ final class PowerCutPoints {
                 return Optional.empty();
             }
             if (is(event, "undo_started") || is(event, "undo_ended")) {
-                return Optional.of(new SweepPoint(event.path("event").asText(), "rollback", 1));
+                return Optional.of(new SweepPoint(event.path("event").asString(""), "rollback", 1));
             }
             // A step has no event for its end, other than the start of the next or the progress of its entry.
             boolean stepEnded = inStep && (is(event, "undo_step") || is(event, "undo_progressed"));

@@ -165,7 +165,7 @@ final class PowerCutTrial {
     /** The printed command for this move, or else {@code resume}; empty if the run had finished before the kill. */
     private Optional<List<String>> nextCommand(Outcome outcome, SweepMove move) throws Exception {
         Outcome printed = outcome.next(SweepMove.RESUME).isPresent() ? outcome : operator.status(outcome);
-        if (printed.events().getLast().path("state").asText().equals("done")) {
+        if (printed.events().getLast().path("state").asString("").equals("done")) {
             return Optional.empty();
         }
         if (move == SweepMove.ROLLBACK

@@ -2,7 +2,6 @@ package dev.rappel.e2e.etcd.sweep;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.rappel.e2e.etcd.Command;
 import dev.rappel.e2e.etcd.FaultMoment;
 import dev.rappel.e2e.etcd.Outage;
@@ -24,6 +23,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
 
 /**
  * The promises that hold after every trial. A broken one becomes a finding, and the sweep goes on.
@@ -131,8 +131,8 @@ final class SweepChecks {
                 .collect(Collectors.toSet());
         Set<String> started = new HashSet<>();
         for (JsonNode act : resumed.all("act_started").toList()) {
-            String host = act.path("host").asText();
-            boolean onUnit = act.at("/act/subject").asText().equals("etcd.service");
+            String host = act.path("host").asString("");
+            boolean onUnit = act.at("/act/subject").asString("").equals("etcd.service");
             if (onUnit && !FaultMoment.disrupts(act)) {
                 started.add(host);
                 continue;
@@ -146,7 +146,7 @@ final class SweepChecks {
 
     private static String identity(JsonNode act) {
         return Stream.of("/host", "/play", "/title", "/act/subject", "/act/description")
-                .map(field -> act.at(field).asText())
+                .map(field -> act.at(field).asString(""))
                 .collect(Collectors.joining(" "));
     }
 
@@ -159,7 +159,7 @@ final class SweepChecks {
             plan.addAll(run.subList(1, run.size()));
             Outcome outcome = operator.run(plan);
             List<String> subjects = outcome.events().stream()
-                    .flatMap(event -> event.findValuesAsText("subject").stream())
+                    .flatMap(event -> event.findValuesAsString("subject").stream())
                     .toList();
             verify(
                     "second plan",

@@ -1,11 +1,11 @@
 package dev.rappel.e2e.etcd.sweep;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.rappel.e2e.etcd.FaultMoment;
 import dev.rappel.e2e.etcd.FaultedRun;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;
+import tools.jackson.databind.JsonNode;
 
 /** The moment at which a trial of the sweep interferes with a run. */
 interface SweepMoment {

@@ -1,7 +1,5 @@
 package dev.rappel.e2e.etcd.sweep;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.MissingNode;
 import dev.rappel.e2e.etcd.FaultMoment;
 import dev.rappel.e2e.etcd.FaultedRun;
 import dev.rappel.engine.module.Act;
@@ -13,6 +11,8 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.MissingNode;
 
 /** Runs Rappel with {@code --json} in one trial, and reads the next commands that it offers. */
 final class SweepOperator {
@@ -28,7 +28,7 @@ final class SweepOperator {
         boolean changedHosts() {
             return all("act_started")
                     .anyMatch(event -> Act.Kind.valueOf(
-                                    event.at("/act/kind").asText().toUpperCase(Locale.ROOT))
+                                    event.at("/act/kind").asString("").toUpperCase(Locale.ROOT))
                             .changes());
         }
 
@@ -39,11 +39,12 @@ final class SweepOperator {
                     : events.getLast()
                             .path("next")
                             .valueStream()
-                            .filter(command -> command.path("purpose").asText().equals(purpose.word()))
+                            .filter(command ->
+                                    command.path("purpose").asString("").equals(purpose.word()))
                             .findFirst()
                             .map(command -> command.path("arguments")
                                     .valueStream()
-                                    .map(JsonNode::asText)
+                                    .map(each -> each.asString(""))
                                     .toList());
         }
 
@@ -56,9 +57,9 @@ final class SweepOperator {
                             String.join(" ", arguments),
                             exit,
                             failure.isObject()
-                                    ? failure.path("what").asText()
+                                    ? failure.path("what").asString("")
                                             + "; "
-                                            + failure.path("why").asText()
+                                            + failure.path("why").asString("")
                                     : last);
         }
     }
@@ -94,6 +95,6 @@ final class SweepOperator {
     Outcome status(Outcome killed) throws IOException, InterruptedException {
         return run(List.of(
                 "status",
-                killed.all("run_started").findFirst().orElseThrow().path("run").asText()));
+                killed.all("run_started").findFirst().orElseThrow().path("run").asString("")));
     }
 }

@@ -1,6 +1,5 @@
 package dev.rappel.e2e.etcd.sweep;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.rappel.e2e.etcd.FaultMoment;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -8,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import tools.jackson.databind.JsonNode;
 
 /**
  * A moment at which the sweep interrupts a run. It names no host, because the order of hosts
@@ -29,26 +29,26 @@ record SweepPoint(String event, String act, int host) {
             // Without the play: a file that is imported once per step runs in the first of them after a kill.
             String act = "%d.%d %s%s [%s]: %s"
                     .formatted(
-                            event.path("task").asInt(),
-                            event.path("turn").asInt(),
-                            event.path("title").asText(),
-                            event.path("remedy").asBoolean() ? " (remedy)" : "",
-                            event.at("/act/kind").asText(),
-                            VARYING.matcher(event.at("/act/subject").asText()
+                            event.path("task").asInt(0),
+                            event.path("turn").asInt(0),
+                            event.path("title").asString(""),
+                            event.path("remedy").asBoolean(false) ? " (remedy)" : "",
+                            event.at("/act/kind").asString(""),
+                            VARYING.matcher(event.at("/act/subject").asString("")
                                             + " "
                                             + event.at("/act/description")
-                                                    .asText()
+                                                    .asString("")
                                                     .lines()
                                                     .findFirst()
                                                     .orElse(""))
                                     .replaceAll("#")
                                     .strip());
-            String host = event.path("host").asText();
+            String host = event.path("host").asString("");
             List<String> hosts = hostsByAct.computeIfAbsent(act, _ -> new ArrayList<>());
             if (!hosts.contains(host)) {
                 hosts.add(host);
             }
-            return new SweepPoint(event.path("event").asText(), act, hosts.indexOf(host) + 1);
+            return new SweepPoint(event.path("event").asString(""), act, hosts.indexOf(host) + 1);
         }
     }
 

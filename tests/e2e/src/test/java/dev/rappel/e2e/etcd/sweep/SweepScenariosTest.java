@@ -2,13 +2,13 @@ package dev.rappel.e2e.etcd.sweep;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.rappel.e2e.etcd.Command;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.json.JsonMapper;
 
 final class SweepScenariosTest {
     @Test
@@ -33,7 +33,7 @@ final class SweepScenariosTest {
              {"event": "act_ended", "play": 1, "host": "b", "title": "Restart"},
              {"event": "act_ended", "play": 1, "host": "c", "title": "Restart"}]
             """;
-        assertThat(SweepPoint.onFirstAndLastHost(new ObjectMapper()
+        assertThat(SweepPoint.onFirstAndLastHost(JsonMapper.shared()
                         .readTree(events)
                         .valueStream()
                         .filter(SweepPoint::isPoint)

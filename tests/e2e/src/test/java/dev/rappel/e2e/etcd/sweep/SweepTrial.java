@@ -5,7 +5,6 @@ import static dev.rappel.testkit.ExitCodes.ROLLED_BACK;
 import static dev.rappel.testkit.ExitCodes.STALE_PLAN;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.rappel.e2e.etcd.FaultMoment;
 import dev.rappel.e2e.etcd.FaultedRun;
 import dev.rappel.e2e.etcd.TestSite;
@@ -27,6 +26,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Takes a playbook to its end on a new cluster, under the counting client, while things go wrong.
@@ -159,9 +159,9 @@ final class SweepTrial {
             interruptions++;
             notes.add("killed on %s (%s: %s), then %s"
                     .formatted(
-                            reached.get().path("host").asText(),
-                            reached.get().path("title").asText(),
-                            reached.get().at("/act/subject").asText(),
+                            reached.get().path("host").asString(""),
+                            reached.get().path("title").asString(""),
+                            reached.get().at("/act/subject").asString(""),
                             move.word()));
             Optional<List<String>> next = nextCommand(outcome, move);
             if (next.isEmpty()) {
@@ -189,7 +189,7 @@ final class SweepTrial {
         }
         assertThat(failed.exit()).withFailMessage(failed::toString).isEqualTo(ROLLED_BACK);
         fault.assertRolledBack(
-                failed.all("undo_ended").findFirst().orElseThrow().path("host").asText());
+                failed.all("undo_ended").findFirst().orElseThrow().path("host").asString(""));
         succeed(failed.next(SweepMove.RESUME).orElse(intended));
     }
 
@@ -198,7 +198,7 @@ final class SweepTrial {
      */
     private Optional<List<String>> nextCommand(Outcome killed, SweepMove move) throws Exception {
         Outcome status = operator.status(killed);
-        String state = status.events().getLast().path("state").asText();
+        String state = status.events().getLast().path("state").asString("");
         if (state.equals("done")) {
             return Optional.empty();
         }
@@ -263,7 +263,8 @@ final class SweepTrial {
 
     private void loseMember(SweepMoment point) throws Exception {
         FaultedRun run = operator.start(intended);
-        String busy = point.await(run).map(event -> event.path("host").asText()).orElse("");
+        String busy =
+                point.await(run).map(event -> event.path("host").asString("")).orElse("");
         LabHost victim = site.host(busy.equals("etcd3") ? "etcd2" : "etcd3");
         checks.excuse(victim.name());
         victim.exec("systemctl stop etcd");

@@ -4,8 +4,6 @@ import static dev.rappel.e2e.etcd.TestSite.NEW;
 import static dev.rappel.e2e.etcd.TestSite.OLD;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.rappel.e2e.etcd.Command;
 import dev.rappel.e2e.etcd.Outage;
 import dev.rappel.e2e.etcd.SharedLab;
@@ -31,6 +29,8 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 /** Downgrades from 3.7 to 3.6 with the real command, under load. */
 @LabTest
@@ -141,7 +141,7 @@ final class Downgrade37IT {
     /** Asserts that the run's snapshot restores to a cluster of the old minor with every key. */
     private static void assertSnapshotRestores(TestRoll roll, long seeded) throws Exception {
         Path file = RecoveryIT.snapshot(roll.directory());
-        JsonNode metadata = new ObjectMapper().readTree(Files.readString(Path.of(file + ".json")));
+        JsonNode metadata = JsonMapper.shared().readTree(Files.readString(Path.of(file + ".json")));
         System.out.println(metadata.toPrettyString());
         assertThat(metadata.toString()).contains("etcdutl snapshot restore");
         assertThat(Files.getPosixFilePermissions(file).toString()).isEqualTo("[OWNER_READ, OWNER_WRITE]");

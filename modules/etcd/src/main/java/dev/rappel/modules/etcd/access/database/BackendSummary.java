@@ -1,7 +1,5 @@
 package dev.rappel.modules.etcd.access.database;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.rappel.modules.etcd.access.rpc.ListedMember;
 import dev.rappel.modules.etcd.access.rpc.MemberAlarm;
 import dev.rappel.modules.etcd.format.version.MinorVersion;
@@ -13,6 +11,9 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 /**
  * The cluster metadata stored in an etcd database (server/storage/schema in etcd's source).
@@ -68,7 +69,7 @@ public record BackendSummary(
                     isAuthEnabled(tree),
                     revision(tree.value("auth", "authRevision")),
                     downgrade(tree));
-        } catch (IndexOutOfBoundsException | BufferUnderflowException e) {
+        } catch (IndexOutOfBoundsException | BufferUnderflowException | JacksonException e) {
             throw new IOException("a page is corrupt", e);
         }
     }
@@ -89,25 +90,25 @@ public record BackendSummary(
 
     private static Optional<String> downgrade(BoltTree tree) throws IOException {
         JsonNode json =
-                new ObjectMapper().readTree(tree.value("cluster", "downgrade").orElse(new byte[0]));
-        return Optional.of(json.path("target-version").asText())
-                .filter(_ -> json.path("enabled").asBoolean());
+                JsonMapper.shared().readTree(tree.value("cluster", "downgrade").orElse(new byte[0]));
+        return Optional.of(json.path("target-version").asString(""))
+                .filter(_ -> json.path("enabled").asBoolean(false));
     }
 
     private static ListedMember member(ByteBuffer stored) throws IOException {
-        JsonNode json = new ObjectMapper()
+        JsonNode json = JsonMapper.shared()
                 .readTree(StandardCharsets.UTF_8.decode(stored).toString());
         return new ListedMember(
                 json.path("id").bigIntegerValue().longValue(),
-                json.path("name").asText(),
+                json.path("name").asString(""),
                 texts(json.path("peerURLs")),
                 texts(json.path("clientURLs")),
-                json.path("isLearner").asBoolean());
+                json.path("isLearner").asBoolean(false));
     }
 
     private static List<String> texts(JsonNode array) {
         List<String> texts = new ArrayList<>();
-        array.forEach(item -> texts.add(item.asText()));
+        array.forEach(item -> texts.add(item.asString("")));
         return texts;
     }
 }

@@ -1,9 +1,5 @@
 package dev.rappel.modules.etcd.access.probe;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.MissingNode;
 import dev.rappel.modules.KeywordLines;
 import dev.rappel.modules.etcd.access.rpc.Endpoint;
 import java.util.HashMap;
@@ -12,6 +8,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.MissingNode;
 
 /**
  * A member's Docker or Podman container, as its engine describes it.
@@ -34,7 +34,6 @@ public record EtcdContainer(
         List<ContainerMount> mounts,
         Optional<String> address,
         Map<Integer, Endpoint.Url> published) {
-    private static final ObjectMapper JSON = new ObjectMapper();
     private static final Pattern GENERATED_NAME = Pattern.compile("[0-9a-f]{64}");
 
     /** A tool that recreates the container from its own configuration, which includes the version. */
@@ -75,7 +74,7 @@ public record EtcdContainer(
                         .findFirst(),
                 // Docker lists them in a random order.
                 fields.all("mount").stream().sorted().map(EtcdContainer::mount).toList(),
-                network.findValuesAsText("IPAddress").stream()
+                network.findValuesAsString("IPAddress").stream()
                         .filter(address -> !address.isEmpty())
                         .findFirst(),
                 publishedPorts(network.path("Ports"))));
@@ -83,8 +82,8 @@ public record EtcdContainer(
 
     private static JsonNode json(String text) {
         try {
-            return JSON.readTree(text);
-        } catch (JsonProcessingException _) {
+            return JsonMapper.shared().readTree(text);
+        } catch (JacksonException _) {
             return MissingNode.getInstance();
         }
     }
@@ -106,14 +105,14 @@ public record EtcdContainer(
         Map<Integer, Endpoint.Url> published = new HashMap<>();
         for (Map.Entry<String, JsonNode> port : ports.properties()) {
             JsonNode binding = port.getValue().path(0);
-            String host = binding.path("HostIp").asText();
-            if (port.getKey().matches("\\d+/tcp") && binding.path("HostPort").asInt() > 0) {
+            String host = binding.path("HostIp").asString("");
+            if (port.getKey().matches("\\d+/tcp") && binding.path("HostPort").asInt(0) > 0) {
                 published.put(
                         Integer.valueOf(port.getKey().replace("/tcp", "")),
                         new Endpoint.Url(
                                 false,
                                 host.isEmpty() || host.equals("0.0.0.0") || host.equals("::") ? "127.0.0.1" : host,
-                                binding.path("HostPort").asInt()));
+                                binding.path("HostPort").asInt(0)));
             }
         }
         return published;

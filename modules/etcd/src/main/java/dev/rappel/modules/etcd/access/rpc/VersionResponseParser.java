@@ -1,20 +1,20 @@
 package dev.rappel.modules.etcd.access.rpc;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.util.Optional;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.json.JsonMapper;
 
 /** Parses the response to {@code GET /version}. */
 final class VersionResponseParser {
-    private static final ObjectMapper JSON = new ObjectMapper();
 
     private VersionResponseParser() {}
 
     static Optional<String> cluster(String body) {
         try {
-            String version = JSON.readTree(body).path("etcdcluster").asText();
+            String version =
+                    JsonMapper.shared().readTree(body).path("etcdcluster").asString("");
             return version.isEmpty() ? Optional.empty() : Optional.of(version);
-        } catch (JsonProcessingException e) {
+        } catch (JacksonException e) {
             return Optional.empty();
         }
     }

@@ -1,7 +1,5 @@
 package dev.rappel.modules.etcd.change.binary;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.rappel.engine.text.Failure;
 import java.io.BufferedInputStream;
 import java.io.IOException;
@@ -12,6 +10,9 @@ import java.util.Collections;
 import java.util.List;
 import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
 import org.apache.commons.compress.archivers.tar.TarArchiveInputStream;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 /** Reads the image names in an archive written by {@code docker save}. */
 final class ImageArchive {
@@ -40,12 +41,12 @@ final class ImageArchive {
         try (var tar = new TarArchiveInputStream(new BufferedInputStream(Files.newInputStream(archive)))) {
             for (TarArchiveEntry entry = tar.getNextEntry(); entry != null; entry = tar.getNextEntry()) {
                 if (entry.getName().equals("manifest.json")) {
-                    for (JsonNode image : new ObjectMapper().readTree(tar.readNBytes(MAX_MANIFEST_BYTES))) {
-                        image.path("RepoTags").forEach(tag -> names.add(tag.asText()));
+                    for (JsonNode image : JsonMapper.shared().readTree(tar.readNBytes(MAX_MANIFEST_BYTES))) {
+                        image.path("RepoTags").forEach(tag -> names.add(tag.asString("")));
                     }
                 }
             }
-        } catch (IOException otherFormat) {
+        } catch (IOException | JacksonException otherFormat) {
             return List.of();
         }
         return Collections.unmodifiableList(names);

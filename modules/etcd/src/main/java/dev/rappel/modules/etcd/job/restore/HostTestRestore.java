@@ -1,6 +1,5 @@
 package dev.rappel.modules.etcd.job.restore;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.rappel.engine.module.FileContent;
 import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.module.Script;
@@ -21,6 +20,8 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.json.JsonMapper;
 
 /** Test-restores a snapshot on a member's host, with the tool that a real restore would use there. */
 public record HostTestRestore(MemberDiscovery discovery) implements TestRestore {
@@ -110,8 +111,8 @@ public record HostTestRestore(MemberDiscovery discovery) implements TestRestore 
     private static long revision(String status) throws Failure {
         try {
             return Math.max(
-                    1, new ObjectMapper().readTree(status).required("revision").asLong());
-        } catch (IOException | IllegalArgumentException e) {
+                    1, JsonMapper.shared().readTree(status).required("revision").asLong(0));
+        } catch (JacksonException | IllegalArgumentException e) {
             throw Failure.of(Failure.Kind.FAILED, "cannot parse the status of the restored data")
                     .why(status.strip());
         }

@@ -1,7 +1,5 @@
 package dev.rappel.modules.etcd.job.snapshot;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.rappel.engine.module.RemotePath;
 import dev.rappel.engine.module.Sha256;
 import dev.rappel.engine.platform.LocalCommand;
@@ -15,6 +13,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 /** Runs rclone on the control machine. Its own configuration has the remotes and their credentials. */
 record Rclone(Duration timeout) {
@@ -38,13 +39,13 @@ record Rclone(Duration timeout) {
             return sizes;
         }
         try {
-            for (JsonNode file : new ObjectMapper().readTree(output(listing, "cannot list " + directory))) {
-                sizes.put(file.path("Name").asText(), file.path("Size").asLong());
+            for (JsonNode file : JsonMapper.shared().readTree(output(listing, "cannot list " + directory))) {
+                sizes.put(file.path("Name").asString(""), file.path("Size").asLong(0));
             }
             return sizes;
-        } catch (IOException e) {
+        } catch (JacksonException e) {
             throw Failure.of(Failure.Kind.FAILED, "cannot parse the listing of " + directory)
-                    .because(e);
+                    .why(e.getOriginalMessage());
         }
     }
 

@@ -1,9 +1,5 @@
 package dev.rappel.modules.etcd.job.snapshot;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.SerializationFeature;
-import com.fasterxml.jackson.databind.node.MissingNode;
 import dev.rappel.engine.module.MachineIdentity;
 import dev.rappel.engine.platform.DurableFiles;
 import dev.rappel.engine.text.Failure;
@@ -24,6 +20,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.MissingNode;
 
 /**
  * The JSON file stored alongside a snapshot, which describes where the snapshot came from and how to restore it.
@@ -99,15 +99,16 @@ record SnapshotMetadataFile(Path snapshot) {
             return Optional.empty();
         }
         return Optional.of(new SnapshotSummary.Salvage(
-                json.path("salvaged_from").asText(),
+                json.path("salvaged_from").asString(""),
                 new LogPosition(
-                        json.path("raft_term").asLong(), json.path("raft_index").asLong())));
+                        json.path("raft_term").asLong(0),
+                        json.path("raft_index").asLong(0))));
     }
 
     private void write(Map<String, Object> tree) throws IOException {
         Files.write(
                 file(),
-                new ObjectMapper().enable(SerializationFeature.INDENT_OUTPUT).writeValueAsBytes(tree),
+                JsonMapper.shared().writerWithDefaultPrettyPrinter().writeValueAsBytes(tree),
                 StandardOpenOption.CREATE,
                 StandardOpenOption.TRUNCATE_EXISTING,
                 StandardOpenOption.WRITE,
@@ -130,13 +131,13 @@ record SnapshotMetadataFile(Path snapshot) {
 
     private static SnapshotHost host(JsonNode json) {
         return new SnapshotHost(
-                json.path("name").asText(),
-                json.path("unit").asText(),
+                json.path("name").asString(""),
+                json.path("unit").asString(""),
                 new MachineIdentity(
-                        json.path("machine_id").asText(),
+                        json.path("machine_id").asString(""),
                         json.path("addresses")
                                 .valueStream()
-                                .map(JsonNode::asText)
+                                .map(each -> each.asString(""))
                                 .collect(Collectors.toSet())));
     }
 
@@ -157,8 +158,8 @@ record SnapshotMetadataFile(Path snapshot) {
     /** Like {@link #stored}, for a snapshot of this size that is stored elsewhere. */
     Optional<StoredSnapshot> describing(Path file, long size) {
         JsonNode json = read();
-        String job = json.path("job").asText("");
-        boolean complete = json.path("file").asText().equals(String.valueOf(file.getFileName()))
+        String job = json.path("job").asString("");
+        boolean complete = json.path("file").asString("").equals(String.valueOf(file.getFileName()))
                 && json.path("size").asLong(-1) == size
                 && !job.isEmpty()
                 && json.path("revision").isIntegralNumber();
@@ -167,31 +168,31 @@ record SnapshotMetadataFile(Path snapshot) {
                 .map(time -> new StoredSnapshot(
                         file,
                         job,
-                        json.path("cluster").asText(),
+                        json.path("cluster").asString(""),
                         hosts(json),
-                        json.path("cluster_version").asText(),
-                        new StoredSnapshot.Losses(json.path("generation").asInt(), time(json.path("data_lost_after"))),
-                        json.path("revision").asLong(),
+                        json.path("cluster_version").asString(""),
+                        new StoredSnapshot.Losses(json.path("generation").asInt(0), time(json.path("data_lost_after"))),
+                        json.path("revision").asLong(0),
                         time));
     }
 
     /** Returns the version of the member that the snapshot was taken from; empty if unknown. */
     String serverVersion() {
-        return read().path("server_version").asText();
+        return read().path("server_version").asString("");
     }
 
     /** Returns the SHA-256 of the database; empty if unknown. */
     String sha256() {
-        return read().path("sha256").asText();
+        return read().path("sha256").asString("");
     }
 
     boolean omitsV2Keys() {
-        return read().path("omits_v2_keys").asBoolean();
+        return read().path("omits_v2_keys").asBoolean(false);
     }
 
     /** Returns the cluster ID; empty if unknown. */
     Optional<String> cluster() {
-        return Optional.of(read().path("cluster").asText()).filter(id -> !id.isEmpty());
+        return Optional.of(read().path("cluster").asString("")).filter(id -> !id.isEmpty());
     }
 
     /** Returns the machines of the cluster's members; empty if unknown. */
@@ -206,7 +207,7 @@ record SnapshotMetadataFile(Path snapshot) {
 
     private static Optional<Instant> time(JsonNode field) {
         try {
-            return Optional.of(Instant.parse(field.asText()));
+            return Optional.of(Instant.parse(field.asString("")));
         } catch (DateTimeParseException unknown) {
             return Optional.empty();
         }
@@ -214,7 +215,7 @@ record SnapshotMetadataFile(Path snapshot) {
 
     /** Returns a lower bound for the snapshot's revision; 0 if unknown. */
     long revision() {
-        return read().path("revision").asLong();
+        return read().path("revision").asLong(0);
     }
 
     /** A restore must not take a damaged file for a missing one, and so skip the checks of version and cluster. */
@@ -228,8 +229,8 @@ record SnapshotMetadataFile(Path snapshot) {
 
     private JsonNode read() {
         try {
-            return new ObjectMapper().readTree(SavedText.read(file()));
-        } catch (IOException gone) {
+            return JsonMapper.shared().readTree(SavedText.read(file()));
+        } catch (IOException | JacksonException gone) {
             return MissingNode.getInstance();
         }
     }

@@ -1,8 +1,5 @@
 package dev.rappel.modules.etcd.member.peer;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.module.Parallel;
 import dev.rappel.engine.text.Failure;
@@ -17,13 +14,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 /**
  * Reads the member list from a member's own peer port, which needs neither client credentials nor a quorum
  * (server/etcdserver/api/etcdhttp/peer.go).
  */
 public final class PeerMemberList {
-    private static final ObjectMapper JSON = new ObjectMapper();
 
     private PeerMemberList() {}
 
@@ -108,21 +107,21 @@ public final class PeerMemberList {
     private static List<ListedMember> parse(String body) {
         List<ListedMember> members = new ArrayList<>();
         try {
-            for (JsonNode member : JSON.readTree(body)) {
+            for (JsonNode member : JsonMapper.shared().readTree(body)) {
                 members.add(new ListedMember(
                         member.path("id").bigIntegerValue().longValue(),
-                        member.path("name").asText(),
+                        member.path("name").asString(""),
                         texts(member.path("peerURLs")),
                         texts(member.path("clientURLs")),
-                        member.path("isLearner").asBoolean()));
+                        member.path("isLearner").asBoolean(false)));
             }
-        } catch (JsonProcessingException e) {
+        } catch (JacksonException e) {
             return List.of();
         }
         return Collections.unmodifiableList(members);
     }
 
     private static List<String> texts(JsonNode array) {
-        return array.valueStream().map(JsonNode::asText).toList();
+        return array.valueStream().map(each -> each.asString("")).toList();
     }
 }

@@ -1,10 +1,10 @@
 package dev.rappel.modules.etcd.access.rpc;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.etcd.jetcd.api.ResponseHeader;
 import io.etcd.jetcd.api.StatusResponse;
 import java.io.IOException;
 import java.util.Optional;
+import tools.jackson.databind.JsonNode;
 
 /** Answers of members as etcdctl wrote them down, read as those of a member that we ask. */
 public final class Recorded {
@@ -19,7 +19,7 @@ public final class Recorded {
                         .setMemberId(number(header, "member_id"))
                         .setRevision(number(header, "revision"))
                         .setRaftTerm(number(header, "raft_term")))
-                .setVersion(told.path("version").textValue())
+                .setVersion(told.path("version").stringValue())
                 .setDbSize(number(told, "dbSize"))
                 .setLeader(number(told, "leader"))
                 .setRaftIndex(number(told, "raftIndex"))
@@ -43,7 +43,7 @@ public final class Recorded {
     }
 
     public static long number(JsonNode told, String name) {
-        String text = told.path(name).asText("0");
+        String text = told.path(name).asString("0");
         return text.startsWith("-") ? Long.parseLong(text) : Long.parseUnsignedLong(text);
     }
 }
