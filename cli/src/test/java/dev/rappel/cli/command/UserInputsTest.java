@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.rappel.cli.ansible.LocalRuns;
 import dev.rappel.cli.ansible.LocalRuns.Outcome;
 import java.io.IOException;
-import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -184,13 +183,12 @@ final class UserInputsTest {
         assertThat(directory.resolve("flaw")).hasContent("\n");
     }
 
-    @ParameterizedTest
-    @ValueSource(strings = {"UTF-8", "UTF-16LE", "UTF-16BE"})
-    void a_plan_runs_after_it_was_saved_with_a_byte_order_mark(String charset) throws Exception {
+    @Test
+    void a_plan_runs_after_it_was_saved_with_a_byte_order_mark() throws Exception {
         Path plan = directory.resolve("plan.json");
         rappel("plan", PLAY.formatted("copy: {dest: " + directory + "/out, content: é}"), "--out", plan.toString())
                 .expect(0);
-        Files.writeString(plan, "\ufeff" + Files.readString(plan).replace("\n", "\r\n"), Charset.forName(charset));
+        Files.writeString(plan, "\ufeff" + Files.readString(plan).replace("\n", "\r\n"));
 
         LocalRuns.rappel(directory, "run", plan.toString(), "-y").expect(0);
 

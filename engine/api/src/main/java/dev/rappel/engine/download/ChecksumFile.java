@@ -51,7 +51,8 @@ public record ChecksumFile(Map<String, String> byName, SortedMap<Integer, String
         Set<String> here = new HashSet<>();
         SortedMap<Integer, String> unusable = new TreeMap<>();
         int number = 0;
-        for (String line : text.replace("\uFEFF", "").lines().map(String::strip).toList()) {
+        for (String line :
+                SavedText.withoutMark(text).lines().map(String::strip).toList()) {
             number++;
             if (line.isEmpty() || line.startsWith("#")) {
                 continue;
@@ -80,9 +81,7 @@ public record ChecksumFile(Map<String, String> byName, SortedMap<Integer, String
 
     /** Reads the file, treating a missing file as empty. */
     public static ChecksumFile read(Path file) throws IOException {
-        return Files.exists(file, LinkOption.NOFOLLOW_LINKS)
-                ? parse(SavedText.leniently(Files.readAllBytes(file)))
-                : new ChecksumFile(Map.of());
+        return Files.exists(file, LinkOption.NOFOLLOW_LINKS) ? parse(SavedText.read(file)) : new ChecksumFile(Map.of());
     }
 
     public Optional<String> of(String fileName) {

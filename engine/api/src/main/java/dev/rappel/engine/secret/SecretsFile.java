@@ -2,7 +2,6 @@ package dev.rappel.engine.secret;
 
 import dev.rappel.engine.platform.DurableFiles;
 import dev.rappel.engine.text.Failure;
-import dev.rappel.engine.text.SavedText;
 import java.io.FileOutputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -131,7 +130,7 @@ public final class SecretsFile {
     /** Registers the secrets in the file, if it exists. Those that are missing stay sealed in the document. */
     public void load() throws Failure {
         try {
-            SavedText.leniently(Files.readAllBytes(file)).lines().forEach(this::restore);
+            new String(Files.readAllBytes(file), StandardCharsets.UTF_8).lines().forEach(this::restore);
         } catch (NoSuchFileException absent) {
             // Most documents have no secrets.
         } catch (IOException e) {

@@ -39,7 +39,10 @@ public final class AllowedCharacters {
     private static Diagnostic control(int c, SourceSpan span) {
         return Diagnostic.error(SourceErrorCode.CONTROL_CHARACTER, "control character " + name(c), span)
                 .label("not allowed in a text file")
-                .help("delete it, or write it in a double-quoted YAML string as " + escape(c));
+                .help(
+                        c == 0
+                                ? "if the file is in UTF-16, save it as UTF-8"
+                                : "delete it, or write it in a double-quoted YAML string as " + escape(c));
     }
 
     private static Diagnostic hidden(int c, SourceSpan span) {

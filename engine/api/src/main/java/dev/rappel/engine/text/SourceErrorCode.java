@@ -7,7 +7,6 @@ public enum SourceErrorCode implements DiagnosticCode {
     UNREADABLE("R0103"),
     TOO_LARGE("R0104"),
     NOT_UTF8("R0105"),
-    OTHER_ENCODING("R0106"),
     CONTROL_CHARACTER("R0107"),
     HIDDEN_CHARACTER("R0108");
 

@@ -3,10 +3,7 @@ package dev.rappel.engine.text;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
-import java.nio.CharBuffer;
-import java.nio.charset.CharsetDecoder;
-import java.nio.charset.CoderResult;
-import java.nio.charset.CodingErrorAction;
+import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
@@ -103,30 +100,23 @@ public final class SourceTextReader {
 
     /** Decodes bytes that did not come from a file, such as standard input. */
     public Optional<SourceText> decode(byte[] bytes, String name, DiagnosticCollector problems) {
-        Optional<String> other = SavedText.otherEncoding(bytes);
-        if (other.isPresent()) {
-            problems.add(Diagnostic.error(SourceErrorCode.OTHER_ENCODING, name + " is " + other.get() + ", not UTF-8")
-                    .help("iconv -f " + other.get() + " -t UTF-8 " + name + " > new-file"));
+        ByteBuffer in = ByteBuffer.wrap(bytes);
+        SourceText source;
+        try {
+            source = new SourceText(
+                    name,
+                    SavedText.withoutMark(
+                            StandardCharsets.UTF_8.newDecoder().decode(in).toString()));
+        } catch (CharacterCodingException _) {
+            problems.add(invalid(bytes, in.position(), name));
             return Optional.empty();
         }
-        int skip = SavedText.markLength(bytes);
-        CharsetDecoder decoder = StandardCharsets.UTF_8
-                .newDecoder()
-                .onMalformedInput(CodingErrorAction.REPORT)
-                .onUnmappableCharacter(CodingErrorAction.REPORT);
-        ByteBuffer in = ByteBuffer.wrap(bytes, skip, bytes.length - skip);
-        CharBuffer out = CharBuffer.allocate(bytes.length - skip);
-        CoderResult result = decoder.decode(in, out, true);
-        if (result.isError()) {
-            problems.add(invalid(bytes, in.position(), out.flip().toString(), name));
-            return Optional.empty();
-        }
-        SourceText source = new SourceText(name, out.flip().toString());
         return AllowedCharacters.check(source, problems) ? Optional.of(source) : Optional.empty();
     }
 
     /** Reports an invalid byte, showing a replacement character in its place. */
-    private static Diagnostic invalid(byte[] bytes, int at, String before, String name) {
+    private static Diagnostic invalid(byte[] bytes, int at, String name) {
+        String before = SavedText.withoutMark(new String(bytes, 0, at, StandardCharsets.UTF_8));
         int end = at;
         while (end < bytes.length && end - at < 80 && bytes[end] != '\n') {
             end++;
@@ -142,7 +132,8 @@ public final class SourceTextReader {
                         String.format(Locale.ROOT, "byte 0x%02X is not valid UTF-8", bytes[at] & 0xff),
                         shown.span(before.length(), before.length() + 1))
                 .label(String.format(Locale.ROOT, "byte %d of the file", at + 1))
-                .help("if the file is in Latin-1: iconv -f ISO-8859-1 -t UTF-8 " + name + " > new-file");
+                .help("save the file as UTF-8; from UTF-16 or ISO-8859-1: iconv -f ENCODING -t UTF-8 " + name
+                        + " > new-file");
     }
 
     private static String visible(String text) {

@@ -1,7 +1,6 @@
 package dev.rappel.engine.value;
 
 import dev.rappel.engine.text.Failure;
-import dev.rappel.engine.text.SavedText;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
@@ -87,7 +86,8 @@ public final class Vault {
 
     /** A password keeps its bytes, as in Ansible, so an editor's additions are part of it. */
     private String encodingHint() {
-        return passwords.stream().anyMatch(SavedText::isMarkedOrWide)
+        return passwords.stream()
+                        .anyMatch(bytes -> new String(bytes, StandardCharsets.UTF_8).matches("(?s)\ufeff.*|.*\0.*"))
                 ? "; the password file has a byte order mark or is in UTF-16, so save it as plain UTF-8"
                 : "";
     }

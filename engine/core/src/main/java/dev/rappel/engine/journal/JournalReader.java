@@ -4,7 +4,6 @@ import dev.rappel.engine.event.Event;
 import dev.rappel.engine.secret.DigestKey;
 import dev.rappel.engine.secret.DigestKeyFile;
 import dev.rappel.engine.text.Failure;
-import dev.rappel.engine.text.SavedText;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.charset.StandardCharsets;
@@ -109,7 +108,7 @@ public final class JournalReader {
         boolean wasOpen = Files.exists(FileJournal.reserveFile(file));
         String text;
         try {
-            text = SavedText.leniently(Files.readAllBytes(file));
+            text = new String(Files.readAllBytes(file), StandardCharsets.UTF_8);
         } catch (IOException e) {
             throw unreadable().because(e);
         }

@@ -66,8 +66,9 @@ public final class ClusterPlans implements AutoCloseable {
         }
         ClusterPlans plans = temporary(secrets);
         int number = 1;
-        try (BufferedReader lines = SavedText.open(path)) {
-            FleetRequest request = FleetJson.readRequest(JsonMapper.shared().readTree(lines.readLine()));
+        try (BufferedReader lines = Files.newBufferedReader(path)) {
+            FleetRequest request =
+                    FleetJson.readRequest(JsonMapper.shared().readTree(SavedText.withoutMark(lines.readLine())));
             SortedSet<String> uncomparable = new TreeSet<>();
             for (String line = lines.readLine(); line != null; line = lines.readLine()) {
                 number++;

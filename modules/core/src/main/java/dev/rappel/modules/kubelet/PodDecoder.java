@@ -3,6 +3,7 @@ package dev.rappel.modules.kubelet;
 import dev.rappel.engine.text.Diagnostic;
 import dev.rappel.engine.text.DiagnosticCode;
 import dev.rappel.engine.text.DiagnosticCollector;
+import dev.rappel.engine.text.SavedText;
 import dev.rappel.engine.text.SourceText;
 import dev.rappel.engine.value.JsonValues;
 import dev.rappel.engine.value.YamlErrorCode;
@@ -71,7 +72,7 @@ final class PodDecoder {
     private static PodDefinition fromYaml(String text) {
         DiagnosticCollector problems = new DiagnosticCollector();
         Optional<YamlNode> root = YamlReader.read(
-                new SourceText("manifest", text.replaceFirst("^\\uFEFF", "")), YamlReader.Dialect.VARIABLES, problems);
+                new SourceText("manifest", SavedText.withoutMark(text)), YamlReader.Dialect.VARIABLES, problems);
         for (Diagnostic problem : problems.sorted()) {
             if (OWN_LIMITS.contains(problem.code())) {
                 return new PodDefinition.Unknown();

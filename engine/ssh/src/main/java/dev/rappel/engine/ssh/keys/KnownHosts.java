@@ -2,6 +2,7 @@ package dev.rappel.engine.ssh.keys;
 
 import dev.rappel.engine.text.SavedText;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -77,7 +78,8 @@ public final class KnownHosts {
                 continue;
             }
             try {
-                lines.addAll(parse(file, SavedText.leniently(Files.readAllBytes(file))));
+                lines.addAll(parse(
+                        file, SavedText.withoutMark(new String(Files.readAllBytes(file), StandardCharsets.UTF_8))));
             } catch (IOException e) {
                 // Like ssh, skip the file; its hosts are then rejected as unknown.
             }

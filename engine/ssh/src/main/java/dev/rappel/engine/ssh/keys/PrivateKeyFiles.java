@@ -123,7 +123,7 @@ public final class PrivateKeyFiles {
             }
         };
         try {
-            String text = SavedText.leniently(Files.readAllBytes(file));
+            String text = SavedText.read(file);
             KeyFormat format = KeyProviderUtil.detectKeyFileFormat(text, false);
             FileKeyProvider provider =
                     Factory.Named.Util.create(config.getFileKeyProviderFactories(), format.toString());
@@ -217,9 +217,7 @@ public final class PrivateKeyFiles {
 
     private static Optional<String> text(Path file) {
         try {
-            return Files.isRegularFile(file)
-                    ? Optional.of(SavedText.leniently(Files.readAllBytes(file)))
-                    : Optional.empty();
+            return Files.isRegularFile(file) ? Optional.of(SavedText.read(file)) : Optional.empty();
         } catch (IOException e) {
             return Optional.empty();
         }

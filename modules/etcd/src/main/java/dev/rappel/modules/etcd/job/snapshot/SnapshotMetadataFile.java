@@ -3,7 +3,6 @@ package dev.rappel.modules.etcd.job.snapshot;
 import dev.rappel.engine.module.MachineIdentity;
 import dev.rappel.engine.platform.DurableFiles;
 import dev.rappel.engine.text.Failure;
-import dev.rappel.engine.text.SavedText;
 import dev.rappel.modules.etcd.access.database.LogPosition;
 import dev.rappel.modules.etcd.access.rpc.MemberStatus;
 import java.io.IOException;
@@ -229,7 +228,7 @@ record SnapshotMetadataFile(Path snapshot) {
 
     private JsonNode read() {
         try {
-            return JsonMapper.shared().readTree(SavedText.read(file()));
+            return JsonMapper.shared().readTree(Files.readAllBytes(file()));
         } catch (IOException | JacksonException gone) {
             return MissingNode.getInstance();
         }
