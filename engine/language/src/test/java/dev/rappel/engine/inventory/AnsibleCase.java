@@ -60,11 +60,7 @@ record AnsibleCase(Path directory) {
     }
 
     JsonNode expectedJson(String file) {
-        try {
-            return JsonMapper.shared().readTree(expected(file));
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        return JsonMapper.shared().readTree(expected(file));
     }
 
     private static String text(Path path) {

@@ -36,7 +36,6 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import net.schmizz.sshj.common.Message;
 
 /** Removes old binaries and configuration backups that earlier changes left on a host. */
 final class CleanUpModule implements Remover<CleanUpArguments, CleanUpModule.State> {

@@ -28,7 +28,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
-import net.schmizz.sshj.common.Message;
 
 /**
  * Reboots a member's host. Delegates the reboot to {@code reboot}, and the quorum check, the

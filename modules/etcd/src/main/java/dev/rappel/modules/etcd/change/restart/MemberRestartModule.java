@@ -72,7 +72,6 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import net.schmizz.sshj.common.Message;
 
 /**
  * Starts or restarts a member whose binary or configuration has changed, and waits until it is

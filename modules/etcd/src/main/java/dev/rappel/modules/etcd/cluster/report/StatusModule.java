@@ -11,7 +11,6 @@ import dev.rappel.modules.etcd.cluster.impact.ImpactSettings;
 import dev.rappel.modules.etcd.member.discovery.MemberDiscovery;
 import java.util.List;
 import java.util.Optional;
-import net.schmizz.sshj.common.Message;
 
 /**
  * Reports the status of a cluster, whether or not it is healthy.

@@ -36,7 +36,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
-import net.schmizz.sshj.common.Message;
 
 /**
  * Waits until the cluster is healthy, runs one version everywhere and holds the same data on all

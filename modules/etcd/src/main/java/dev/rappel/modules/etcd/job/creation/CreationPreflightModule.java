@@ -33,7 +33,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
-import net.schmizz.sshj.common.Message;
 
 /** Decides whether the hosts of a play get a new cluster, and checks all that its members will need. */
 public record CreationPreflightModule(MemberDiscovery discovery, LocalReleaseCache releases)

@@ -48,7 +48,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
-import net.schmizz.sshj.common.Message;
 
 /**
  * Adds a host to the cluster as a voting member.

@@ -44,7 +44,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import net.schmizz.sshj.common.Message;
 
 /** Stops the member of a host, removes it from the cluster and keeps its data. */
 public record LeaveModule(MemberDiscovery discovery) implements ResultlessModule<RemovalArguments, LeaveModule.State> {

@@ -21,7 +21,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import net.schmizz.sshj.common.Message;
 
 /** Removes a lost member from the cluster. */
 public final class LostMemberModule implements ResultlessModule<RemovalArguments, LostMemberSearch> {

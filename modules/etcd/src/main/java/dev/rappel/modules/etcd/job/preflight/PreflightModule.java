@@ -38,7 +38,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
-import net.schmizz.sshj.common.Message;
 
 /** Checks that nothing blocks a change of version, and reports all problems at once. */
 public record PreflightModule(MemberDiscovery discovery, LocalReleaseCache releases)

@@ -38,7 +38,6 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
-import net.schmizz.sshj.common.Message;
 
 /** Restores a member of a new cluster from a snapshot. */
 public record RestoreModule(MemberDiscovery discovery, SnapshotReader snapshots)

@@ -23,7 +23,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
-import net.schmizz.sshj.common.Message;
 
 /**
  * Checks that a snapshot can be restored on the hosts of a play, and reports the resulting cluster

@@ -45,7 +45,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
-import net.schmizz.sshj.common.Message;
 
 /** Defragments a member's database if enough of it is unused. */
 public final class DefragModule implements DisruptingModule<DefragArguments, DefragModule.State> {

@@ -19,7 +19,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import net.schmizz.sshj.common.Message;
 
 /** Gives a member priority over other processes on its host. */
 public final class PriorityModule implements ResultlessModule<PriorityArguments, PriorityState> {

@@ -44,7 +44,6 @@ import java.util.SequencedMap;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import net.schmizz.sshj.common.Message;
 
 /** Computes and checks the options that move a host's member to the addresses that the inventory gives it. */
 public record AddressPlanModule(MemberDiscovery discovery)

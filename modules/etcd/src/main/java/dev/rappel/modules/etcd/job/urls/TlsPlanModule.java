@@ -41,7 +41,6 @@ import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.Set;
 import java.util.stream.Collectors;
-import net.schmizz.sshj.common.Message;
 
 /** Computes and checks the steps that give a host's member TLS. */
 public record TlsPlanModule(MemberDiscovery discovery)
