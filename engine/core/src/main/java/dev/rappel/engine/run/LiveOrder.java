@@ -73,7 +73,8 @@ final class LiveOrder {
             order = rules.with(planned.first(), leaders).sort(sorted);
             // A leader whose peers are done still waits for the hosts that are not interrupted, as the plan has shown.
             unknown = order.subList(0, batchSize).stream()
-                    .filter(host -> remaining.size() > 1 && !asked.contains(host) && planned.hasPeer(host))
+                    .filter(host -> remaining.size() > 1 && !asked.contains(host))
+                    .filter(host -> planned.hasPeer(host) || planned.leaders().containsKey(host))
                     .toList();
         } while (!unknown.isEmpty());
         log.emit(new Event.OrderDecided(log.now(), play, partition, order, sorted.last()));

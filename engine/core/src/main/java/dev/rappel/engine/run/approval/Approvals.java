@@ -6,6 +6,7 @@ import dev.rappel.engine.ledger.Place;
 import dev.rappel.engine.module.Act;
 import dev.rappel.engine.module.CommandLike;
 import dev.rappel.engine.module.Notices;
+import dev.rappel.engine.plan.ExpectedInterruption;
 import dev.rappel.engine.plan.TaskPlan;
 import dev.rappel.engine.plan.allowance.Allowance;
 import dev.rappel.engine.plan.allowance.Evidence;
@@ -53,8 +54,12 @@ public final class Approvals {
                 : Allowance.NONE.unapproved(needed, Evidence.UNCHANGED);
         // The tasks that handle a failure find a state that no plan has predicted, as a rollback does.
         if (unapproved.isEmpty() && failure(place).isEmpty() && task.hook().isEmpty()) {
-            unapproved =
-                    ShownInterruptions.missing(task, place.host(), call.module() instanceof CommandLike<?, ?>, needed);
+            unapproved = ShownInterruptions.missing(
+                    task,
+                    place.host(),
+                    call.module() instanceof CommandLike<?, ?>,
+                    () -> otherHostsInterruptedBy(place),
+                    needed);
         }
         if (!unapproved.isEmpty()) {
             throw new ApprovalRefusal(allowance, log.secrets())
@@ -107,5 +112,18 @@ public final class Approvals {
 
     void recordRewritten(String host, String path) {
         rewritten.computeIfAbsent(host, _ -> ConcurrentHashMap.newKeySet()).add(path);
+    }
+
+    private long otherHostsInterruptedBy(Place task) {
+        return log.ledger().all().stream()
+                .filter(entry ->
+                        log.ledger().isSincePlan(entry) && entry.place().isInTask(task.play(), task.task()))
+                .filter(entry -> entry.acts().stream()
+                        .anyMatch(act ->
+                                ExpectedInterruption.isDeclaredBy(act) && !act.followsRole() && !act.isPrecaution()))
+                .map(entry -> entry.place().host())
+                .filter(host -> !host.equals(task.host()))
+                .distinct()
+                .count();
     }
 }

@@ -5,6 +5,7 @@ import dev.rappel.engine.plan.ExpectedInterruption;
 import dev.rappel.engine.plan.TaskPlan;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.LongSupplier;
 
 /**
  * Finds the interruptions that a plan has not counted, as certain or possible. An allowance lets a task do more after a
@@ -13,9 +14,13 @@ import java.util.Optional;
 final class ShownInterruptions {
     private ShownInterruptions() {}
 
-    /** @param isCommand whether the acts are a user's command, which the plan shows as text or as known later */
-    static List<Act> missing(TaskPlan task, String host, boolean isCommand, List<Act> needed) {
-        if (isCommand || isShown(task, host)) {
+    /**
+     * @param isCommand whether the acts are a user's command, which the plan shows as text or as known later
+     * @param others on how many other hosts the task has interrupted something since the plan
+     */
+    static List<Act> missing(TaskPlan task, String host, boolean isCommand, LongSupplier others, List<Act> needed) {
+        boolean interrupts = needed.stream().anyMatch(ExpectedInterruption::isDeclaredBy);
+        if (isCommand || !interrupts || (isShown(task, host) && isWithinCount(task, others))) {
             return List.of();
         }
         // A handover falls to whichever host leads, and is shown with the play's guard.
@@ -33,6 +38,17 @@ final class ShownInterruptions {
         // The work of a `run_once` task or of the last host may fall to another host than the plan has named.
         boolean mayMove = own.isEmpty() || !task.allowance().permits().isEmpty();
         return mayMove && task.hostPlans().stream().anyMatch(ShownInterruptions::interruptsOrStarts);
+    }
+
+    /** Work that moves to another host still happens only as often as the plan has counted it. */
+    private static boolean isWithinCount(TaskPlan task, LongSupplier others) {
+        if (task.allowance().permits().isEmpty()) {
+            return true;
+        }
+        long shown = task.hostPlans().stream()
+                .filter(ShownInterruptions::interruptsOrStarts)
+                .count();
+        return others.getAsLong() < shown;
     }
 
     /** A service that keeps crashing alternates between needing a start and needing a restart. */

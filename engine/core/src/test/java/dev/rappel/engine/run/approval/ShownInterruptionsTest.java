@@ -6,6 +6,10 @@ import dev.rappel.engine.module.Act;
 import dev.rappel.engine.module.Disruption;
 import dev.rappel.engine.plan.PlannedOutcome;
 import dev.rappel.engine.plan.TaskPlan;
+import dev.rappel.engine.plan.allowance.Allowance;
+import dev.rappel.engine.plan.allowance.Cause;
+import dev.rappel.engine.plan.allowance.Permit;
+import dev.rappel.engine.plan.allowance.PermitScope;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeSet;
@@ -28,9 +32,22 @@ final class ShownInterruptionsTest {
 
     @Test
     void a_restart_is_allowed_only_on_a_host_for_which_the_plan_has_one() {
-        assertThat(ShownInterruptions.missing(task(), "h1", false, List.of(WRITE, RESTART)))
+        assertThat(ShownInterruptions.missing(task(), "h1", false, () -> 0, List.of(WRITE, RESTART)))
                 .isEmpty();
-        assertThat(ShownInterruptions.missing(task(), "h2", false, List.of(WRITE, RESTART)))
+        assertThat(ShownInterruptions.missing(task(), "h2", false, () -> 0, List.of(WRITE, RESTART)))
+                .containsExactly(RESTART);
+    }
+
+    @Test
+    void a_restart_that_may_move_to_another_host_happens_only_as_often_as_it_is_counted() {
+        TaskPlan moving =
+                task().withAllowance(new Allowance(List.of(new Permit(new PermitScope.Anything(), Cause.RUN))));
+
+        assertThat(ShownInterruptions.missing(moving, "h2", false, () -> 0, List.of(RESTART)))
+                .isEmpty();
+        assertThat(ShownInterruptions.missing(moving, "h2", false, () -> 1, List.of(RESTART)))
+                .containsExactly(RESTART);
+        assertThat(ShownInterruptions.missing(moving, "h1", false, () -> 1, List.of(RESTART)))
                 .containsExactly(RESTART);
     }
 }
