@@ -145,7 +145,11 @@ record BatchRunner(
         List<HostFailure> crashed = report(services.findCrashed(playbook.hosts().stream()
                 .filter(Predicate.not(checked::contains))
                 .toList()));
-        return crashed.isEmpty() ? report(services.findFailedMembers(playbook.hosts())) : crashed;
+        if (!crashed.isEmpty()) {
+            return crashed;
+        }
+        List<HostFailure> failed = report(services.findFailedMembers(playbook.hosts()));
+        return failed.isEmpty() ? report(recorder.loadedFiles(control).findOverwritten()) : failed;
     }
 
     /** A lost host is not known to be up, but a playbook with {@code ignore_unreachable} expects to lose hosts. */

@@ -12,6 +12,7 @@ import dev.rappel.engine.module.Probe;
 import dev.rappel.engine.module.Undo;
 import dev.rappel.engine.plan.resolve.WriteScope;
 import dev.rappel.engine.run.access.RunHosts;
+import dev.rappel.engine.run.control.RunControl;
 import dev.rappel.engine.run.state.Attempt;
 import dev.rappel.engine.run.state.RunLog;
 import dev.rappel.engine.run.state.RunPlaybook;
@@ -194,5 +195,10 @@ public final class StateRecorder {
                 // An undo then relies on what each change has recorded.
             }
         }
+    }
+
+    /** Returns the check of what {@link #afterPlay} has recorded. */
+    public LoadedFilesCheck loadedFiles(RunControl control) {
+        return new LoadedFilesCheck(log, control, playbook, hosts);
     }
 }

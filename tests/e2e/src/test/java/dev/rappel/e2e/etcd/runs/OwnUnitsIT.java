@@ -13,13 +13,15 @@ import dev.rappel.lab.cluster.ConfigStyle;
 import dev.rappel.testkit.ExitCodes;
 import dev.rappel.testkit.LabTest;
 import java.nio.file.Path;
+import java.util.Map;
+import java.util.concurrent.FutureTask;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Members whose units hide their readiness, or their log, from systemd. */
+/** An operator's own units and playbooks, which the bundled ones do not resemble. */
 @LabTest
 @ExtendWith(SharedLab.class)
 @Tag("maintenance")
@@ -70,7 +72,7 @@ final class OwnUnitsIT {
     @ValueSource(
             strings = {
                 "StandardError=append:/tmp/etcd.log",
-                "Environment=ETCD_LOG_OUTPUTS=/tmp/etcd.log",
+                "WorkingDirectory=/tmp\nStandardError=null\nEnvironment=ETCD_LOG_OUTPUTS=etcd.log",
                 "ExecStart=\nExecStart=/bin/sh -c \"exec /usr/local/bin/etcd 2>>/tmp/etcd.log\""
             })
     void health_reads_why_a_member_has_failed_from_its_log_file(String settings, TestSite site) throws Exception {
@@ -86,5 +88,50 @@ final class OwnUnitsIT {
 
         assertThat(health.status()).isNotZero();
         assertThat(health.out() + health.err()).containsAnyOf("snap/db", "failed to open database");
+    }
+
+    @Test
+    void a_roll_names_a_file_that_was_put_back_and_its_resume_repairs_it(TestSite site) throws Exception {
+        TestRoll roll = site.cluster(ClusterSpec.of(3, TestSite.OLD).style(ConfigStyle.ENV));
+        roll.lead("etcd3");
+        Path playbook = roll.written("option.yml", """
+            - hosts: etcd
+              become: true
+              strategy: {serial: 1, soak: 3s}
+              tasks:
+                - lineinfile: {path: /etc/etcd.env, line: ETCD_LOG_LEVEL=warn}
+                - etcd.start:
+            """);
+
+        FutureTask<LocalCommand.Result> run = roll.begin(playbook);
+        roll.until(run, () -> roll.rolled(0).contains("etcd1"));
+        var _ = Operator.exec(roll, "etcd1", "sed -i /LOG_LEVEL=warn/d /etc/etcd.env");
+
+        assertThat(run.get().status()).isEqualTo(ExitCodes.FAILED);
+        assertThat(run.get().out()).contains("/etc/etcd.env has changed since");
+        assertThat(roll.resume().status()).isZero();
+        assertThat(Operator.exec(roll, "etcd1", "cat /etc/etcd.env")).contains("LOG_LEVEL=warn");
+    }
+
+    @Test
+    void a_restart_of_the_leader_does_not_follow_the_role(TestSite site) throws Exception {
+        TestRoll roll = site.cluster(ClusterSpec.of(3, TestSite.OLD));
+        roll.lead("etcd1");
+        Map<String, String> before = roll.processes();
+
+        String output = Operator.run(roll, 0, roll.written("leader.yml", """
+            - hosts: etcd
+              become: true
+              strategy: {serial: 1, order: inventory_hostname}
+              tasks:
+                - etcd.member:
+                - systemd: {name: etcd, state: restarted}
+                  when: etcd.is_leader
+            """));
+
+        assertThat(output).contains("1 restart,");
+        assertThat(roll.processes().entrySet())
+                .filteredOn(now -> !before.entrySet().contains(now))
+                .hasSize(1);
     }
 }
