@@ -130,6 +130,8 @@
 - name: Roll back
   hosts: etcd
   become: true
+  vars: &forward # `undo` cannot work once the last member has upgraded the data
+    etcd_way_back: etcd-downgrade-{{etcd_to}}-to-{{etcd_from}}.yml
   strategy:
     serial: 1
     order: etcd.answers # members that are down go first
@@ -208,6 +210,7 @@
 - name: After
   hosts: etcd
   become: true
+  vars: *forward
   tasks:
     - run_once: true
       when: "!auth.skipped && auth.users"

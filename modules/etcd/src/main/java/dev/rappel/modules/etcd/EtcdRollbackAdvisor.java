@@ -90,7 +90,9 @@ public final class EtcdRollbackAdvisor implements RollbackAdvisor {
     private static RollbackRecipe reinstall(
             Optional<String> playbook, MinorVersion previous, Function<String, Optional<String>> strings) {
         String release = previousRelease(previous.toString());
-        boolean fromArchive = strings.apply(ARCHIVE).isPresent();
+        // Only a member in a container is given a version instead.
+        boolean fromArchive =
+                strings.apply(ARCHIVE).isPresent() || strings.apply(TARGET).isEmpty();
         RollbackRecipe.Input input = fromArchive
                 ? new RollbackRecipe.Input(OLD_ARCHIVE, "the archive of " + release)
                 : new RollbackRecipe.Input(OLD_VERSION, "the version of " + release);
