@@ -13,9 +13,12 @@ tail_log_files() (
   path='/[^ ,;"'\'']+'
   text=$(with_files "^(EnvironmentFile=-?|ExecStart=[-+!]*((/usr)?/bin/(ba)?sh +)?)$path")
   text=$(with_files "(config-file|ETCD_CONFIG_FILE)[= ]+[\"']?$path")
+  # A relative name in log-outputs starts in the unit's directory.
+  directory=$(systemctl show -p WorkingDirectory -- "$1" | sed 's/^[^=]*=[-!]*//')
+  cd "${directory:-/}" || exit
   printf '%s\n' "$text" | tr '\n' '\t' |
-    grep -oE "((log-outputs|ETCD_LOG_OUTPUTS)[]=:, [:space:]\"'[-]+([a-z]+[\"', ]+)*|=(append|file|truncate):|> *)$path" |
-    grep -oE '/[^][:space:]]*' | sort -u | while read -r file; do
+    grep -oE "(log-outputs|ETCD_LOG_OUTPUTS)[=:[:space:]\"'[-]+[^][:space:]]+(, [^][:space:]]+)*|(=(append|file|truncate):|> *)$path" |
+    sed -E 's/^(log-outputs|ETCD_LOG_OUTPUTS|=[a-z]+:|>)//' | tr -s "=:,;[ \t\"'" '\n' | sort -u | while read -r file; do
     [ ! -f "$file" ] || tail -n 50 -- "$file"
   done
 ) 2>/dev/null
