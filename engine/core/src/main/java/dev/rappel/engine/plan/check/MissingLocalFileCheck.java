@@ -73,6 +73,9 @@ public final class MissingLocalFileCheck {
                     .help("set `" + definition.name() + "` to a file on the machine that runs rappel");
         }
         Diagnostic diagnostic = CallBuilder.unreadable(path, places.firstEntry().getValue(), "no such file");
+        if (definition != null) {
+            diagnostic = diagnostic.related(definition.span(), "`" + definition.name() + "` is defined here");
+        }
         for (SourceSpan place : places.keySet()) {
             if (!place.equals(places.firstEntry().getKey())) {
                 diagnostic = diagnostic.related(place, "also used here");

@@ -132,10 +132,14 @@ public record StrategyHostSorter(Inventory inventory) {
             Kind kind = kind(one.rank().get());
             if (kind == Kind.OTHER || kind != kind(first.get())) {
                 throw orderFailure(
-                        play.strategy().order().orElseThrow(),
-                        one.host(),
-                        "its value cannot be compared with that of "
-                                + all.getFirst().host());
+                                play.strategy().order().orElseThrow(),
+                                one.host(),
+                                "its value is %s, and that of %s is %s"
+                                        .formatted(
+                                                kind(one.rank().get()).text(),
+                                                all.getFirst().host(),
+                                                kind(first.get()).text()))
+                        .help("give all hosts a value of one type, or convert it with `string()` or `int()`");
             }
         }
     }
@@ -147,7 +151,19 @@ public record StrategyHostSorter(Inventory inventory) {
         TIME,
         VERSION,
         SIZE,
-        OTHER
+        OTHER;
+
+        String text() {
+            return switch (this) {
+                case NUMBER -> "a number";
+                case TEXT -> "a string";
+                case TRUTH -> "a boolean";
+                case TIME -> "a duration";
+                case VERSION -> "a version";
+                case SIZE -> "a size";
+                case OTHER -> "not sortable";
+            };
+        }
     }
 
     private static Kind kind(Value value) {

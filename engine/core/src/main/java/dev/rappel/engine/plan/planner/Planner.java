@@ -91,6 +91,7 @@ public final class Planner {
     private static final Act UNKNOWN_CHANGE = Act.quiet(Act.Kind.CHANGE, "a change known later", "");
 
     private static final NoteKind LATER_PLAYS_NOT_PLANNED = new NoteKind("later-plays-not-planned");
+    private static final NoteKind ORDER_KNOWN_LATER = new NoteKind("order-known-later");
     private static final NoteKind FAILS_IF_REACHED = new NoteKind("fails-if-reached");
 
     private final Inventory inventory;
@@ -318,6 +319,11 @@ public final class Planner {
                     ? changes || unpredictable
                     : isReadByRun(play, hosts);
             if (mayDiffer || failure.is(StrategyHostSorter.Doubt.NOT_KNOWN_YET)) {
+                if (failure.is(StrategyHostSorter.Doubt.NOT_KNOWN_YET)
+                        && play.strategy().order().isPresent()) {
+                    notices.add(ORDER_KNOWN_LATER.of(
+                            "the run decides the order of the hosts: it depends on a task's result"));
+                }
                 return new StrategyHostSorter.Decided(hosts, List.of());
             }
             throw failure;

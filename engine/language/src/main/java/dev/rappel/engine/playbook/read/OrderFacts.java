@@ -61,6 +61,9 @@ final class OrderFacts {
         Set<String> covered = new HashSet<>();
         earlier.stream()
                 .filter(other -> other.tasks().stream()
+                        .filter(task -> !task.runOnce()
+                                && task.conditions().size()
+                                        == other.importConditions().size())
                         .flatMap(task -> task.module().facts().stream())
                         .anyMatch(fact -> fact.name().equals(name)))
                 .forEach(other -> covered.addAll(other.hosts()));
