@@ -25,7 +25,8 @@ public final class AllowedCharacters {
             if (c > 0x7e || c < 0x20) {
                 if (isControl(c)) {
                     problems.add(control(c, source.span(i, i + length)));
-                    found++;
+                    // In UTF-16, every other byte is zero.
+                    found += c == 0 ? MAX_ERRORS : 1;
                 } else if (isHidden(text, i, c)) {
                     problems.add(hidden(c, source.span(i, i + length)));
                     found++;

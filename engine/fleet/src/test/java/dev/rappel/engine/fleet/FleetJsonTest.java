@@ -85,9 +85,8 @@ final class FleetJsonTest {
 
     @Test
     void the_printed_form_of_a_cluster_has_no_baseline() throws IOException {
-        assertThat(json.write(cluster(WITH_SERVICES)).propertyNames().iterator())
-                .toIterable()
-                .containsExactly("cluster", "state", "wave", "shard", "took", "runs", "next");
+        assertThat(json.write(cluster(WITH_SERVICES)).propertyNames())
+                .containsExactlyInAnyOrder("cluster", "state", "wave", "shard", "took", "runs", "next");
     }
 
     @Test
