@@ -66,6 +66,7 @@
     <conscrypt.version>2.10.0</conscrypt.version>
     <errorprone.version>2.54.0</errorprone.version>
     <grpc.version>1.86.0</grpc.version>
+    <hdrhistogram.version>2.2.2</hdrhistogram.version>
     <java-diff-utils.version>4.18</java-diff-utils.version>
     <jazzer.version>0.30.0</jazzer.version>
     <jetcd.version>0.8.8</jetcd.version>
@@ -135,6 +136,18 @@
         <version>${grpc.version}</version>
         <type>pom</type>
         <scope>import</scope>
+      </dependency>
+      <dependency>
+        <groupId>io.grpc</groupId>
+        <artifactId>grpc-protobuf</artifactId>
+        <version>${grpc.version}</version>
+        <!-- Only StatusProto needs them, which etcd's calls do not use. -->
+        <exclusions>
+          <exclusion>
+            <groupId>com.google.api.grpc</groupId>
+            <artifactId>proto-google-common-protos</artifactId>
+          </exclusion>
+        </exclusions>
       </dependency>
       <dependency>
         <groupId>org.bouncycastle</groupId>
@@ -319,8 +332,18 @@
       </dependency>
       <dependency>
         <groupId>org.jline</groupId>
-        <artifactId>jline</artifactId>
+        <artifactId>jline-terminal</artifactId>
         <version>${jline.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.jline</groupId>
+        <artifactId>jline-terminal-ffm</artifactId>
+        <version>${jline.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.hdrhistogram</groupId>
+        <artifactId>HdrHistogram</artifactId>
+        <version>${hdrhistogram.version}</version>
       </dependency>
       <dependency>
         <groupId>ch.qos.logback</groupId>

@@ -58,7 +58,7 @@
     </dependency>
     <dependency>
       <groupId>org.jline</groupId>
-      <artifactId>jline</artifactId>
+      <artifactId>jline-terminal-ffm</artifactId>
     </dependency>
     <dependency>
       <groupId>ch.qos.logback</groupId>

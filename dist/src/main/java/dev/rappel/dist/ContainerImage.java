@@ -1,6 +1,7 @@
 package dev.rappel.dist;
 
 import dev.rappel.engine.module.Sha256;
+import dev.rappel.engine.platform.DirectoryDeleter;
 import dev.rappel.engine.text.Failure;
 import java.io.IOException;
 import java.io.InputStream;
@@ -46,7 +47,7 @@ final class ContainerImage {
                             machine.equals("aarch64") ? "arm64" : "amd64");
             return TarArchive.writeUncompressed(FileTree.of(layout, time), file);
         } finally {
-            FileTree.delete(stage);
+            DirectoryDeleter.delete(stage);
         }
     }
 

@@ -1,5 +1,6 @@
 package dev.rappel.dist;
 
+import dev.rappel.engine.platform.DirectoryDeleter;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
@@ -61,7 +62,7 @@ final class DebPackage {
                 ar.closeArchiveEntry();
             }
         }
-        FileTree.delete(parts);
+        DirectoryDeleter.delete(parts);
         return file;
     }
 

@@ -68,15 +68,4 @@ record FileTree(List<Entry> entries, Instant time) {
             }
         }
     }
-
-    /** Deletes a directory recursively, if it exists. */
-    static void delete(Path directory) throws IOException {
-        if (Files.exists(directory)) {
-            try (Stream<Path> files = Files.walk(directory)) {
-                for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
-                    Files.delete(file);
-                }
-            }
-        }
-    }
 }

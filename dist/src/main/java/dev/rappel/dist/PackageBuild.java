@@ -1,6 +1,7 @@
 package dev.rappel.dist;
 
 import dev.rappel.engine.module.Parallel;
+import dev.rappel.engine.platform.DirectoryDeleter;
 import dev.rappel.engine.platform.Threads;
 import dev.rappel.engine.text.Failure;
 import java.io.IOException;
@@ -62,7 +63,7 @@ public final class PackageBuild {
                 if (other.getFileName().toString().startsWith(IMAGE + "-")
                         && !other.equals(image)
                         && Files.getLastModifiedTime(other).toInstant().isBefore(old)) {
-                    FileTree.delete(other);
+                    DirectoryDeleter.delete(other);
                 }
             }
         }
@@ -71,7 +72,7 @@ public final class PackageBuild {
     private static void packages(Path project, Path image, String version, Instant time)
             throws IOException, Failure, InterruptedException {
         Path directory = project.resolve("dist/target/packages");
-        FileTree.delete(directory);
+        DirectoryDeleter.delete(directory);
         Files.createDirectories(directory);
         // This cache would add 17 MB to each download. The launcher then uses the larger one.
         FileTree files = FileTree.of(image, time).without("lib/rappel/rappel.aot");

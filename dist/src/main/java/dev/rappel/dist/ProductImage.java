@@ -1,5 +1,6 @@
 package dev.rappel.dist;
 
+import dev.rappel.engine.platform.DirectoryDeleter;
 import dev.rappel.engine.platform.LocalCommand;
 import dev.rappel.engine.text.Failure;
 import java.io.IOException;
@@ -19,10 +20,9 @@ import java.util.stream.Stream;
  */
 final class ProductImage {
     /** The output of {@code jdeps --print-module-deps} for the jar, plus the zip file system. */
-    private static final String MODULES =
-            "java.base,java.compiler,java.desktop,java.management,java.naming,java.net.http,"
-                    + "java.security.jgss,java.sql,jdk.httpserver,jdk.jfr,jdk.management,jdk.net,"
-                    + "jdk.unsupported,jdk.zipfs";
+    private static final String MODULES = "java.base,java.compiler,java.management,java.naming,java.net.http,"
+            + "java.security.jgss,java.sql,java.xml,jdk.httpserver,jdk.jfr,jdk.management,jdk.net,"
+            + "jdk.unsupported,jdk.zipfs";
 
     private final Path project;
     private final Path target;
@@ -78,7 +78,7 @@ final class ProductImage {
     /** Returns a directory with the classes of picocli, because the AOT cache skips its old class files. */
     private Path recompilePicocli() throws IOException {
         Path classes = target.resolve("picocli-classes");
-        FileTree.delete(classes);
+        DirectoryDeleter.delete(classes);
         List<String> arguments = new ArrayList<>(List.of("-nowarn", "-proc:none", "-d", classes.toString()));
         try (Stream<Path> sources = Files.list(target.resolve("picocli/picocli"))) {
             sources.map(Path::toString).sorted().forEach(arguments::add);

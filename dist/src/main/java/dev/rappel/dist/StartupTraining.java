@@ -1,5 +1,6 @@
 package dev.rappel.dist;
 
+import dev.rappel.engine.platform.DirectoryDeleter;
 import dev.rappel.engine.ssh.shell.TestLockDirectory;
 import dev.rappel.engine.text.Failure;
 import java.io.IOException;
@@ -67,8 +68,8 @@ final class StartupTraining {
         } catch (GeneralSecurityException e) {
             throw new IOException(e);
         } finally {
-            FileTree.delete(stage);
-            FileTree.delete(memberFiles);
+            DirectoryDeleter.delete(stage);
+            DirectoryDeleter.delete(memberFiles);
         }
     }
 

@@ -1,5 +1,6 @@
 package dev.rappel.lab.host;
 
+import com.google.common.net.InetAddresses;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -43,8 +44,7 @@ record Ipv4Subnet(long base, int bits) {
 
     /** Returns the address at this offset from the network address. */
     String address(int number) {
-        long a = base + number;
-        return "%d.%d.%d.%d".formatted(a >> 24 & 255, a >> 16 & 255, a >> 8 & 255, a & 255);
+        return InetAddresses.toAddrString(InetAddresses.fromInteger((int) (base + number)));
     }
 
     @Override
@@ -57,17 +57,10 @@ record Ipv4Subnet(long base, int bits) {
     }
 
     private static Optional<Long> number(String dotted) {
-        String[] parts = dotted.split("\\.", -1);
-        if (parts.length != 4) {
+        if (dotted.contains(":") || !InetAddresses.isInetAddress(dotted)) {
             return Optional.empty();
         }
-        long all = 0;
-        for (String part : parts) {
-            if (!part.matches("\\d{1,3}") || Integer.parseInt(part) > 255) {
-                return Optional.empty();
-            }
-            all = all << 8 | Integer.parseInt(part);
-        }
-        return Optional.of(all);
+        return Optional.of(
+                InetAddresses.toBigInteger(InetAddresses.forString(dotted)).longValue());
     }
 }

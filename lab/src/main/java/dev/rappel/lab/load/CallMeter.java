@@ -5,6 +5,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import org.HdrHistogram.Histogram;
 
 /** Collects statistics for one type of call over one interval. Not thread-safe. */
 final class CallMeter {
@@ -28,7 +29,7 @@ final class CallMeter {
 
     private final long beganNanos;
     private final boolean fromFirstCall;
-    private final LatencyBuckets latencies = new LatencyBuckets();
+    private final Histogram latencies = new Histogram(3);
     private final Map<ErrorKind, Errors> errors = new HashMap<>();
     private long ok;
     private long sinceNanos;
@@ -54,7 +55,7 @@ final class CallMeter {
             updateLongestGap(endNanos);
         }
         ok++;
-        latencies.add(endNanos - startNanos);
+        latencies.recordValue(Math.max(0, endNanos - startNanos));
         slowestNanos = Math.max(slowestNanos, endNanos - startNanos);
         sinceNanos = Math.max(sinceNanos, endNanos);
     }
@@ -102,9 +103,9 @@ final class CallMeter {
                 ok,
                 counts,
                 new CallFigures.Gap(clock.at(openIsLongest ? sinceNanos : gapFromNanos), longestGap(nowNanos)),
-                latencies.quantile(0.50),
-                latencies.quantile(0.99),
-                latencies.longest(),
+                Duration.ofNanos(latencies.getValueAtPercentile(50)),
+                Duration.ofNanos(latencies.getValueAtPercentile(99)),
+                Duration.ofNanos(latencies.getMaxValue()),
                 Duration.ofNanos(slowestNanos),
                 ok / seconds);
     }

@@ -1,16 +1,12 @@
 package dev.rappel.ansible.jinja.filter;
 
+import com.google.common.net.InetAddresses;
 import dev.rappel.ansible.jinja.runtime.JinjaException;
 import java.math.BigInteger;
-import java.util.ArrayList;
-import java.util.Arrays;
-import java.util.Collections;
-import java.util.Comparator;
-import java.util.List;
+import java.net.Inet4Address;
+import java.net.InetAddress;
 import java.util.Optional;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 
 /**
  * An IPv4 or IPv6 address with a prefix length.
@@ -20,7 +16,7 @@ import java.util.stream.IntStream;
  */
 record Network(BigInteger address, int bits, int prefix, boolean hasPrefix) {
     private static final Pattern IPV4 = Pattern.compile("(?:(?:25[0-5]|2[0-4]\\d|1\\d\\d|[1-9]?\\d)(?:\\.(?!$)|$)){4}");
-    private static final Pattern ZERO_GROUPS = Pattern.compile("(?:^|:)0(?::0)+(?::|$)");
+    private static final BigInteger MAPPED_PREFIX = BigInteger.valueOf(0xffffL << 32);
 
     /** Returns empty for text that is not an address. Notations that netaddr versions read differently are refused. */
     static Optional<Network> parse(String text) {
@@ -33,8 +29,7 @@ record Network(BigInteger address, int bits, int prefix, boolean hasPrefix) {
             }
             throw JinjaException.unimplemented("the address notation `" + text + "`");
         }
-        return (numeric ? Optional.of(join(parts[0].split("\\.", -1), 10, 8)) : parseIpv6(parts[0]))
-                .flatMap(address -> withPrefix(address, numeric ? 32 : 128, parts));
+        return number(parts[0]).flatMap(address -> withPrefix(address, numeric ? 32 : 128, parts));
     }
 
     private static Optional<Network> withPrefix(BigInteger address, int bits, String[] parts) {
@@ -52,29 +47,14 @@ record Network(BigInteger address, int bits, int prefix, boolean hasPrefix) {
                 .orElseThrow(() -> JinjaException.unimplemented("the netmask `" + parts[1] + "`")));
     }
 
-    private static Optional<BigInteger> parseIpv6(String text) {
-        String[] halves = text.split("::", -1);
-        List<List<String>> groups = Arrays.stream(halves)
-                .map(half -> half.isEmpty() ? List.<String>of() : List.of(half.split(":", -1)))
-                .toList();
-        int missing = 8 - groups.stream().mapToInt(List::size).sum();
-        if (halves.length > 2 || (halves.length == 1 ? missing != 0 : missing < 1)) {
+    private static Optional<BigInteger> number(String text) {
+        // Guava would accept a zone, and shorten ::ffff:0:1 to four bytes.
+        if (!InetAddresses.isInetAddress(text.replace('%', ' '))) {
             return Optional.empty();
         }
-        List<String> all = new ArrayList<>(groups.getFirst());
-        all.addAll(Collections.nCopies(missing, "0"));
-        all.addAll(halves.length == 2 ? groups.getLast() : List.of());
-        return all.stream().allMatch(group -> group.matches("\\p{XDigit}{1,4}"))
-                ? Optional.of(join(all.toArray(String[]::new), 16, 16))
-                : Optional.empty();
-    }
-
-    private static BigInteger join(String[] groups, int radix, int groupBits) {
-        return Arrays.stream(groups)
-                .map(group -> new BigInteger(group, radix))
-                .reduce(
-                        BigInteger.ZERO,
-                        (high, low) -> high.shiftLeft(groupBits).or(low));
+        InetAddress address = InetAddresses.forString(text);
+        boolean isMapped = text.contains(":") && address instanceof Inet4Address;
+        return Optional.of(InetAddresses.toBigInteger(address).or(isMapped ? MAPPED_PREFIX : BigInteger.ZERO));
     }
 
     int version() {
@@ -104,25 +84,12 @@ record Network(BigInteger address, int bits, int prefix, boolean hasPrefix) {
     /** Prints an address of this family in its canonical form. */
     String format(BigInteger value) {
         if (version() == 4) {
-            return split(value, 10, 8, ".");
+            return InetAddresses.toAddrString(InetAddresses.fromIPv4BigInteger(value));
         }
         long high = value.shiftRight(32).min(BigInteger.valueOf(Long.MAX_VALUE)).longValue();
         if (high == 0xffff || (high == 0 && value.bitLength() > 16)) {
             throw JinjaException.unimplemented("an IPv6 address that embeds an IPv4 address");
         }
-        String text = split(value, 16, 16, ":");
-        return ZERO_GROUPS
-                .matcher(text)
-                .results()
-                .max(Comparator.comparingInt(run -> run.group().replace(":", "").length()))
-                .map(run -> text.substring(0, run.start()) + "::" + text.substring(run.end()))
-                .orElse(text);
-    }
-
-    private String split(BigInteger value, int radix, int groupBits, String separator) {
-        return IntStream.rangeClosed(1, bits / groupBits)
-                .mapToObj(i -> Integer.toString(
-                        value.shiftRight(bits - i * groupBits).intValue() & ((1 << groupBits) - 1), radix))
-                .collect(Collectors.joining(separator));
+        return InetAddresses.toAddrString(InetAddresses.fromIPv6BigInteger(value));
     }
 }

@@ -1,5 +1,6 @@
 package dev.rappel.engine.download;
 
+import dev.rappel.engine.text.QuantityText;
 import java.io.IOException;
 import java.net.http.HttpResponse;
 import java.nio.ByteBuffer;
@@ -7,7 +8,6 @@ import java.nio.channels.FileChannel;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
-import java.util.Locale;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
@@ -79,11 +79,9 @@ final class OngoingDownload implements AutoCloseable {
 
     String progress() {
         long all = expected.get();
-        return all < 0 ? megabytes(received.get()) : megabytes(received.get()) + " of " + megabytes(all);
-    }
-
-    private static String megabytes(long bytes) {
-        return String.format(Locale.ROOT, "%.1f MB", bytes / 1e6);
+        return all < 0
+                ? QuantityText.size(received.get())
+                : QuantityText.size(received.get()) + " of " + QuantityText.size(all);
     }
 
     @Override

@@ -5,9 +5,10 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import org.jline.utils.Levenshtein;
 
 /**
- * Suggests corrections for an unknown name, by optimal string alignment distance (insertions,
+ * Suggests corrections for an unknown name, by Damerau-Levenshtein distance (insertions,
  * deletions, substitutions and adjacent transpositions). Case, {@code -} and {@code _} are ignored,
  * so {@code RetryDelay} finds {@code retry_delay}.
  */
@@ -78,36 +79,8 @@ public final class DidYouMean {
         return name.toLowerCase(Locale.ROOT).replace("-", "").replace("_", "").replace(" ", "");
     }
 
-    /** Returns the distance, or any value above {@code limit} once it is known to exceed it. */
-    static int distance(String a, String b, int limit) {
-        if (Math.abs(a.length() - b.length()) > limit) {
-            return limit + 1;
-        }
-        int[] older = new int[b.length() + 1];
-        int[] last = new int[b.length() + 1];
-        int[] row = new int[b.length() + 1];
-        for (int j = 0; j <= b.length(); j++) {
-            last[j] = j;
-        }
-        for (int i = 1; i <= a.length(); i++) {
-            row[0] = i;
-            int best = i;
-            for (int j = 1; j <= b.length(); j++) {
-                int change = a.charAt(i - 1) == b.charAt(j - 1) ? 0 : 1;
-                row[j] = Math.min(Math.min(row[j - 1], last[j]) + 1, last[j - 1] + change);
-                if (i > 1 && j > 1 && a.charAt(i - 1) == b.charAt(j - 2) && a.charAt(i - 2) == b.charAt(j - 1)) {
-                    row[j] = Math.min(row[j], older[j - 2] + 1);
-                }
-                best = Math.min(best, row[j]);
-            }
-            if (best > limit) {
-                return limit + 1;
-            }
-            int[] spare = older;
-            older = last;
-            last = row;
-            row = spare;
-        }
-        return last[b.length()];
+    /** Returns the distance, or any value above {@code limit} if the lengths alone exceed it. */
+    private static int distance(String a, String b, int limit) {
+        return Math.abs(a.length() - b.length()) > limit ? limit + 1 : Levenshtein.distance(a, b);
     }
 }

@@ -5,6 +5,7 @@ import java.util.BitSet;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.jline.utils.WCWidth;
 
 /**
  * Maps the characters of a source line to terminal cells. Tabs advance to the next multiple of
@@ -77,7 +78,7 @@ final class SourceLineLayout {
     }
 
     private static int widthOf(String cluster) {
-        int width = CharacterWidths.width(cluster.codePointAt(0));
+        int width = Math.max(0, WCWidth.wcwidth(cluster.codePointAt(0)));
         return cluster.indexOf('\ufe0f') > 0 ? 2 : width;
     }
 

@@ -1,7 +1,11 @@
 package dev.rappel.engine.text;
 
+import com.github.difflib.UnifiedDiffUtils;
 import com.github.difflib.algorithm.Change;
 import com.github.difflib.algorithm.myers.MyersDiffWithLinearSpace;
+import com.github.difflib.patch.ChangeDelta;
+import com.github.difflib.patch.Chunk;
+import com.github.difflib.patch.Patch;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BiPredicate;
@@ -32,15 +36,17 @@ public final class UnifiedDiff {
     public static List<String> of(String before, String after) {
         List<String> a = before.lines().toList();
         List<String> b = after.lines().toList();
-        List<Edit> edits = a.equals(b) ? List.of() : edits(a, b);
-        List<String> lines = new ArrayList<>();
-        for (int first = 0, end = 1; end <= edits.size(); end++) {
-            if (end == edits.size()
-                    || edits.get(end).from() - edits.get(end - 1).to() > 2 * CONTEXT) {
-                addHunk(a, b, edits.subList(first, end), lines);
-                first = end;
-            }
+        Patch<String> patch = new Patch<>();
+        for (Edit edit : a.equals(b) ? List.<Edit>of() : edits(a, b)) {
+            patch.addDelta(new ChangeDelta<>(
+                    new Chunk<>(edit.from(), a.subList(edit.from(), edit.to())),
+                    new Chunk<>(edit.newFrom(), b.subList(edit.newFrom(), edit.newTo()))));
         }
+        List<String> lines = new ArrayList<>();
+        // The first two lines name the files.
+        UnifiedDiffUtils.generateUnifiedDiff(a.isEmpty() ? null : "", "", a, patch, CONTEXT).stream()
+                .skip(2)
+                .forEach(lines::add);
         if (!a.isEmpty() && !b.isEmpty() && before.endsWith("\n") != after.endsWith("\n")) {
             lines.add(after.endsWith("\n") ? "+ newline at end of file" : "- newline at end of file");
         }
@@ -91,30 +97,5 @@ public final class UnifiedDiff {
         } catch (TooManyComparisons e) {
             return List.of();
         }
-    }
-
-    private static void addHunk(List<String> a, List<String> b, List<Edit> edits, List<String> lines) {
-        Edit first = edits.getFirst();
-        Edit last = edits.getLast();
-        int lead = Math.min(CONTEXT, first.from());
-        int trail = Math.min(CONTEXT, a.size() - last.to());
-        int next = first.from() - lead;
-        lines.add("@@ -"
-                + range(next, last.to() + trail)
-                + " +"
-                + range(first.newFrom() - lead, last.newTo() + trail)
-                + " @@");
-        for (Edit edit : edits) {
-            a.subList(next, edit.from()).forEach(line -> lines.add(" " + line));
-            a.subList(edit.from(), edit.to()).forEach(line -> lines.add("-" + line));
-            b.subList(edit.newFrom(), edit.newTo()).forEach(line -> lines.add("+" + line));
-            next = edit.to();
-        }
-        a.subList(next, next + trail).forEach(line -> lines.add(" " + line));
-    }
-
-    /** Formats a range as diff(1) does; an empty range names the line before it. */
-    private static String range(int from, int to) {
-        return (from == to ? from : from + 1) + (to - from == 1 ? "" : "," + (to - from));
     }
 }

@@ -43,7 +43,7 @@ final class UnifiedDiffTest {
     @Test
     void a_new_file_is_all_additions_and_a_deleted_one_all_removals() {
         assertThat(UnifiedDiff.of("", "a\nb\n")).containsExactly("@@ -0,0 +1,2 @@", "+a", "+b");
-        assertThat(UnifiedDiff.of("a\n", "")).containsExactly("@@ -1 +0,0 @@", "-a");
+        assertThat(UnifiedDiff.of("a\n", "")).containsExactly("@@ -1,1 +0,0 @@", "-a");
     }
 
     @Test

@@ -3,6 +3,7 @@ package dev.rappel.modules.packages;
 import dev.rappel.engine.module.PackageChange;
 import dev.rappel.engine.module.ScriptResult;
 import dev.rappel.engine.text.Failure;
+import java.io.StringReader;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -15,6 +16,10 @@ import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import javax.xml.stream.XMLInputFactory;
+import javax.xml.stream.XMLStreamConstants;
+import javax.xml.stream.XMLStreamException;
+import javax.xml.stream.XMLStreamReader;
 
 /**
  * The changes that the host's package manager would make.
@@ -228,13 +233,22 @@ public record PackagePlan(
     }
 
     private static Optional<String> xmlError(String out) {
-        Matcher matcher = Pattern.compile("<message type=\"error\">([^<]*)<").matcher(out);
-        return matcher.find()
-                ? Optional.of(matcher.group(1)
-                        .replace("&apos;", "'")
-                        .replace("&quot;", "\"")
-                        .replace("&amp;", "&"))
-                : Optional.empty();
+        try {
+            XMLInputFactory factory = XMLInputFactory.newDefaultFactory();
+            factory.setProperty(XMLInputFactory.SUPPORT_DTD, false);
+            XMLStreamReader xml =
+                    factory.createXMLStreamReader(new StringReader(out.substring(Math.max(0, out.indexOf('<')))));
+            while (xml.hasNext()) {
+                if (xml.next() == XMLStreamConstants.START_ELEMENT
+                        && xml.getLocalName().equals("message")
+                        && "error".equals(xml.getAttributeValue(null, "type"))) {
+                    return Optional.of(xml.getElementText());
+                }
+            }
+        } catch (XMLStreamException notXml) {
+            // Only zypper answers in XML.
+        }
+        return Optional.empty();
     }
 
     private static List<Changed> apt(List<String> lines) {

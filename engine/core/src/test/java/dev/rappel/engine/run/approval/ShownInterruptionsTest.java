@@ -40,8 +40,19 @@ final class ShownInterruptionsTest {
 
     @Test
     void a_restart_that_may_move_to_another_host_happens_only_as_often_as_it_is_counted() {
-        TaskPlan moving =
-                task().withAllowance(new Allowance(List.of(new Permit(new PermitScope.Anything(), Cause.RUN))));
+        Allowance anyHost = new Allowance(List.of(new Permit(new PermitScope.Anything(), Cause.RUN)));
+        TaskPlan moving = new TaskPlan(
+                0,
+                "Restart",
+                "systemd",
+                "",
+                false,
+                false,
+                List.of(),
+                List.of(),
+                task().hostPlans(),
+                anyHost,
+                Optional.empty());
 
         assertThat(ShownInterruptions.missing(moving, "h2", false, () -> 0, List.of(RESTART)))
                 .isEmpty();

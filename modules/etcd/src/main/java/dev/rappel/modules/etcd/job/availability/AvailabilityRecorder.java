@@ -81,8 +81,8 @@ final class AvailabilityRecorder {
     /** Records a read that succeeded on some member. */
     synchronized void served(long sent, long now, long seenTerm) {
         current().probes++;
-        current().latencies.add(now - sent);
-        sample.latencies.add(now - sent);
+        current().latencies.recordValue(Math.max(0, now - sent));
+        sample.latencies.recordValue(Math.max(0, now - sent));
         GapTracker.Gap gap = reads.succeeded(sent, now);
         sample.gap(gap.length());
         at(gap).gap(gap.length());
@@ -143,7 +143,7 @@ final class AvailabilityRecorder {
         sample = new PhaseStatistics();
         reads.ongoing(now).ifPresent(gap -> last.gap(gap.length()));
         ResultBuilder figures = new ResultBuilder()
-                .put("latency_ms", new Value.Decimal(last.latencies.p99().toNanos() / 1e6))
+                .put("latency_ms", new Value.Decimal(last.latencies.getValueAtPercentile(99) / 1e6))
                 .put("gap_ms", last.gap.toMillis())
                 .put("errors", last.errors);
         // The term is unknown until the first response.

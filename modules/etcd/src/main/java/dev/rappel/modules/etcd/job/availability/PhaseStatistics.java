@@ -5,13 +5,14 @@ import java.util.Collections;
 import java.util.List;
 import java.util.SequencedMap;
 import java.util.TreeMap;
+import org.HdrHistogram.Histogram;
 
 /** The probe statistics of one phase. Not thread-safe; guarded by {@link AvailabilityRecorder}. */
 final class PhaseStatistics {
     /** Shorter gaps are normal under load. */
     private static final Duration MIN_NOTABLE_GAP = Duration.ofMillis(250);
 
-    final LatencyHistogram latencies = new LatencyHistogram();
+    final Histogram latencies = new Histogram(2);
 
     /** The longest time for which each member was unresponsive, keyed by host name. */
     final SequencedMap<String, Duration> memberGaps = new TreeMap<>();
@@ -57,12 +58,13 @@ final class PhaseStatistics {
 
     /** A read that has failed over, or waited for a member's start, shows in the gap and is no member's slow answer. */
     Duration p99() {
-        return slowestAnswers.isEmpty() ? latencies.p99() : Collections.min(List.of(latencies.p99(), slowestAnswer()));
+        Duration p99 = Duration.ofNanos(latencies.getValueAtPercentile(99));
+        return slowestAnswers.isEmpty() ? p99 : Collections.min(List.of(p99, slowestAnswer()));
     }
 
     void addAll(PhaseStatistics other) {
         other.slowestAnswers.forEach(this::answerTime);
-        latencies.addAll(other.latencies);
+        latencies.add(other.latencies);
         other.memberGaps.forEach(this::memberGap);
         nanos += other.nanos;
         probes += other.probes;

@@ -7,13 +7,13 @@ import dev.rappel.engine.value.Value;
 import dev.rappel.modules.etcd.format.tls.TlsFile;
 import dev.rappel.modules.etcd.format.tls.Validity;
 import dev.rappel.modules.tls.CertificateNames;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import java.security.cert.CertificateEncodingException;
 import java.security.cert.X509Certificate;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Base64;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -28,7 +28,6 @@ import java.util.stream.Stream;
  * @param newFiles the new local files, by option name
  */
 record RenewedMember(MemberTlsFiles current, SequencedMap<String, TlsFile> newFiles) {
-    private static final int PEM_LINE_LENGTH = 64;
 
     /**
      * Matches the member's TLS files with their replacements in the local directory. Each file is looked up by its
@@ -196,11 +195,9 @@ record RenewedMember(MemberTlsFiles current, SequencedMap<String, TlsFile> newFi
 
     private static String pem(X509Certificate certificate) {
         try {
-            return "-----BEGIN CERTIFICATE-----\n"
-                    + Base64.getMimeEncoder(PEM_LINE_LENGTH, new byte[] {'\n'}).encodeToString(certificate.getEncoded())
-                    + "\n-----END CERTIFICATE-----\n";
-        } catch (CertificateEncodingException e) {
-            throw new IllegalStateException(e); // cannot happen: it was parsed from this encoding
+            return SigningCa.pem(certificate);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e); // cannot happen: it was parsed from this encoding
         }
     }
 }

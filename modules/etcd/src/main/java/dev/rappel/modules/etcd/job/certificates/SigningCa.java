@@ -224,7 +224,7 @@ record SigningCa(List<X509Certificate> chain, PrivateKey key) {
         return pem(builder.build(new JcaContentSignerBuilder(algorithm).build(signer)));
     }
 
-    private static String pem(Object object) throws IOException {
+    static String pem(Object object) throws IOException {
         StringWriter text = new StringWriter();
         try (JcaPEMWriter writer = new JcaPEMWriter(text)) {
             writer.writeObject(

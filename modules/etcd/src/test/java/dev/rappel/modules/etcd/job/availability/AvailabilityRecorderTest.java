@@ -118,20 +118,6 @@ final class AvailabilityRecorderTest {
     }
 
     @Test
-    void p99_is_accurate_to_five_percent() {
-        LatencyHistogram latencies = new LatencyHistogram();
-        assertThat(latencies.p99()).isZero();
-        for (int i = 1; i <= 1_000; i++) {
-            latencies.add(i <= 985 ? MILLI : 200 * MILLI);
-        }
-        assertThat(latencies.p99()).isBetween(Duration.ofMillis(200), Duration.ofMillis(210));
-        for (int i = 1; i <= 1_000; i++) {
-            latencies.add(MILLI);
-        }
-        assertThat(latencies.p99()).isBetween(Duration.ofMillis(1), Duration.ofNanos(1_050_001));
-    }
-
-    @Test
     void formats_durations_and_counts() {
         assertThat(List.of(
                         AvailabilityText.count(1_240),
