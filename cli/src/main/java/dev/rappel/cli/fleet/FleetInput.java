@@ -20,6 +20,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * The files and options that a fleet command works with.
@@ -77,10 +78,9 @@ public record FleetInput(List<Path> playbooks, PlaybookOptions options, String e
                         List.of(),
                         List.of(),
                         Ledger.EMPTY,
-                        false,
+                        Set.of(),
                         InstalledModules.get().pluginGuards(),
                         Optional.empty(),
-                        false,
                         PlanBinding.here(Map.of()),
                         ClientImpact.UNKNOWN),
                 each,

@@ -30,10 +30,9 @@ public final class EmptyRun {
                 List.of(),
                 earlier.identities(),
                 ledger,
-                false,
+                earlier.unrecorded(),
                 earlier.pluginGuards(),
                 earlier.ansibleCore(),
-                earlier.hasAllFiles(),
                 earlier.binding(),
                 ClientImpact.UNKNOWN);
         Path directory = state.newRun(now, plan.id(), previous.scope());

@@ -22,6 +22,7 @@ import dev.rappel.engine.plan.planner.ObservedResult;
 import dev.rappel.engine.plan.resolve.CallResolver;
 import dev.rappel.engine.plan.resolve.LearnedValues;
 import dev.rappel.engine.plan.resolve.WriteScope;
+import dev.rappel.engine.plan.saved.OlderPlans;
 import dev.rappel.engine.secret.KnownSecrets;
 import dev.rappel.engine.ssh.HostConnections;
 import dev.rappel.engine.text.Diagnostic;
@@ -169,9 +170,10 @@ public final class PlanCreation implements AutoCloseable {
                 Duration took,
                 List<String> unreachable)
                 implements Result {
-            /** See {@link Plan#approvedBy}. */
+            /** See {@link OlderPlans#approvedBy}. */
             public Created approvedBy(Optional<Plan> saved) {
-                return withPlan(saved.map(plan::approvedBy).orElse(plan));
+                return withPlan(
+                        saved.map(older -> OlderPlans.approvedBy(older, plan)).orElse(plan));
             }
 
             /** Adds notices about the whole plan. */

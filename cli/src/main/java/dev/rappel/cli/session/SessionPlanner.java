@@ -17,6 +17,7 @@ import dev.rappel.engine.text.Failure;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Consumer;
 
 /** Creates the plan of a session, with the file hashes and host identities that show later whether it is stale. */
@@ -53,10 +54,9 @@ record SessionPlanner(PlaybookSession session, RunMachines ofEarlierRuns, Map<St
                 new IdentityProbe(session.inventory(), session.calls(), session.connections())
                         .of(plays, session.forks()),
                 session.calls().ledger(),
-                false,
+                Set.of(),
                 session.calls().modules().pluginGuards(),
                 session.loaded().request().ansible().core().version(),
-                true,
                 PlanBinding.here(machines.ids())
                         .withInferred(inferred)
                         .withExtraNames(session.loaded().request().extra().stream()

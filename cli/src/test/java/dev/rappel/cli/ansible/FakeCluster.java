@@ -135,8 +135,7 @@ final class FakeCluster implements Hosts, ServiceGuard, TimeSource {
                         List.of(),
                         plays,
                         new IdentityProbe(inventory, calls, this).of(plays, 4),
-                        calls.ledger(),
-                        false));
+                        calls.ledger()));
     }
 
     /** Runs a playbook, and returns its failure. */

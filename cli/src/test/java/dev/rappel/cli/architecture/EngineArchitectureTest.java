@@ -1,5 +1,6 @@
 package dev.rappel.cli.architecture;
 
+import static com.tngtech.archunit.base.DescribedPredicate.describe;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -10,6 +11,7 @@ import com.tngtech.archunit.junit.ArchTag;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
 import com.tngtech.archunit.lang.CompositeArchRule;
+import dev.rappel.engine.plan.Plan;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -44,6 +46,25 @@ final class EngineArchitectureTest {
                         .resideInAPackage(packages[above]))
                 .toList());
     }
+
+    @ArchTest
+    static final ArchRule only_the_readers_know_older_formats = noClasses()
+            .that()
+            .resideOutsideOfPackages("dev.rappel.engine.plan.saved", "dev.rappel.engine.journal")
+            .should()
+            .dependOnClassesThat()
+            .haveNameMatching(".*\\.(\\w+Migration|OldJournals|FirstJournalFormat|ResumeStateJson)");
+
+    @ArchTest
+    static final ArchRule only_the_comparison_asks_what_a_plan_lacks = noClasses()
+            .that()
+            .resideOutsideOfPackage("dev.rappel.engine.plan.saved")
+            .should()
+            .accessTargetWhere(describe(
+                    "is a constant of Plan.Unrecorded",
+                    access -> access.getTargetOwner().isEquivalentTo(Plan.Unrecorded.class)
+                            && access.getName().matches("[A-Z_]+")
+                            && !access.getOriginOwner().isEquivalentTo(Plan.Unrecorded.class)));
 
     @ArchTest
     static final ArchRule packages_are_free_of_cycles =

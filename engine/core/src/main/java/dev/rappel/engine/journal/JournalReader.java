@@ -1,6 +1,7 @@
 package dev.rappel.engine.journal;
 
 import dev.rappel.engine.event.Event;
+import dev.rappel.engine.plan.saved.ActMigration;
 import dev.rappel.engine.secret.DigestKey;
 import dev.rappel.engine.secret.DigestKeyFile;
 import dev.rappel.engine.text.Failure;
@@ -87,6 +88,9 @@ public final class JournalReader {
             throw unreadable()
                     .why("the journal was written by a newer version of rappel (format " + format + ")")
                     .help("use that version of rappel to read the journal");
+        }
+        if (format < Journal.FORMAT) {
+            lines.forEach(ActMigration::upgrade);
         }
         try {
             return format == 1

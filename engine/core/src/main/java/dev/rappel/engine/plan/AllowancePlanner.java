@@ -10,7 +10,6 @@ import dev.rappel.engine.plan.allowance.PermitScope;
 import dev.rappel.engine.playbook.model.BlockSection;
 import dev.rappel.engine.playbook.model.Task;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.EnumMap;
 import java.util.EnumSet;
 import java.util.HashSet;
@@ -37,10 +36,6 @@ import java.util.stream.IntStream;
 public final class AllowancePlanner {
     private static final Set<Operation> ALL_BUT_REMOVE = EnumSet.complementOf(EnumSet.of(Operation.REMOVE));
 
-    /** Approves removals without naming them. Only derived allowances have it. */
-    public static final Permit ANY_REMOVAL =
-            new Permit(new PermitScope.AnySubject(Set.of(Operation.REMOVE), Set.of()), Cause.SIDE_EFFECT);
-
     /**
      * What a task's outcomes do not show.
      *
@@ -50,7 +45,6 @@ public final class AllowancePlanner {
      * @param removals what it may remove, by host
      */
     public record TaskTraits(boolean elsewhere, boolean retried, boolean always, Map<String, List<String>> removals) {
-        private static final TaskTraits NONE = new TaskTraits(false, false, false, Map.of());
 
         public static TaskTraits of(Task task, Map<String, List<String>> removals) {
             return new TaskTraits(
@@ -72,23 +66,6 @@ public final class AllowancePlanner {
     public AllowancePlanner(UnaryOperator<String> machines) {
         this.machines = machines;
         this.sideEffects = new SideEffects(machines);
-    }
-
-    /**
-     * Derives the allowances of a plan that was saved without them. The versions that saved such plans approved any
-     * removal after a side effect, without naming it.
-     */
-    public static List<PlayPlan> derive(List<PlayPlan> plays) {
-        AllowancePlanner planner = new AllowancePlanner(UnaryOperator.identity());
-        List<PlayPlan> derived = new ArrayList<>();
-        for (PlayPlan play : plays) {
-            PlayPlan planned =
-                    planner.plan(play, Collections.nCopies(play.tasks().size(), TaskTraits.NONE));
-            derived.add(planned.withTasks(planned.tasks().stream()
-                    .map(task -> task.withAllowance(task.allowance().plus(new Allowance(List.of(ANY_REMOVAL)))))
-                    .toList()));
-        }
-        return derived;
     }
 
     /**

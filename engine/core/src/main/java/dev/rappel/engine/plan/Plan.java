@@ -6,6 +6,7 @@ import dev.rappel.engine.module.Notices;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /**
@@ -18,11 +19,9 @@ import java.util.stream.Stream;
  * @param plays the plays in execution order
  * @param identities the service instances that the plan is bound to
  * @param resumed the ledger that a run of this plan starts from
- * @param legacy whether it was saved by a version that recorded neither identities nor the details
- *     of acts
+ * @param unrecorded what a migrated plan lacks; only the comparison with a new plan reads it
  * @param pluginGuards the services that plug-ins guarded; running, resuming and undoing the plan require those guards
  * @param ansibleCore the version of ansible-core, if the plan needs it
- * @param hasAllFiles false if it was saved by a version that recorded only the {@link #directFiles}
  */
 public record Plan(
         String id,
@@ -32,10 +31,9 @@ public record Plan(
         List<PlayPlan> plays,
         List<HostIdentity> identities,
         Ledger resumed,
-        boolean legacy,
+        Set<Unrecorded> unrecorded,
         List<String> pluginGuards,
         Optional<String> ansibleCore,
-        boolean hasAllFiles,
         PlanBinding binding,
         ClientImpact clientImpact) {
     public Plan {
@@ -46,11 +44,12 @@ public record Plan(
                 .toList();
         identities = List.copyOf(identities);
         pluginGuards = List.copyOf(pluginGuards);
+        unrecorded = Set.copyOf(unrecorded);
     }
 
     /** Creates a plan that has no service identities and does not resume a run. */
     public Plan(String id, Instant made, PlanRequest request, List<FileHash> files, List<PlayPlan> plays) {
-        this(id, made, request, files, plays, List.of(), Ledger.EMPTY, false);
+        this(id, made, request, files, plays, List.of(), Ledger.EMPTY);
     }
 
     /** Creates a plan that needs neither a plug-in's guard nor ansible-core. */
@@ -61,8 +60,7 @@ public record Plan(
             List<FileHash> files,
             List<PlayPlan> plays,
             List<HostIdentity> identities,
-            Ledger resumed,
-            boolean legacy) {
+            Ledger resumed) {
         this(
                 id,
                 made,
@@ -71,10 +69,9 @@ public record Plan(
                 plays,
                 identities,
                 resumed,
-                legacy,
+                Set.of(),
                 List.of(),
                 Optional.empty(),
-                false,
                 PlanBinding.NONE,
                 ClientImpact.UNKNOWN);
     }
@@ -93,33 +90,35 @@ public record Plan(
                 plays,
                 identities,
                 resumed,
-                legacy,
+                unrecorded,
                 pluginGuards,
                 ansibleCore,
-                hasAllFiles,
                 binding,
                 clientImpact);
     }
 
-    /** Returns this plan as far as a saved one approves it.  */
-    public Plan approvedBy(Plan saved) {
-        if (saved.clientImpact.allowsPrecautions()) {
-            return this;
-        }
+    public Plan with(List<PlayPlan> others, ClientImpact impact) {
         return new Plan(
                 id,
                 made,
                 request,
                 files,
-                plays.stream().map(ClientImpact::withoutPrecautions).toList(),
+                others,
                 identities,
                 resumed,
-                legacy,
+                unrecorded,
                 pluginGuards,
                 ansibleCore,
-                hasAllFiles,
                 binding,
-                clientImpact.ofOlderPlan(plays));
+                impact);
+    }
+
+    /** What a stored plan does not say, so that a new one cannot be compared with it in that. */
+    public enum Unrecorded {
+        /** The identities of services, and all of an act but its kind, subject and diff. */
+        ACT_DETAILS,
+        /** The files that are not {@linkplain Plan#directFiles direct}. */
+        INDIRECT_FILES
     }
 
     public Plan resuming(Ledger ledger) {
@@ -131,10 +130,9 @@ public record Plan(
                 plays,
                 identities,
                 ledger,
-                legacy,
+                unrecorded,
                 pluginGuards,
                 ansibleCore,
-                hasAllFiles,
                 binding,
                 clientImpact);
     }
@@ -179,7 +177,7 @@ public record Plan(
         }
     }
 
-    /** Returns the paths of the files that every version has recorded, which include the playbooks and inventories. */
+    /** Returns the paths of the files that define the run, which include the playbooks and inventories. */
     public List<String> directFiles() {
         return files.stream()
                 .filter(file -> file.use() == FileHash.Use.DIRECT)
@@ -279,20 +277,7 @@ public record Plan(
     }
 
     private Plan withPlays(List<PlayPlan> others) {
-        return new Plan(
-                id,
-                made,
-                request,
-                files,
-                others,
-                identities,
-                resumed,
-                legacy,
-                pluginGuards,
-                ansibleCore,
-                hasAllFiles,
-                binding,
-                clientImpact);
+        return with(others, clientImpact);
     }
 
     /** Whether any task cannot work. */

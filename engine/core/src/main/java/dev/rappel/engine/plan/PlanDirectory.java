@@ -5,12 +5,8 @@ import dev.rappel.engine.text.LocalPaths;
 import dev.rappel.engine.text.syntax.ShellWords;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Comparator;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Finds the directory to which the relative paths of a plan refer. */
@@ -39,7 +35,7 @@ public final class PlanDirectory {
 
     /** Returns the directory in which the plan was created, whether or not it still exists. */
     public static Optional<Path> original(Plan plan) {
-        return plan.binding().directory().map(Path::of).or(() -> inferred(plan));
+        return plan.binding().directory().map(Path::of);
     }
 
     /** Like {@link #original}, but empty if the checkout has moved: the directory has none of the plan's inputs. */
@@ -73,24 +69,8 @@ public final class PlanDirectory {
                 .toList();
     }
 
-    /** An older plan has only the absolute paths of its files. Its directory is one from which its inputs lead to them. */
-    private static Optional<Path> inferred(Plan plan) {
-        List<Path> inputs = relativeInputs(plan);
-        Set<Path> known = plan.directFiles().stream()
-                .flatMap(file -> Stream.iterate(Path.of(file), Objects::nonNull, Path::getParent))
-                .collect(Collectors.toSet());
-        Stream<Path> ancestors = known.stream()
-                .filter(path -> !Files.isRegularFile(path))
-                .sorted(Comparator.comparingInt(Path::getNameCount).thenComparing(Comparator.naturalOrder()));
-        return Stream.concat(Stream.of(LocalPaths.directory()), ancestors)
-                .filter(directory -> !inputs.isEmpty()
-                        && inputs.stream()
-                                .allMatch(input ->
-                                        known.contains(directory.resolve(input).normalize())))
-                .findFirst();
-    }
-
-    private static List<Path> relativeInputs(Plan plan) {
+    /** Returns the playbooks and inventories that are relative to the directory. */
+    public static List<Path> relativeInputs(Plan plan) {
         return Stream.concat(
                         plan.request().playbooks().stream(),
                         plan.request().inventories().stream().filter(inventory -> !inventory.contains(",")))

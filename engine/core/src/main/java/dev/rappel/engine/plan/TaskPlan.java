@@ -223,7 +223,7 @@ public record TaskPlan(
                 hook);
     }
 
-    TaskPlan withAllowance(Allowance other) {
+    public TaskPlan withAllowance(Allowance other) {
         return new TaskPlan(
                 number, title, module, where, readOnly, onFailure, follows, changedEarlier, hostPlans, other, hook);
     }

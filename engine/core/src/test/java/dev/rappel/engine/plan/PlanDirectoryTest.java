@@ -2,6 +2,8 @@ package dev.rappel.engine.plan;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.rappel.engine.plan.saved.PlanJson;
+import dev.rappel.engine.secret.KnownSecrets;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -17,7 +19,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** The directory of a plan that an older version has saved without it. */
 final class PlanDirectoryTest {
     private static Plan plan(Path root, String inventory, String... files) {
-        return new Plan(
+        Plan plan = new Plan(
                 "7K3",
                 Instant.EPOCH,
                 new PlanRequest(
@@ -32,6 +34,7 @@ final class PlanDirectoryTest {
                         .map(file -> new Plan.FileHash(root.resolve(file).toString(), ""))
                         .toList(),
                 List.of());
+        return PlanJson.read(new PlanJson(new KnownSecrets()).write(plan).put("format", 1));
     }
 
     @ParameterizedTest

@@ -85,7 +85,8 @@ final class ApprovalTest {
     private Plan edited(Plan plan, Consumer<ObjectNode> edit) {
         ObjectNode json = new PlanJson(trial.secrets).write(plan);
         edit.accept(json);
-        return PlanJson.read(json);
+        // Only format 1 can lack the identities.
+        return PlanJson.read(json.has("identities") ? json : json.put("format", 1));
     }
 
     private List<String> differences(Plan saved, String playbook) {

@@ -147,8 +147,7 @@ final class Trial {
                 List.of(),
                 plays,
                 new IdentityProbe(inventory, calls, hosts).of(plays, 4),
-                calls.ledger(),
-                false);
+                calls.ledger());
         plans.add(plan);
         hosts.forgetCounters();
         afterPlan.run();

@@ -236,7 +236,7 @@ final class EngineAdapter {
                 new CallResolver(modules, connections, false, secrets, playbooks, Optional.empty()).resuming(ledger);
         Session session = new Session(inventory, calls, hosts, FORKS);
         List<PlayPlan> plays = session.plan(playbooks).plays();
-        Plan plan = new Plan("SIM", Instant.EPOCH, REQUEST, List.of(), plays, List.of(), calls.ledger(), false);
+        Plan plan = new Plan("SIM", Instant.EPOCH, REQUEST, List.of(), plays, List.of(), calls.ledger());
         RunSettings settings = new RunSettings(
                         name,
                         "the simulation",

@@ -18,6 +18,7 @@ import java.util.OptionalInt;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ObjectNode;
 
 /** The format of a fleet log stays that of the released version. */
 final class FleetJsonTest {
@@ -109,6 +110,7 @@ final class FleetJsonTest {
     }
 
     private static JsonNode tree(String line) throws IOException {
-        return JsonMapper.shared().readTree(line);
+        // The plan has a format of its own.
+        return ((ObjectNode) JsonMapper.shared().readTree(line)).without("plan");
     }
 }

@@ -142,7 +142,7 @@ final class MoreWorkTest {
                 .hasSize(3)
                 .contains("h1: \"drop\" may remove data, which the plan does not name");
 
-        ObjectNode json = new PlanJson(trial.secrets).write(saved);
+        ObjectNode json = new PlanJson(trial.secrets).write(saved).put("format", 1);
         json.findParents("allowance").forEach(node -> ((ObjectNode) node).remove("allowance"));
         assertThat(PlanDifference.of(PlanJson.read(json), plan(), trial.secrets))
                 .isEmpty();

@@ -165,9 +165,6 @@ public final class AnsibleUserModule implements Remover<AnsibleUserArguments, An
         if (steps.isEmpty()) {
             return List.of();
         }
-        if (!setsPassword) {
-            steps.addFirst(UserModule.step(converted, "keep"));
-        }
         return List.of(Act.quiet(
                         Act.Kind.CHANGE,
                         "user " + args.name(),

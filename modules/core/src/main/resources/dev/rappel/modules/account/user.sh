@@ -114,7 +114,6 @@ password-back)
   IFS=: read -r hash last _ < "$kept"
   printf '%s:%s\n' "$n" "$hash" | chpasswd -e && chage -d "${last:--1}" "$n" && forget
   ;;
-keep) ;; # Released plans have this step, and are compared with today's steps.
 age) # options of chage
   chage "$@" "$n"
   ;;

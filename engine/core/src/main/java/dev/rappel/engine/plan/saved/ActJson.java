@@ -225,11 +225,6 @@ public final class ActJson {
         }
         effects.addAll(SCHEMA.codec(HadProcesses.class).list().read(act.path("had_processes")));
         effects.addAll(SCHEMA.codec(PackageChange.class).list().read(act.path("packages")));
-        if (!act.has("packages")
-                && act.path("subject").asString("").equals(PackageChange.ACT_SUBJECT)
-                && act.has("details")) {
-            effects.addAll(PackageChange.fromDetails(Codec.TEXT.byName().read(act.get("details"))));
-        }
         effects.addAll(SCHEMA.codec(ResumePoint.class).list().read(act.path("resume_points")));
         effects.addAll(SCHEMA.codec(InferredReload.class).list().read(act.path("inferred_reloads")));
         if (act.has("inferred")) {

@@ -4,7 +4,6 @@ import dev.rappel.engine.host.LocalFileDigest;
 import dev.rappel.engine.json.ValueJson;
 import dev.rappel.engine.module.Act;
 import dev.rappel.engine.module.ServiceIdentity;
-import dev.rappel.engine.plan.AllowancePlanner;
 import dev.rappel.engine.plan.GuardedCluster;
 import dev.rappel.engine.plan.HostIdentity;
 import dev.rappel.engine.plan.Plan;
@@ -82,10 +81,9 @@ public final class PlanDifference {
         compareFiles(saved, now, path -> masking.mask(secrets.unseal(path)), secrets.key());
         compareAnsibleCore(saved, now);
         compareIdentities(saved, now);
-        if (saved.legacy()) {
+        if (saved.unrecorded().contains(Plan.Unrecorded.ACT_DETAILS)) {
             comparePlays(
-                    LegacyPlans.reduce(before.plays(), after.plays()),
-                    LegacyPlans.reduce(after.plays(), after.plays()));
+                    OlderPlans.reduce(before.plays(), after.plays()), OlderPlans.reduce(after.plays(), after.plays()));
         } else {
             comparePlays(before.plays(), after.plays());
         }
@@ -106,11 +104,12 @@ public final class PlanDifference {
 
     /** A plan of an older version lacks the indirect files, and may have some that the play itself writes. */
     private void compareFiles(Plan saved, Plan now, UnaryOperator<String> masking, DigestKey key) {
+        boolean lacksFiles = saved.unrecorded().contains(Plan.Unrecorded.INDIRECT_FILES);
         lines.addAll(new FileDifference(saved, now, masking, key)
                 .find(
                         file -> duringRun && file.use() == Plan.FileHash.Use.AFTER_COMMAND,
-                        file -> !saved.hasAllFiles() && file.use() != Plan.FileHash.Use.DIRECT,
-                        file -> !file.guard() && (allowsLess || (!saved.hasAllFiles() && isUnchanged(file)))));
+                        file -> lacksFiles && file.use() != Plan.FileHash.Use.DIRECT,
+                        file -> !file.guard() && (allowsLess || (lacksFiles && isUnchanged(file)))));
     }
 
     private static boolean isUnchanged(Plan.FileHash file) {
@@ -259,7 +258,7 @@ public final class PlanDifference {
     private static List<String> unnamedRemovals(TaskPlan saved, TaskPlan.HostPlan now) {
         List<String> unnamed = new ArrayList<>(now.allowance().removals());
         Allowance approved = saved.allowanceOn(now.host());
-        if (approved.permits().contains(AllowancePlanner.ANY_REMOVAL)
+        if (approved.permits().contains(PlanMigration.ANY_REMOVAL)
                 || approved.scopes(PermitScope.Anything.class).findAny().isPresent()) {
             return List.of();
         }

@@ -21,7 +21,6 @@ import dev.rappel.engine.module.ServiceIdentity;
 import dev.rappel.engine.plan.Acceptances;
 import dev.rappel.engine.plan.AccessSettings;
 import dev.rappel.engine.plan.AdHocTask;
-import dev.rappel.engine.plan.AllowancePlanner;
 import dev.rappel.engine.plan.ClientImpact;
 import dev.rappel.engine.plan.ClusterSelection;
 import dev.rappel.engine.plan.CommandTurns;
@@ -46,8 +45,8 @@ import tools.jackson.databind.node.ObjectNode;
 
 /** Serializes a plan as JSON, for both plan files and machine-readable output. */
 public final class PlanJson {
-    /** The format version, which is incremented when older versions of Rappel can no longer read the format. */
-    public static final int FORMAT = 1;
+    /** Raised whenever the shape changes; {@link PlanMigration} upgrades the earlier ones. */
+    public static final int FORMAT = 2;
 
     private static final String KIND = "rappel-plan";
     private static final Schema SCHEMA = ActJson.SCHEMA.extendStrictly();
@@ -75,20 +74,19 @@ public final class PlanJson {
                 field("figures").using(Codec.REQUIRED_MAP),
                 StoredField.unstored("hazards", _ -> List.of()));
         SCHEMA.record(ClientImpact.class, omitEmpty("precautions"), omitEmpty("client_forecasts"));
-        Codec<List<PlayPlan>> plays = SCHEMA.codec(PlayPlan.class).list();
+
         SCHEMA.record(
                 Plan.class,
                 unmasked("id"),
                 "made",
                 "asked",
                 "files",
-                field("plays").using(new Codec<>(plays::write, node -> withAllowances(plays.read(node), node))),
+                "plays",
                 "identities",
                 unstored("resumed", _ -> Ledger.EMPTY),
-                unstored("legacy", plan -> !plan.has("identities")),
+                omitEmpty("unrecorded"),
                 omitEmpty("plugin_guards").unmasked(),
                 unmasked("ansible_core"),
-                omitEmpty("all_files"),
                 inline("binding"),
                 inline("client_impact"));
     }
@@ -149,8 +147,7 @@ public final class PlanJson {
                 omitEmpty("follows"),
                 omitEmpty("changed_earlier"),
                 "hosts",
-                // Written even if empty: it distinguishes the plan from one that was saved without allowances.
-                "allowance",
+                omitEmpty("allowance"),
                 "hook");
     }
 
@@ -221,9 +218,6 @@ public final class PlanJson {
         ObjectNode node = Codec.JSON.objectNode().put("kind", KIND).put("format", FORMAT);
         node.setAll(SCHEMA.write(plan, encoding));
         SecretDigests.hideHashes(plan.files(), node);
-        if (plan.legacy()) {
-            node.remove("identities");
-        }
         return node;
     }
 
@@ -234,23 +228,17 @@ public final class PlanJson {
         if (!isPlan(node)) {
             throw new IllegalArgumentException("the file is not a Rappel plan");
         }
-        if (node.path("format").asInt(0) != FORMAT) {
+        int format = node.path("format").asInt(0);
+        if (format < 1 || format > FORMAT) {
             throw new IllegalArgumentException("the plan uses format "
-                    + node.path("format").asString("") + ", but this version of rappel requires format " + FORMAT);
+                    + node.path("format").asString("") + ", but this version of rappel reads up to format " + FORMAT);
         }
         try {
-            Plan plan = SCHEMA.codec(Plan.class).read(node);
-            return plan.resuming(ResumeStateJson.read(node.path("resumed"), plan.plays()));
+            Codec<Plan> codec = SCHEMA.codec(Plan.class);
+            return format == FORMAT ? codec.read(node) : PlanMigration.read(node, codec);
         } catch (DateTimeParseException e) {
             throw new IllegalArgumentException("the plan has an invalid timestamp or duration", e);
         }
-    }
-
-    private static List<PlayPlan> withAllowances(List<PlayPlan> plays, JsonNode stored) {
-        boolean hasAllowances = stored.valueStream()
-                .flatMap(play -> play.path("tasks").valueStream())
-                .allMatch(task -> task.has("allowance"));
-        return hasAllowances ? plays : AllowancePlanner.derive(plays);
     }
 
     /** Ignores a value that this version does not know. */

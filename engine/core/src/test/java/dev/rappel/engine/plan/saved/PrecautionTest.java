@@ -7,7 +7,6 @@ import dev.rappel.engine.module.Act;
 import dev.rappel.engine.module.Approval;
 import dev.rappel.engine.module.ClientForecast;
 import dev.rappel.engine.module.ModuleCall;
-import dev.rappel.engine.plan.AllowancePlanner;
 import dev.rappel.engine.plan.ClientImpact;
 import dev.rappel.engine.plan.Plan;
 import dev.rappel.engine.plan.PlanBinding;
@@ -20,6 +19,7 @@ import dev.rappel.engine.secret.KnownSecrets;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 
@@ -38,8 +38,8 @@ final class PrecautionTest {
         PlannedOutcome outcome = new PlannedOutcome.Acts(List.of(acts), Optional.empty(), new TreeSet<>());
         TaskPlan task = new TaskPlan(
                 0, "Enable", "etcd.downgrade", "p.yml:3", List.of(new TaskPlan.HostPlan("h1", List.of(outcome))));
-        List<PlayPlan> plays =
-                AllowancePlanner.derive(List.of(new PlayPlan(0, "Before", "", false, List.of("h1"), List.of(task))));
+        List<PlayPlan> plays = PlanMigration.withAllowances(
+                List.of(new PlayPlan(0, "Before", "", false, List.of("h1"), List.of(task))));
         PlanRequest request = new PlanRequest(
                 List.of("p.yml"), List.of("hosts.ini"), Optional.empty(), List.of(), List.of(), List.of(), false);
         Plan plan = new Plan(
@@ -50,10 +50,9 @@ final class PrecautionTest {
                 plays,
                 List.of(),
                 Ledger.EMPTY,
-                false,
+                Set.of(),
                 List.of(),
                 Optional.empty(),
-                true,
                 PlanBinding.NONE,
                 impact);
         return PlanJson.read(new PlanJson(secrets).write(plan));
@@ -66,7 +65,7 @@ final class PrecautionTest {
         assertThat(with.clientImpact()).isEqualTo(IMPACT);
         assertThat(PlanDifference.of(without, with, secrets)).isEmpty();
         assertThat(PlanDifference.of(with, without, secrets)).isEmpty();
-        assertThat(with.approvedBy(without)).isEqualTo(with);
+        assertThat(OlderPlans.approvedBy(without, with)).isEqualTo(with);
         assertThat(PlanDifference.of(without, plan(IMPACT, PRECAUTION.withEffects(List.of()), ENABLE), secrets))
                 .isNotEmpty();
     }
@@ -78,7 +77,7 @@ final class PrecautionTest {
         assertThat(new PlanJson(secrets).write(older).has("precautions")).isFalse();
         assertThat(PlanDifference.of(older, now, secrets)).isEmpty();
 
-        Plan approved = now.approvedBy(older);
+        Plan approved = OlderPlans.approvedBy(older, now);
         TaskPlan task = approved.plays().getFirst().tasks().getFirst();
         assertThat(approved.clientImpact().allowsPrecautions()).isFalse();
         assertThat(approved.clientImpact().forecasts().getFirst().warning().orElseThrow())
