@@ -53,7 +53,7 @@ final class EngineArchitectureTest {
             .resideOutsideOfPackages("dev.rappel.engine.plan.saved", "dev.rappel.engine.journal")
             .should()
             .dependOnClassesThat()
-            .haveNameMatching(".*\\.(\\w+Migration|OldJournals|FirstJournalFormat|ResumeStateJson)");
+            .haveNameMatching(".*\\.(\\w+Migration|InferredEvents|FirstJournalFormat|ResumeStateJson)");
 
     @ArchTest
     static final ArchRule only_the_comparison_asks_what_a_plan_lacks = noClasses()

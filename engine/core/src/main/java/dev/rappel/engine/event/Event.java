@@ -143,7 +143,7 @@ public sealed interface Event {
             acts = List.copyOf(acts);
         }
 
-        /** Creates the event as older journals have it, where only an irreversible change is known to have side effects. */
+        /** Creates the event for a change without a checkpoint, which has side effects only if it is irreversible. */
         public ChangeStarted(
                 Instant at, Place place, String on, String module, Optional<String> user, List<Act> acts, Undo undo) {
             this(at, place, on, module, user, acts, undo, undo instanceof Undo.Impossible, Optional.empty());
@@ -212,10 +212,10 @@ public sealed interface Event {
     /**
      * The data that a resumed run needs to skip a finished change. It is written only to the journal.
      *
-     * @param arguments the digest of the task's arguments
+     * @param arguments the digest of the task's arguments, if it is known
      * @param done the results of the acts
      */
-    record Receipt(String arguments, Value.MapValue done) {}
+    record Receipt(Optional<String> arguments, Value.MapValue done) {}
 
     /** The host rejected a started act without running any of it. */
     record ActRefused(Instant at, Place place, int number) implements Event {}
@@ -317,7 +317,7 @@ public sealed interface Event {
 
     record UndoStarted(Instant at, String host, int acts) implements Event {}
 
-    /** @param entry the ledger entry that the step reverts; absent in older journals */
+    /** @param entry the ledger entry that the step reverts, if it is known */
     record UndoStepStarted(Instant at, Place place, Step step, OptionalLong entry) implements Event {
         public UndoStepStarted(Instant at, Place place, Step step) {
             this(at, place, step, OptionalLong.empty());

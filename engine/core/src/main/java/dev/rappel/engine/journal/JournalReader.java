@@ -1,7 +1,6 @@
 package dev.rappel.engine.journal;
 
 import dev.rappel.engine.event.Event;
-import dev.rappel.engine.plan.saved.ActMigration;
 import dev.rappel.engine.secret.DigestKey;
 import dev.rappel.engine.secret.DigestKeyFile;
 import dev.rappel.engine.text.Failure;
@@ -89,19 +88,18 @@ public final class JournalReader {
                     .why("the journal was written by a newer version of rappel (format " + format + ")")
                     .help("use that version of rappel to read the journal");
         }
-        if (format < Journal.FORMAT) {
-            lines.forEach(ActMigration::upgrade);
-        }
         try {
-            return format == 1
-                    ? FirstJournalFormat.events(lines, file)
-                    : ActEffects.restore(lines.stream().map(EventJson::read).toList());
+            return format < Journal.FORMAT ? JournalMigration.events(format, lines, file) : parse(lines);
         } catch (IllegalArgumentException | DateTimeException e) {
             throw unreadable()
                     .why(String.valueOf(e.getMessage()))
                     .help("run the playbook again instead; a new run checks the state of each host first")
                     .cause(e);
         }
+    }
+
+    static List<Event> parse(List<JsonNode> lines) {
+        return ActEffects.restore(lines.stream().map(EventJson::read).toList());
     }
 
     private Failure unreadable() {

@@ -120,10 +120,6 @@ public final class LedgerFold {
     /** Whether the run has got past locking its hosts. */
     private boolean begun;
 
-    synchronized void replace(Entry entry) {
-        entries.replace(entry);
-    }
-
     synchronized void apply(Event event) {
         switch (event) {
             case Event.RunStarted started -> start(started);
@@ -323,7 +319,7 @@ public final class LedgerFold {
                 entries.nextId(),
                 place,
                 task.invocation.orElseGet(
-                        () -> Invocation.legacy(Optional.empty(), change.on(), new RunAs(change.user()))),
+                        () -> Invocation.unidentified(Optional.empty(), change.on(), new RunAs(change.user()))),
                 currentBatch.getOrDefault(place.host(), Entry.UNKNOWN_BATCH),
                 new Entry.Intent(change.acts(), change.undo(), change.sideEffects(), change.checkpoint()),
                 Entry.Progress.NONE);
@@ -354,7 +350,7 @@ public final class LedgerFold {
                 .ifPresent(id -> entries.update(id, entry -> {
                     Invocation call = entry.invocation();
                     return entry.withDone(receipt.done())
-                            .with(call.withArguments(call.arguments().orElse(receipt.arguments())));
+                            .with(call.withArguments(call.arguments().or(receipt::arguments)));
                 }));
     }
 

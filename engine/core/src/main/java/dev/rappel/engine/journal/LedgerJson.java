@@ -42,7 +42,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Function;
 import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -102,9 +101,8 @@ final class LedgerJson {
         SCHEMA.record(Place.class, "play", "task", "turn", "host", "title");
         SCHEMA.record(RunAs.class, "user");
         StoredField traits = field("traits").using(sortedByName(Invocation.Trait.class));
-        Codec<Invocation> call = SCHEMA.record(
-                Invocation.class, unmasked("item"), unmasked("digest"), "on", "machine", inline("user"), traits);
-        SCHEMA.define(Invocation.class, call.map(OldJournals::upgrade, Function.identity()));
+        SCHEMA.record(Invocation.class, unmasked("item"), unmasked("digest"), "on", "machine", inline("user"), traits);
+
         SCHEMA.record(Interruption.Member.class, unmasked("service"), "host", "unit", "cluster");
         SCHEMA.record(
                 Interruption.class,

@@ -22,7 +22,6 @@ import dev.rappel.engine.plan.HostIdentity;
 import dev.rappel.engine.plan.Plan;
 import dev.rappel.engine.plan.PlayPlan;
 import dev.rappel.engine.plan.disruption.CrashReview;
-import dev.rappel.engine.plan.resolve.Outlines;
 import dev.rappel.engine.secret.KnownSecrets;
 import dev.rappel.engine.secret.SecretsFile;
 import dev.rappel.engine.text.Failure;
@@ -195,18 +194,7 @@ public final class RecordedRun {
 
     /** Like {@link #summary(ZoneId)}, with the commands that apply by now. */
     public Event.RunEnded summary(ZoneId zone, List<NextCommand> next) {
-        // Older versions recorded no end state, without which a host that failed halfway would count as unchanged.
-        boolean isMissing = endState().equals(EndState.NONE)
-                && events.getLast() instanceof Event.RunEnded
-                && hosts().stream().anyMatch(host -> host.standing() == Event.HostStatus.PARTLY);
-        return new Event.RunEnded(
-                last(),
-                name(),
-                hosts(),
-                failure(zone),
-                next,
-                took(),
-                isMissing ? folded().endState(List.of()) : endState());
+        return new Event.RunEnded(last(), name(), hosts(), failure(zone), next, took(), endState());
     }
 
     /** A run that was killed has not observed its services at its end. */
@@ -256,7 +244,7 @@ public final class RecordedRun {
     public Ledger ledger(KnownSecrets secrets) throws Failure {
         Ledger ledger = folded().ledger();
         if (ledger.outline().equals(Outline.NONE)) {
-            return OldJournals.restoreHostNames(ledger, plan(), secrets).with(Outlines.of(plan(), secrets.key()));
+            return JournalMigration.withOutline(ledger, plan(), secrets);
         }
         if (!isComplete || !ledger.outline().key().equals(secrets.key().fingerprint())) {
             throw Failure.of(Failure.Kind.REFUSED, "cannot match the tasks of " + name() + " with the playbook")
@@ -460,14 +448,8 @@ public final class RecordedRun {
     }
 
     private Set<String> restoredMachines() {
-        return machinesOf(entry -> entry.isIrreversible() && replacesData(entry.acts()));
-    }
-
-    /** Older journals show a restore only as an outage with a change. An outage that only restarts does not count. */
-    private static boolean replacesData(List<Act> acts) {
-        return acts.stream().anyMatch(Act::replacesService)
-                || (acts.stream().anyMatch(Act::causesOutage)
-                        && acts.stream().anyMatch(act -> act.kind() == Act.Kind.CHANGE));
+        return machinesOf(
+                entry -> entry.isIrreversible() && entry.acts().stream().anyMatch(Act::replacesService));
     }
 
     private Set<String> machinesOf(Predicate<Entry> selected) {

@@ -89,10 +89,10 @@ public final class RunState {
     /** Returns the state after the events of a journal. */
     public static RunState after(List<Event> events) {
         RunState state = new RunState(new LedgerFold());
-        OldJournals old = new OldJournals(state.ledger);
+
         for (Event event : events) {
             state.ledger.apply(event);
-            old.amend(event);
+
             state.apply(event);
         }
         return state;

@@ -7,8 +7,8 @@ import java.util.Set;
 /**
  * What a task iteration was asked to do. Content is present only as keyed digests, which masking never alters.
  *
- * @param item identifies the loop item regardless of its index; absent in journals of formats 1 and 2
- * @param arguments the digest of the evaluated arguments; absent in journals of format 1
+ * @param item identifies the loop item regardless of its index; absent if the call is {@link #unidentified}
+ * @param arguments the digest of the evaluated arguments; absent if it is unknown
  * @param on the inventory name that the call ran on, which is the delegate for a delegated task
  * @param machine the canonical name of that machine
  */
@@ -48,14 +48,14 @@ public record Invocation(
         traits = Set.copyOf(traits);
     }
 
-    /** Returns what a journal of format 1 or 2 says about a call. */
-    public static Invocation legacy(Optional<String> arguments, String on, RunAs user) {
+    /** Returns a call of which the journal has at most the digest. */
+    public static Invocation unidentified(Optional<String> arguments, String on, RunAs user) {
         return new Invocation(
                 Optional.empty(), arguments, on, on, user, Set.of(Trait.UNKNOWN_EFFECTS, Trait.UNCHECKED_UNDO));
     }
 
-    public Invocation withArguments(String digest) {
-        return new Invocation(item, Optional.of(digest), on, machine, user, traits);
+    public Invocation withArguments(Optional<String> digest) {
+        return new Invocation(item, digest, on, machine, user, traits);
     }
 
     public Invocation as(RunAs other) {

@@ -76,7 +76,7 @@ public record Ledger(
         inherited = List.copyOf(inherited);
     }
 
-    /** Creates a ledger with what format 2 records. */
+    /** Creates a ledger without recorded states, open hooks or the options of an undo. */
     public Ledger(
             String origin,
             Outline outline,

@@ -11,10 +11,6 @@
  * <p>A run that continues another journals the ledger that it starts from, so each journal is complete;
  * {@code Alignment} translates it to an edited playbook.
  *
- * <p>The present journal format is 4. Format 3 lacks the hosts' states and the blocks whose {@code always} is due.
- * Format 2 lacks the ledger's fields, and {@code FirstJournalFormat} reads format 1; {@code OldJournals} upgrades the
- * ledgers of both.
- *
  * <p>Must not depend on playbooks, plans, events or hosts.
  *
  * <p>Terms. <i>pinned</i>: left by a run that was killed or stopped, so that {@code resume} keeps to it.

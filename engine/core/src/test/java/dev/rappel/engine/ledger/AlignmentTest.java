@@ -50,7 +50,7 @@ final class AlignmentTest {
         Entry entry = new Entry(
                 0,
                 new Place(0, task, 0, "h1", "task"),
-                Invocation.legacy(Optional.empty(), "h1", RunAs.LOGIN),
+                Invocation.unidentified(Optional.empty(), "h1", RunAs.LOGIN),
                 Entry.UNKNOWN_BATCH,
                 new Entry.Intent(List.of(), new Undo.Nothing(), false, Optional.empty()),
                 Entry.Progress.NONE);

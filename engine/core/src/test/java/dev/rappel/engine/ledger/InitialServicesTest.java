@@ -14,7 +14,7 @@ final class InitialServicesTest {
     private static final List<Entry> CHANGES = List.of(new Entry(
             3,
             new Place(0, 0, 0, "h1", "task"),
-            Invocation.legacy(Optional.empty(), "h1", RunAs.LOGIN),
+            Invocation.unidentified(Optional.empty(), "h1", RunAs.LOGIN),
             Entry.UNKNOWN_BATCH,
             new Entry.Intent(
                     List.of(Act.quiet(Act.Kind.CHANGE, "db.service", "stop")),

@@ -78,7 +78,9 @@ final class ResumeTest {
     private void dropReceipts() throws IOException {
         Files.writeString(
                 trial.journal,
-                Files.readString(trial.journal).replaceAll("\"(arguments|call|ledger)\":", "\"ignored\":"));
+                Files.readString(trial.journal)
+                        .replaceFirst("\"format\":\\d+", "\"format\":2")
+                        .replaceAll("\"(arguments|call|ledger)\":", "\"ignored\":"));
     }
 
     private long timesOnAnyHost(String act) {
@@ -534,7 +536,7 @@ final class ResumeTest {
         Entry copy = new Entry(
                         0,
                         new Place(0, 0, 0, "h1", "copy"),
-                        Invocation.legacy(Optional.empty(), "h1", RunAs.LOGIN),
+                        Invocation.unidentified(Optional.empty(), "h1", RunAs.LOGIN),
                         0,
                         new Entry.Intent(List.of(created), new Undo.Steps(List.of()), false, Optional.empty()),
                         Entry.Progress.NONE)

@@ -379,7 +379,7 @@ public final class CallBuilder<A extends Record> {
             String on,
             RunAs privileges,
             HiddenContent.Request diff) {
-        CallIdentity identity = new CallIdentity(0, "", this::digest, () -> legacyDigest(on));
+        CallIdentity identity = new CallIdentity(0, "", this::digest, () -> unkeyedDigest(on));
         return new CallResolution.Ready<>(module, call, title, on, privileges, diff, identity, CallHistory.NONE);
     }
 
@@ -393,8 +393,8 @@ public final class CallBuilder<A extends Record> {
         return secrets.key().digest(text.toString());
     }
 
-    /** Returns the digest that journals of format 2 hold: unkeyed, and therefore without secrets. */
-    private String legacyDigest(String on) {
+    /** Returns a digest without a key, and therefore without secrets. No migration can convert a stored one. */
+    private String unkeyedDigest(String on) {
         ValueJson json = new ValueJson(secrets.withoutPublicNames());
         StringBuilder text = new StringBuilder(spec.name()).append(' ').append(on);
         new TreeMap<>(given)

@@ -10,12 +10,12 @@ import java.util.function.Supplier;
  * @param iteration the index of the loop item
  * @param item identifies that item regardless of its index; empty without a loop
  * @param digest supplies the keyed digest of the evaluated arguments
- * @param legacyDigest supplies the digest that journals of format 2 hold
+ * @param unkeyedDigest supplies the digest that an {@linkplain Invocation#unidentified unidentified} call has
  */
-public record CallIdentity(int iteration, String item, Supplier<String> digest, Supplier<String> legacyDigest) {
+public record CallIdentity(int iteration, String item, Supplier<String> digest, Supplier<String> unkeyedDigest) {
 
     CallIdentity inLoop(int index, String loopItem) {
-        return new CallIdentity(index, loopItem, digest, legacyDigest);
+        return new CallIdentity(index, loopItem, digest, unkeyedDigest);
     }
 
     /** Whether a recorded call was for the same loop item. */
@@ -26,8 +26,8 @@ public record CallIdentity(int iteration, String item, Supplier<String> digest, 
     /** Whether a recorded call had the same arguments. Returns true if the journal does not say. */
     public boolean hasSameArguments(Invocation recorded, String on) {
         return recorded.arguments()
-                .map(stored ->
-                        (recorded.on().equals(on) && stored.equals(digest.get())) || stored.equals(legacyDigest.get()))
+                .map(stored -> (recorded.on().equals(on) && stored.equals(digest.get()))
+                        || (recorded.item().isEmpty() && stored.equals(unkeyedDigest.get())))
                 .orElse(true);
     }
 }

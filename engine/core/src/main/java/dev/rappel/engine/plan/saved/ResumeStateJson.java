@@ -84,7 +84,7 @@ final class ResumeStateJson {
         return new Entry(
                         id,
                         place,
-                        Invocation.legacy(digest, place.host(), RunAs.LOGIN),
+                        Invocation.unidentified(digest, place.host(), RunAs.LOGIN),
                         batch,
                         new Entry.Intent(acts, UNRECORDED, false, Optional.empty()),
                         Entry.Progress.NONE)

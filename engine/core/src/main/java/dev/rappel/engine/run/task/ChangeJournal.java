@@ -155,6 +155,6 @@ public record ChangeJournal(
         if (attempt.hasSecretResult()) {
             fields.replaceAll((_, value) -> new Value.Secret(value));
         }
-        return new Event.Receipt(attempt.ready().identity().digest().get(), new Value.MapValue(fields));
+        return new Event.Receipt(Optional.of(attempt.ready().identity().digest().get()), new Value.MapValue(fields));
     }
 }
