@@ -20,6 +20,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.SequencedMap;
 import java.util.Set;
+import java.util.function.BiFunction;
 import java.util.function.Consumer;
 
 /** Resolves the {@code src} of a module that reads a file on the controller. */
@@ -48,36 +49,37 @@ public final class LocalSource {
      * @param isRemote whether the file is on the host instead, in which case the name is returned as it is
      */
     static Evaluable path(Evaluable name, String subdirectory, Evaluable isRemote) {
-        return name.thenRevealed((value, scope) -> isRemote.then((remote, _) -> {
-                    if (!(value instanceof Value.Text(String text))
-                            || text.isEmpty()
-                            || text.contains("://")
-                            || Coercion.truth(remote).orElse(false)) {
-                        return new Binding.Known(value);
-                    }
-                    try {
-                        List<Path> searchPath = searchPath(scope);
-                        Path file = Lookups.findFile(searchPath, subdirectory, text)
-                                .orElseGet(() -> searchPath
-                                        .getFirst()
-                                        .resolve(subdirectory)
-                                        .resolve(text));
-                        return new Binding.Known(
-                                new Value.Text(file.toAbsolutePath().normalize() + (text.endsWith("/") ? "/" : "")));
-                    } catch (InvalidPathException e) {
-                        return new Binding.Failed(
-                                Diagnostic.error(ModuleUseErrorCode.LOCAL_FILE, "`src` is not a valid path"));
-                    }
-                })
-                .evaluate(scope));
+        return name.thenRevealed(with(isRemote, (given, remote, scope) -> {
+            if (!isTrue(remote) && given instanceof Value.Text(String text) && isFileName(text)) {
+                return locate(text, subdirectory, searchPath(scope));
+            }
+            return new Binding.Known(given);
+        }));
+    }
+
+    private static boolean isFileName(String text) {
+        return !text.isEmpty() && !text.contains("://");
+    }
+
+    private static Binding locate(String name, String subdirectory, List<Path> searchPath) {
+        try {
+            Path file = Lookups.findFile(searchPath, subdirectory, name)
+                    .orElseGet(() -> searchPath.getFirst().resolve(subdirectory).resolve(name));
+            String absolute = file.toAbsolutePath().normalize().toString();
+            return new Binding.Known(new Value.Text(name.endsWith("/") ? absolute + "/" : absolute));
+        } catch (InvalidPathException e) {
+            return new Binding.Failed(Diagnostic.error(ModuleUseErrorCode.LOCAL_FILE, "`src` is not a valid path"));
+        }
     }
 
     /** Reports the file or directory at a {@link #path}. */
     static NamedFiles named(Evaluable path, Evaluable isRemote, boolean isTemplate, SourceSpan span) {
         return new NamedFiles((search, scope) -> {
-            if (!(isRemote.evaluate(scope) instanceof Binding.Known(Value remote)
-                            && Coercion.truth(remote).orElse(false))
-                    && search.reading(span, () -> path.evaluate(scope)) instanceof Binding.Known(Value name)
+            if (isRemote.evaluate(scope) instanceof Binding.Known(Value remote) && isTrue(remote)) {
+                return;
+            }
+            Binding found = search.reading(span, () -> path.evaluate(scope));
+            if (found instanceof Binding.Known(Value name)
                     && SecretTexts.reveal(name) instanceof Value.Text(String text)
                     && text.startsWith("/")) {
                 Consumer<Path> report = isTemplate ? search::source : search::data;
@@ -88,25 +90,31 @@ public final class LocalSource {
 
     /** Returns the text of a template. */
     static Evaluable rendered(Evaluable path, Evaluable options, SourceSpan span) {
-        Evaluable usable = scope ->
-                scope.files().search().isPresent() ? knownOptions(options.evaluate(scope)) : options.evaluate(scope);
-        return path.thenRevealed((name, scope) -> usable.then((given, _) -> {
-                    if (!(name instanceof Value.Text(String text)) || !Files.isRegularFile(Path.of(text))) {
-                        return new Binding.Failed(Diagnostic.error(
-                                ModuleUseErrorCode.LOCAL_FILE,
-                                "the template " + (name instanceof Value.Text(String missing) ? missing + " " : "")
-                                        + "does not exist",
-                                span));
-                    }
-                    LocalFiles files = scope.files();
-                    Binding result =
-                            files.render(Path.of(text), scope.context(), ((Value.MapValue) given).fields(), span);
-                    if (result instanceof Binding.Unknown) {
-                        files.template(Path.of(text), new DiagnosticCollector()).ifPresent(scope::probe);
-                    }
-                    return result;
-                })
-                .evaluate(scope));
+        Evaluable usable = scope -> {
+            boolean isSearchingFiles = scope.files().search().isPresent();
+            return isSearchingFiles ? knownOptions(options.evaluate(scope)) : options.evaluate(scope);
+        };
+        return path.thenRevealed(with(usable, (name, given, scope) -> {
+            if (!(name instanceof Value.Text(String text))) {
+                return missing("the template", span);
+            }
+            return Files.isRegularFile(Path.of(text))
+                    ? render(Path.of(text), (Value.MapValue) given, scope, span)
+                    : missing("the template " + text, span);
+        }));
+    }
+
+    private static Binding missing(String template, SourceSpan span) {
+        return new Binding.Failed(Diagnostic.error(ModuleUseErrorCode.LOCAL_FILE, template + " does not exist", span));
+    }
+
+    private static Binding render(Path template, Value.MapValue options, HostScope scope, SourceSpan span) {
+        LocalFiles files = scope.files();
+        Binding text = files.render(template, scope.context(), options.fields(), span);
+        if (text instanceof Binding.Unknown) {
+            files.template(template, new DiagnosticCollector()).ifPresent(scope::probe);
+        }
+        return text;
     }
 
     /** A template's includes do not depend on its {@code dest}. */
@@ -126,14 +134,27 @@ public final class LocalSource {
 
     /** Returns the plaintext of a file that is encrypted, and null for any other file. */
     static Evaluable decrypted(Evaluable path, Evaluable isRemote, SourceSpan span) {
-        return path.then((name, scope) -> isRemote.then((remote, _) -> {
-                    Value plain = name instanceof Value.Secret secret ? secret.reveal() : name;
-                    return plain instanceof Value.Text(String text)
-                                    && !Coercion.truth(remote).orElse(false)
-                                    && VaultDetector.isEncrypted(Path.of(text))
-                            ? scope.files().text(Path.of(text), span)
-                            : new Binding.Known(new Value.Nothing());
-                })
-                .evaluate(scope));
+        return path.then(with(isRemote, (name, remote, scope) -> {
+            if (!isTrue(remote)
+                    && SecretTexts.reveal(name) instanceof Value.Text(String text)
+                    && VaultDetector.isEncrypted(Path.of(text))) {
+                return scope.files().text(Path.of(text), span);
+            }
+            return new Binding.Known(new Value.Nothing());
+        }));
+    }
+
+    private static boolean isTrue(Value flag) {
+        return Coercion.truth(flag).orElse(false);
+    }
+
+    private interface Step {
+        Binding apply(Value path, Value argument, HostScope scope);
+    }
+
+    /** Gives a step the value of a second argument, and skips it if that has none. */
+    private static BiFunction<Value, HostScope, Binding> with(Evaluable argument, Step step) {
+        return (path, scope) ->
+                argument.then((value, _) -> step.apply(path, value, scope)).evaluate(scope);
     }
 }

@@ -50,16 +50,17 @@ final class DataDirectoryRule implements StartRule {
 
     /** Finds a directory of a static pod that a new pod would not keep. Only the kubelet can expand subPathExpr. */
     private static Optional<HostProblem> outsideHostPaths(MemberStart start) {
-        return start.member()
-                .manifest()
-                .filter(pod ->
-                        start.config().parseError().isEmpty() && !pod.text().contains("subPathExpr"))
-                .flatMap(pod -> Stream.concat(
-                                Stream.of(start.config().value("data-dir").orElse("the default data directory")),
-                                start.option("wal-dir").stream())
-                        .filter(path -> ConfigSetting.isLiteral(path)
-                                && pod.hostPath(path).isEmpty())
-                        .findFirst())
+        var pod = start.member().manifest();
+        if (pod.isEmpty()
+                || start.config().parseError().isPresent()
+                || pod.get().text().contains("subPathExpr")) {
+            return Optional.empty();
+        }
+        String data = start.config().value("data-dir").orElse("the default data directory");
+        return Stream.concat(Stream.of(data), start.option("wal-dir").stream())
+                .filter(path -> ConfigSetting.isLiteral(path)
+                        && pod.get().hostPath(path).isEmpty())
+                .findFirst()
                 .map(path -> new HostProblem(
                         "the pod would have " + path
                                 + " on no hostPath volume, so the member would start without its data",
@@ -70,30 +71,35 @@ final class DataDirectoryRule implements StartRule {
             throws Failure, InterruptedException {
         StartProbe.Standing standing = probe.standing();
         boolean joins = start.option("initial-cluster-state").equals(Optional.of("existing"));
-        if (joins && !start.member().isRunning() && standing != StartProbe.Standing.STARTED) {
-            return Optional.empty(); // It gets the data from its peers, or exits if it has not been added.
-        } else if (standing == StartProbe.Standing.ADDED
-                && (joins || next.abandoned().isEmpty())) {
+        boolean leavesData = next.abandoned().isPresent();
+        boolean hasStarted = standing == StartProbe.Standing.STARTED;
+        // It gets the data from its peers, or exits if it has not been added.
+        boolean isNewcomer = joins && !start.member().isRunning() && !hasStarted;
+        boolean isAwaited = standing == StartProbe.Standing.ADDED && (joins || !leavesData);
+        boolean isFirstStart = !leavesData && !hasStarted && !start.has(MemberStart.Trait.WAS_SERVING);
+        if (isNewcomer || isAwaited || isFirstStart) {
             return Optional.empty();
         }
-        Fault fault;
-        if (next.abandoned().isPresent()) {
-            // A package may have started a member with default options, which has nothing to lose.
-            boolean unused = probe.database(next.abandoned().get())
-                    .map(StartProbe.Database::summary)
-                    .filter(stored -> stored.revision() <= 1 && stored.members().size() <= 1 && !stored.auth())
-                    .isPresent();
-            fault = Fault.harmIf(!unused, elsewhere(start, next, ", which has no data"));
-        } else if (standing == StartProbe.Standing.STARTED || start.has(MemberStart.Trait.WAS_SERVING)) {
-            fault = Fault.harmIf(
-                    !start.has(MemberStart.Trait.OUTAGE_ALLOWED),
-                    new HostProblem(
-                            next.directories().data() + " has no database, so the member would start without its data",
-                            "check that the right file system is mounted there; otherwise put the data there, or set data-dir to where it is; if it is lost, replace the member: etcd-replace-member.yml"));
-        } else {
-            return Optional.empty(); // its first start
-        }
+        Fault fault = leavesData ? leavingData(start, probe, next) : missingData(start, next);
         return Optional.of(joins ? fault.restingOn(StartInput.CLUSTER) : fault);
+    }
+
+    private static Fault leavingData(MemberStart start, StartProbe probe, NextData next)
+            throws Failure, InterruptedException {
+        // A package may have started a member with default options, which has nothing to lose.
+        boolean isUnused = probe.database(next.abandoned().orElseThrow())
+                .map(StartProbe.Database::summary)
+                .filter(stored -> stored.revision() <= 1 && stored.members().size() <= 1 && !stored.auth())
+                .isPresent();
+        return Fault.harmIf(!isUnused, elsewhere(start, next.directories().data() + ", which has no data"));
+    }
+
+    private static Fault missingData(MemberStart start, NextData next) {
+        return Fault.harmIf(
+                !start.has(MemberStart.Trait.OUTAGE_ALLOWED),
+                new HostProblem(
+                        next.directories().data() + " has no database, so the member would start without its data",
+                        "check that the right file system is mounted there; otherwise put the data there, or set data-dir to where it is; if it is lost, replace the member: etcd-replace-member.yml"));
     }
 
     private static Optional<Fault> ofOtherDatabase(MemberStart start, StartProbe probe, NextData next)
@@ -102,40 +108,52 @@ final class DataDirectoryRule implements StartRule {
         if (next.abandoned().isEmpty() || start.occasion() == Occasion.ROLLBACK) {
             return Optional.empty();
         }
-        Optional<StartProbe.Database> current = probe.database(next.abandoned().get());
-        Optional<StartProbe.Database> other = probe.nextDatabase();
-        if (current.isPresent() && other.isPresent() && !start.has(MemberStart.Trait.OUTAGE_ALLOWED)) {
-            boolean hasPeers = current.get().summary().members().size() > 1;
-            if (next.isFreshlyRestored(other.get())) {
-                if (hasPeers && probe.witness().isPresent()) {
-                    return Optional.of(Fault.harm(
-                                    new HostProblem(
-                                            next.directories().data()
-                                                    + " holds a restored snapshot, on which the member would leave its serving cluster",
-                                            "restore all members with etcd-restore.yml, or in a play with `allow_outage: true`"))
-                            .restingOn(StartInput.CLUSTER));
-                }
-            } else if (other.get().summary().revision()
-                            < current.get().summary().revision()
-                    // The leader does not send entries again that a member has acknowledged.
-                    || (hasPeers
-                            && (start.member().isRunning()
-                                    || other.get().progress().index()
-                                            < current.get().progress().index()))) {
-                return Optional.of(Fault.harm(elsewhere(start, next, ", which lacks its latest writes")));
-            }
+        Optional<Fault> harm = harmOfSwitch(start, probe, next);
+        if (harm.isPresent() || !start.hasProcess()) {
+            return harm;
         }
-        return Optional.of(Fault.risk(elsewhere(start, next, ""))).filter(_ -> start.hasProcess());
+        return Optional.of(Fault.risk(elsewhere(start, next.directories().data())));
     }
 
-    private static HostProblem elsewhere(MemberStart start, NextData next, String state) {
+    private static Optional<Fault> harmOfSwitch(MemberStart start, StartProbe probe, NextData next)
+            throws Failure, InterruptedException {
+        Optional<StartProbe.Database> current = probe.database(next.abandoned().orElseThrow());
+        Optional<StartProbe.Database> other = probe.nextDatabase();
+        if (current.isEmpty() || other.isEmpty() || start.has(MemberStart.Trait.OUTAGE_ALLOWED)) {
+            return Optional.empty();
+        }
+        String directory = next.directories().data();
+        boolean hasPeers = current.get().summary().members().size() > 1;
+        if (next.isFreshlyRestored(other.get())) {
+            boolean leavesServingCluster = hasPeers && probe.witness().isPresent();
+            return leavesServingCluster ? Optional.of(restoredAlone(directory)) : Optional.empty();
+        }
+        boolean lacksWrites =
+                other.get().summary().revision() < current.get().summary().revision();
+        boolean lacksEntries =
+                other.get().progress().index() < current.get().progress().index();
+        // The leader does not send entries again that a member has acknowledged.
+        boolean lacksAcknowledgedEntries = hasPeers && (start.member().isRunning() || lacksEntries);
+        return lacksWrites || lacksAcknowledgedEntries
+                ? Optional.of(Fault.harm(elsewhere(start, directory + ", which lacks its latest writes")))
+                : Optional.empty();
+    }
+
+    private static Fault restoredAlone(String directory) {
+        HostProblem problem = new HostProblem(
+                directory + " holds a restored snapshot, on which the member would leave its serving cluster",
+                "restore all members with etcd-restore.yml, or in a play with `allow_outage: true`");
+        return Fault.harm(problem).restingOn(StartInput.CLUSTER);
+    }
+
+    /** @param destination the next data directory, with what is wrong with it */
+    private static HostProblem elsewhere(MemberStart start, String destination) {
         String previous = start.previousData().orElseThrow();
+        String remedy = start.member().accountUnit().isEmpty()
+                ? "restore its data-dir and its mount"
+                : "set its data-dir to " + previous;
         return new HostProblem(
-                "the member's data is in " + previous + ", but after a restart the member would use "
-                        + next.directories().data() + state,
-                (start.member().accountUnit().isEmpty()
-                                ? "restore its data-dir and its mount"
-                                : "set its data-dir to " + previous)
-                        + "; to move the data, stop the member first");
+                "the member's data is in " + previous + ", but after a restart the member would use " + destination,
+                remedy + "; to move the data, stop the member first");
     }
 }
