@@ -36,6 +36,7 @@ final class CallMeter {
     private long gapFromNanos;
     private long gapNanos;
     private long slowestNanos;
+    private long slowestOkNanos;
 
     /**
      * Creates a meter for an interval that starts at {@code beganNanos}.
@@ -56,7 +57,8 @@ final class CallMeter {
         }
         ok++;
         latencies.recordValue(Math.max(0, endNanos - startNanos));
-        slowestNanos = Math.max(slowestNanos, endNanos - startNanos);
+        slowestOkNanos = Math.max(slowestOkNanos, endNanos - startNanos);
+        slowestNanos = Math.max(slowestNanos, slowestOkNanos);
         sinceNanos = Math.max(sinceNanos, endNanos);
     }
 
@@ -103,9 +105,9 @@ final class CallMeter {
                 ok,
                 counts,
                 new CallFigures.Gap(clock.at(openIsLongest ? sinceNanos : gapFromNanos), longestGap(nowNanos)),
-                Duration.ofNanos(latencies.getValueAtPercentile(50)),
-                Duration.ofNanos(latencies.getValueAtPercentile(99)),
-                Duration.ofNanos(latencies.getMaxValue()),
+                Duration.ofNanos(Math.min(slowestOkNanos, latencies.getValueAtPercentile(50))),
+                Duration.ofNanos(Math.min(slowestOkNanos, latencies.getValueAtPercentile(99))),
+                Duration.ofNanos(slowestOkNanos),
                 Duration.ofNanos(slowestNanos),
                 ok / seconds);
     }

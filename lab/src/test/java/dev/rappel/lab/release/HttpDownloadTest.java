@@ -150,7 +150,7 @@ final class HttpDownloadTest {
         server.page(SUMS, TestArchive.digests(ID, sound)).stall(ARCHIVE, sound, 200_000);
         store.waits(HASTY);
 
-        assertThat(store.answers()).contains(server.host() + " sent nothing for 400 ms after 0.2 MB of 0.3 MB");
+        assertThat(store.answers()).contains(server.host() + " sent nothing for 400 ms after 200 kB of 300.6 kB");
         assertThat(store.files()).isEmpty();
     }
 
@@ -166,7 +166,7 @@ final class HttpDownloadTest {
     void a_connection_that_breaks_is_told_with_what_came() throws Exception {
         server.page(SUMS, TestArchive.digests(ID, sound)).cut(ARCHIVE, sound, 200_000);
 
-        assertThat(store.answers()).contains(server.host() + " closed the connection after 0.2 MB of 0.3 MB");
+        assertThat(store.answers()).contains(server.host() + " closed the connection after 200 kB of 300.6 kB");
         assertThat(store.files()).isEmpty();
     }
 
