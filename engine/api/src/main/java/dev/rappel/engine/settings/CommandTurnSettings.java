@@ -5,7 +5,7 @@ import dev.rappel.engine.value.DefaultFromVariable;
 import dev.rappel.engine.value.DefaultValue;
 
 /** @param enabled whether acts with an {@link UndeclaredDisruption} take turns */
-public record TurnSettings(
+public record CommandTurnSettings(
         @DefaultFromVariable(VARIABLE) @DefaultValue("true") boolean enabled) {
     public static final String VARIABLE = "rappel_command_turns";
 }

@@ -3,7 +3,6 @@ package dev.rappel.engine.run;
 import dev.rappel.engine.event.Event;
 import dev.rappel.engine.module.Parallel;
 import dev.rappel.engine.plan.order.HostOrder;
-import dev.rappel.engine.plan.order.StrategyHostSorter;
 import dev.rappel.engine.playbook.model.BuiltInNames;
 import dev.rappel.engine.playbook.model.Play;
 import dev.rappel.engine.playbook.model.Strategy;
@@ -18,13 +17,12 @@ import dev.rappel.engine.run.turn.Group;
 import dev.rappel.engine.run.turn.Turns;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.value.Value;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /**
@@ -91,76 +89,68 @@ record PlayRunner(
 
     private Ending runBatches(Roll roll, String partition, EarlyUpload uploads) throws Failure, InterruptedException {
         int play = roll.play();
+        boolean rolls = roll.strategy().rolls();
         Optional<String> name = Optional.of(partition).filter(Predicate.not(String::isEmpty));
         List<String> all = playbook.partitions(play).hosts(partition);
         HostOrder rules =
                 HostOrder.of(roll.strategy(), all, playbook.plan().resumed().pinnedBatches(play));
-        // The leaders of the plan start at the end, so that they need not be asked before every batch.
-        List<String> remaining = new ArrayList<>(
-                rules.with(Set.of(), playbook.interruptions(play).leaders())
-                        .sort(new StrategyHostSorter.Decided(all, List.of())));
-        List<String> done = new ArrayList<>();
-        Predicate<String> isSettled = host -> turns.rules().isSettled(play, host);
-        boolean rechecked = turns.rules().isBehind(play);
+        PartitionBatches queue =
+                new PartitionBatches(rules, all, playbook.interruptions(play).leaders());
+        // A resumed run passes through the batches that the killed run had finished. If a service there has crashed
+        // since, a `state: started` task would need an act that the plan does not have, and be refused. So crashes
+        // are looked for first, once, and roll their hosts back.
+        boolean owesCrashCheck = !turns.rules().isBehind(play);
         Ending ending = Ending.NEXT;
-        for (int number = 0;
-                !remaining.isEmpty() && ending.goesOn() && !roll.failed().get();
-                number++) {
+        while (!queue.remaining().isEmpty() && ending.goesOn() && !roll.failed().get()) {
             control.checkStop();
-            int size = rules.batchSize(number, all.size(), remaining.size());
-            List<String> next =
-                    roll.strategy().rolls() ? order.next(play, name, rules, remaining, size) : List.copyOf(remaining);
-            boolean isPinned = number < rules.resumed().size();
-            List<String> batch = List.copyOf(
-                    roll.strategy().rolls() && !isPinned
-                            ? turns.limit(Group.Kind.BATCH, play, next.subList(0, size))
-                            : next.subList(0, size));
-            // A resumed run passes through the batches that the killed run had finished. If a service there has crashed
-            // since, a `state: started` task would need an act that the plan does not have, and be refused. So crashes
-            // are looked for first, once, and roll their hosts back.
-            if (!rechecked && isPinned && batch.stream().allMatch(isSettled)) {
-                rechecked = true;
-                ending = batches.rollBackCrashed(
-                        play,
-                        rules.resumed().stream()
-                                .flatMap(List::stream)
-                                .filter(isSettled)
-                                .toList());
-                if (!ending.goesOn()) {
-                    break;
-                }
+            PartitionBatches.Batch batch = rolls
+                    ? queue.take(
+                            order.next(play, name, rules, queue.remaining(), queue.nextSize()),
+                            hosts -> turns.limit(Group.Kind.BATCH, play, hosts))
+                    : queue.take(queue.remaining(), UnaryOperator.identity());
+            if (owesCrashCheck
+                    && batch.isPinned()
+                    && settled(play, batch.hosts()).equals(batch.hosts())) {
+                owesCrashCheck = false;
+                List<String> earlier =
+                        rules.resumed().stream().flatMap(List::stream).toList();
+                ending = batches.rollBackCrashed(play, settled(play, earlier));
             }
-            remaining.removeAll(Set.copyOf(batch));
-            done.addAll(batch);
-            List<String> following = next.subList(
-                    batch.size(), batch.size() + rules.batchSize(number + 1, all.size(), remaining.size()));
-            // A resumed run first gets to where the killed one was, and then checks the same hosts.
-            boolean checks =
-                    !remaining.isEmpty() && number + 1 >= rules.resumed().size();
-            List<String> recent = checks
-                    ? List.copyOf(done.subList(
-                            Math.max(0, done.size() - Math.max(batch.size(), RECENT_HOSTS)), done.size()))
-                    : List.of();
-            ending = turns.take(new Group(Group.Kind.BATCH, play, batch, all, number == 0), new Turns.Work() {
-                @Override
-                public Ending run() throws InterruptedException {
-                    uploads.await(batch);
-                    uploads.begin(following);
-                    return runBatch(roll, name, batch, uploads);
-                }
-
-                @Override
-                public Ending checkCrashes(List<String> watched) throws InterruptedException {
-                    return turns.rules().isBehind(play) ? Ending.NEXT : batches.rollBackCrashed(play, watched);
-                }
-
-                @Override
-                public List<String> recentHosts() {
-                    return recent;
-                }
-            });
+            if (ending.goesOn()) {
+                Group group = new Group(Group.Kind.BATCH, play, batch.hosts(), all, batch.isFirst());
+                ending = turns.take(group, work(roll, name, batch, uploads));
+            }
         }
         return ending;
+    }
+
+    private List<String> settled(int play, List<String> hosts) {
+        return hosts.stream()
+                .filter(host -> turns.rules().isSettled(play, host))
+                .toList();
+    }
+
+    private Turns.Work work(Roll roll, Optional<String> partition, PartitionBatches.Batch batch, EarlyUpload uploads) {
+        return new Turns.Work() {
+            @Override
+            public Ending run() throws InterruptedException {
+                uploads.await(batch.hosts());
+                uploads.begin(batch.following());
+                return runBatch(roll, partition, batch.hosts(), uploads);
+            }
+
+            @Override
+            public Ending checkCrashes(List<String> watched) throws InterruptedException {
+                return turns.rules().isBehind(roll.play())
+                        ? Ending.NEXT
+                        : batches.rollBackCrashed(roll.play(), watched);
+            }
+
+            @Override
+            public List<String> recentHosts() {
+                return batch.recent();
+            }
+        };
     }
 
     private Ending runBatch(Roll roll, Optional<String> partition, List<String> batch, EarlyUpload uploads)

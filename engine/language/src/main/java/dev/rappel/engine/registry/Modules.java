@@ -12,10 +12,10 @@ import dev.rappel.engine.module.ModuleSource;
 import dev.rappel.engine.module.ModuleSpec;
 import dev.rappel.engine.module.RollbackAdvisor;
 import dev.rappel.engine.module.ServiceGuard;
+import dev.rappel.engine.settings.CommandTurnSettings;
 import dev.rappel.engine.settings.ReservationSettings;
 import dev.rappel.engine.settings.RestartWatch;
 import dev.rappel.engine.settings.RetentionPolicy;
-import dev.rappel.engine.settings.TurnSettings;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.value.RecordSchema;
 import java.nio.file.Path;
@@ -211,7 +211,7 @@ public final class Modules {
                         Stream.of(
                                 RetentionPolicy.class,
                                 ReservationSettings.class,
-                                TurnSettings.class,
+                                CommandTurnSettings.class,
                                 RestartWatch.class),
                         guards().stream().flatMap(guard -> guard.settingsTypes().stream()))
                 .flatMap(type -> RecordSchema.of(type).components().stream())

@@ -21,7 +21,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** Collects the planned acts that clients may notice, by cluster and across plays, and asks the guards for a forecast. */
-public final class ClientForecaster implements PlayReview {
+public final class ClientForecaster {
     /**
      * A step that the clients of a service may notice.
      *
@@ -46,17 +46,15 @@ public final class ClientForecaster implements PlayReview {
     }
 
     private final Parallel parallel;
-    private final DisruptionPlanner disruptions;
+
     private final List<Finding> findings = new ArrayList<>();
 
-    public ClientForecaster(Parallel parallel, DisruptionPlanner disruptions) {
+    public ClientForecaster(Parallel parallel) {
         this.parallel = parallel;
-        this.disruptions = disruptions;
     }
 
     /** Notes the steps of a play that {@link DisruptionPlanner#guard} has examined. Queries no host. */
-    @Override
-    public PlayPlan review(PlayPlan plan, PlannedPlay play) {
+    public void collect(PlayPlan plan, PlayReview.PlannedPlay play) {
         for (PlannedStep step : play.steps()) {
             if (!step.onPath()
                     || step.call().isEmpty()
@@ -65,7 +63,7 @@ public final class ClientForecaster implements PlayReview {
             }
             CallResolution.Ready<?, ?> call = step.call().get();
             for (ServiceGuard guard : play.finder().guardsOn(call.on())) {
-                Optional<AffectedMember> member = disruptions.membersInterruptedBy(step.place()).stream()
+                Optional<AffectedMember> member = play.interrupted().at(step.place()).stream()
                         .filter(affected -> affected.service().equals(guard.service()))
                         .findFirst();
                 Effect noticeable = new ClientForecast.Noticeable(guard.service());
@@ -82,7 +80,6 @@ public final class ClientForecaster implements PlayReview {
                 }
             }
         }
-        return plan;
     }
 
     /** Returns one forecast for each cluster whose guard has something to say; none for a blocked plan. */

@@ -34,7 +34,7 @@ import java.util.stream.Stream;
 /**
  * Finds the clusters on which the commands of a play take turns, and the commands that get the full guard.
  */
-public final class TurnPlanner {
+public final class CommandTurnPlanner {
     /** @param steps the play's, with the inferred effects that the {@link DisruptionPlanner} must simulate */
     public record Result(List<CommandTurns> turns, List<PlannedStep> steps, Notices notices) {}
 
@@ -50,7 +50,7 @@ public final class TurnPlanner {
     /** The members that a killed run has taken down. The resumed run waits for them, so they need no repair. */
     private final List<Interruption.Member> returning = new ArrayList<>();
 
-    public TurnPlanner(CallResolver calls, Parallel parallel) {
+    public CommandTurnPlanner(CallResolver calls, Parallel parallel) {
         this.calls = calls;
         this.parallel = parallel;
     }

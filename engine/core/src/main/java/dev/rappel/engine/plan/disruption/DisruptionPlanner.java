@@ -2,13 +2,11 @@ package dev.rappel.engine.plan.disruption;
 
 import dev.rappel.engine.host.RunAs;
 import dev.rappel.engine.ledger.Interruption;
-import dev.rappel.engine.ledger.Place;
 import dev.rappel.engine.module.Act;
 import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.module.Parallel;
 import dev.rappel.engine.plan.PlannedOutcome;
 import dev.rappel.engine.plan.PlayPlan;
-import dev.rappel.engine.plan.observe.AffectedMember;
 import dev.rappel.engine.plan.observe.MemberFinder;
 import dev.rappel.engine.plan.observe.ReservationOutlook;
 import dev.rappel.engine.plan.order.HostOrder;
@@ -23,7 +21,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 
 /**
@@ -47,13 +44,12 @@ public final class DisruptionPlanner {
         StrategyHostSorter.Decided sort(List<String> hosts);
     }
 
+    public record Guarded(PlayPlan plan, InterruptedMembers interrupted) {}
+
     private final CallResolver resolver;
     private final Parallel parallel;
     private final ReservationOutlook reservations;
     private final PlannedStops stops = new PlannedStops();
-
-    /** The members that each step that has been examined interrupts. */
-    private final Map<Place, List<AffectedMember>> interrupted = new ConcurrentHashMap<>();
 
     public DisruptionPlanner(CallResolver resolver, Parallel parallel, ReservationOutlook reservations) {
         this.resolver = resolver;
@@ -67,7 +63,7 @@ public final class DisruptionPlanner {
      *
      * @param steps those of the play, in the order of its tasks
      */
-    public PlayPlan guard(
+    public Guarded guard(
             PlayPlan plan,
             MemberFinder finder,
             HostPartitions partitions,
@@ -79,9 +75,10 @@ public final class DisruptionPlanner {
                 && steps.stream().noneMatch(PlannedStep::controlsService)
                 && stops.isUnused()
                 && plan.repairedFirst().isEmpty()) {
-            return plan;
+            return new Guarded(plan, InterruptedMembers.NONE);
         }
         MemberFindings findings = findMembers(plan, finder, steps, access);
+        InterruptedMembers interrupted = new InterruptedMembers(findings.members());
         boolean interrupts = steps.stream()
                 .anyMatch(step -> step.acts().stream().anyMatch(Act::disrupts) || mayInterrupt(plan, step));
         ChangedMembers changed = ChangedMembers.find(plan, finder.play(), interrupts, findings, parallel);
@@ -127,7 +124,7 @@ public final class DisruptionPlanner {
                 }
             }
         }
-        return new PlayPlan(
+        PlayPlan guarded = new PlayPlan(
                 plan.number(),
                 plan.title(),
                 changed.addTo(plan.policy()),
@@ -141,13 +138,14 @@ public final class DisruptionPlanner {
                 plan.notices().and(simulation.hazards()),
                 plan.needed(),
                 changed.ordered());
+        return new Guarded(guarded, interrupted);
     }
 
     private MemberFindings findMembers(PlayPlan plan, MemberFinder finder, List<PlannedStep> steps, Access access)
             throws Failure, InterruptedException {
         MemberFindings findings = new MemberFindings(resolver, finder, access, steps);
         var _ = parallel.map(findings.hosts(), findings::findMembers);
-        interrupted.putAll(findings.members());
+
         Set<String> interrupting = findings.interruptingHosts();
         // The hosts that a task which is known later, or which runs only after a failure, may interrupt.
         Set<String> interruptedLater = steps.stream()
@@ -175,18 +173,6 @@ public final class DisruptionPlanner {
                 stops.assumeStarted(step.host());
             }
         }
-    }
-
-    /** Returns the services whose guards have found a member among what a step's acts interrupt. */
-    List<String> servicesInterruptedBy(Place step) {
-        return membersInterruptedBy(step).stream()
-                .map(AffectedMember::service)
-                .distinct()
-                .toList();
-    }
-
-    List<AffectedMember> membersInterruptedBy(Place step) {
-        return interrupted.getOrDefault(step, List.of());
     }
 
     private boolean mayInterrupt(PlayPlan plan, PlannedStep step) {

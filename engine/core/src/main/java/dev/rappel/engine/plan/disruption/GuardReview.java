@@ -4,10 +4,10 @@ import dev.rappel.engine.plan.PlayPlan;
 import dev.rappel.engine.text.Failure;
 
 /** Asks the guards about each interruption. Commands that take turns count as interruptions, so those are found first. */
-public record GuardReview(TurnPlanner turns, DisruptionPlanner disruptions) implements PlayReview {
-    @Override
-    public PlayPlan review(PlayPlan plan, PlannedPlay planned) throws Failure, InterruptedException {
-        TurnPlanner.Result commands = turns.plan(plan, planned.finder(), planned.steps(), planned.access());
+public record GuardReview(CommandTurnPlanner turns, DisruptionPlanner disruptions) {
+    public DisruptionPlanner.Guarded review(PlayPlan plan, PlayReview.PlannedPlay planned)
+            throws Failure, InterruptedException {
+        CommandTurnPlanner.Result commands = turns.plan(plan, planned.finder(), planned.steps(), planned.access());
         return disruptions.guard(
                 plan.withTurns(commands.turns()).withAdded(commands.notices()),
                 planned.finder(),

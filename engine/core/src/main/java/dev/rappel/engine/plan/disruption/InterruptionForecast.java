@@ -56,17 +56,15 @@ public final class InterruptionForecast implements PlayReview {
 
     private final CallResolver calls;
     private final Parallel parallel;
-    private final DisruptionPlanner disruptions;
 
     /** The iterations of the current play, by host. */
     private final Map<String, List<Entry>> entries = new ConcurrentHashMap<>();
 
     private final Map<Query, List<String>> answers = new ConcurrentHashMap<>();
 
-    public InterruptionForecast(CallResolver calls, Parallel parallel, DisruptionPlanner disruptions) {
+    public InterruptionForecast(CallResolver calls, Parallel parallel) {
         this.calls = calls;
         this.parallel = parallel;
-        this.disruptions = disruptions;
     }
 
     /**
@@ -163,14 +161,14 @@ public final class InterruptionForecast implements PlayReview {
     /** Returns the current play with its interruptions, and begins the next one. Follows {@link DisruptionPlanner#guard}. */
     @Override
     public PlayPlan review(PlayPlan plan, PlannedPlay planned) throws InterruptedException {
-        MemberFinder finder = planned.finder();
+
         Map<HostTask, List<ExpectedInterruption>> found = new ConcurrentHashMap<>();
         var _ = parallel.each(List.copyOf(entries.values()), own -> {
             for (Entry entry : own) {
                 PlannedStep step = entry.step();
                 if (!(plan.outcomeAt(step.place()) instanceof PlannedOutcome.Blocked)) {
                     found.computeIfAbsent(new HostTask(step.host(), step.number()), _ -> new ArrayList<>())
-                            .addAll(expected(entry, plan, finder, planned.access()));
+                            .addAll(expected(entry, plan, planned));
                 }
             }
             return true;
@@ -184,8 +182,7 @@ public final class InterruptionForecast implements PlayReview {
                 .toList());
     }
 
-    private List<ExpectedInterruption> expected(
-            Entry entry, PlayPlan plan, MemberFinder finder, DisruptionPlanner.Access access)
+    private List<ExpectedInterruption> expected(Entry entry, PlayPlan plan, PlannedPlay play)
             throws InterruptedException {
         PlannedStep step = entry.step();
         List<ExpectedInterruption> expected = new ArrayList<>();
@@ -197,7 +194,7 @@ public final class InterruptionForecast implements PlayReview {
                         inferred.effects(Disruption.class)
                                 .map(Disruption::target)
                                 .toList(),
-                        disruptions.servicesInterruptedBy(step.place())));
+                        play.interrupted().servicesAt(step.place())));
             }
         }
         if (!expected.isEmpty()) {
@@ -206,8 +203,11 @@ public final class InterruptionForecast implements PlayReview {
             // The act of a command that reloads or kills something does not say what.
             return entry.targets().isEmpty()
                     ? List.of()
-                    : List.of(interruption(false, entry.targets(), disruptions.servicesInterruptedBy(step.place())));
+                    : List.of(interruption(
+                            false, entry.targets(), play.interrupted().servicesAt(step.place())));
         }
+        MemberFinder finder = play.finder();
+        DisruptionPlanner.Access access = play.access();
         List<Disruption.Target> targets = entry.targets();
         List<String> guards = List.of();
         try {

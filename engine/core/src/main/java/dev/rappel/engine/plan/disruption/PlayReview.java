@@ -8,7 +8,7 @@ import dev.rappel.engine.playbook.model.Play;
 import dev.rappel.engine.text.Failure;
 import java.util.List;
 
-/** Judges a play as a whole, once each of its tasks has been planned. {@code Planner} has the list, in order. */
+/** Judges a play as a whole, once each of its tasks has been planned. {@code PlayReviews} has the list, in order. */
 public interface PlayReview {
     /** Returns the plan with the review's blockers, warnings and forecasts. Reviews see the plays in order. */
     PlayPlan review(PlayPlan plan, PlannedPlay planned) throws Failure, InterruptedException;
@@ -17,6 +17,7 @@ public interface PlayReview {
      * What the planning of a play has found, and how a review reaches its hosts.
      *
      * @param steps in the order of the tasks
+     * @param interrupted empty until the guards have been asked
      */
     record PlannedPlay(
             Play play,
@@ -26,5 +27,11 @@ public interface PlayReview {
             MemberFinder finder,
 
             DisruptionPlanner.Access access,
-            DisruptionPlanner.Order order) {}
+            DisruptionPlanner.Order order,
+            InterruptedMembers interrupted) {
+
+        public PlannedPlay with(InterruptedMembers found) {
+            return new PlannedPlay(play, partitions, steps, values, finder, access, order, found);
+        }
+    }
 }

@@ -21,7 +21,6 @@ import dev.rappel.engine.plan.TaskPlan;
 import dev.rappel.engine.plan.observe.AffectedMember;
 import dev.rappel.engine.plan.observe.CommandRules;
 import dev.rappel.engine.plan.observe.MemberFinder;
-import dev.rappel.engine.plan.order.HostPartitions;
 import dev.rappel.engine.plan.resolve.CallHistory;
 import dev.rappel.engine.plan.resolve.CallResolution;
 import dev.rappel.engine.text.Failure;
@@ -43,7 +42,7 @@ import java.util.stream.Collectors;
  */
 public final class StartPlanner implements PlayReview {
     private final Parallel parallel;
-    private final DisruptionPlanner disruptions;
+
     private final UnaryOperator<String> machineOf;
     private final SafeguardPlanner safeguards;
     private final Map<String, History> histories = new HashMap<>();
@@ -67,14 +66,11 @@ public final class StartPlanner implements PlayReview {
             Optional<UpcomingStart> start,
             Optional<List<PendingChange>> before) {}
 
-    public StartPlanner(
-            Parallel parallel,
-            DisruptionPlanner disruptions,
-            UnaryOperator<String> machineOf,
-            SafeguardPlanner safeguards) {
+    public StartPlanner(Parallel parallel, UnaryOperator<String> machineOf, SafeguardPlanner safeguards) {
+
         this.safeguards = safeguards;
         this.parallel = parallel;
-        this.disruptions = disruptions;
+
         this.machineOf = machineOf;
     }
 
@@ -83,7 +79,7 @@ public final class StartPlanner implements PlayReview {
      */
     @Override
     public PlayPlan review(PlayPlan plan, PlannedPlay play) throws Failure, InterruptedException {
-        List<Question> questions = questions(plan, play.partitions(), play.steps(), play.finder());
+        List<Question> questions = questions(plan, play);
         Map<Place, StartReview> reviews = new ConcurrentHashMap<>();
         Collection<List<Question>> byHost = questions.stream()
                 .filter(question -> question.before().isPresent())
@@ -113,11 +109,10 @@ public final class StartPlanner implements PlayReview {
     }
 
     /** Returns one for each change, in the order of the tasks. */
-    private List<Question> questions(
-            PlayPlan plan, HostPartitions partitions, List<PlannedStep> steps, MemberFinder finder) {
+    private List<Question> questions(PlayPlan plan, PlannedPlay play) {
         outageAllowedSoFar |= plan.allowsOutage();
         Map<Integer, List<PlannedStep>> byTask =
-                steps.stream().filter(PlannedStep::onPath).collect(Collectors.groupingBy(PlannedStep::number));
+                play.steps().stream().filter(PlannedStep::onPath).collect(Collectors.groupingBy(PlannedStep::number));
         List<Question> questions = new ArrayList<>();
         for (TaskPlan task : plan.tasks()) {
             List<PendingChange> earlierTasks = List.copyOf(anywhere);
@@ -126,11 +121,12 @@ public final class StartPlanner implements PlayReview {
                 if (change.isEmpty()) {
                     continue;
                 }
-                History history = historyOf(step);
+                History history = historyOf(step, play.interrupted().at(step.place()));
                 List<MayStart> starts = UpcomingStart.startsOf(change.get().acts());
                 if (!starts.isEmpty() && step.call().isPresent()) {
                     boolean inOutage = UpcomingStart.isInOutage(starts, plan.allowsOutage(), outageAllowedSoFar);
-                    boolean others = task.startsBesides(step.host(), partitions.partitionOf(step.host()));
+                    boolean others =
+                            task.startsBesides(step.host(), play.partitions().partitionOf(step.host()));
                     questions.add(question(
                             step,
                             starts,
@@ -139,7 +135,8 @@ public final class StartPlanner implements PlayReview {
                             new UpcomingStart.Surroundings(earlierTasks, inOutage, others)));
                 } else {
                     boolean matters = step.call().isPresent()
-                            && finder.affectsLaterStarts(step.on(), change.get().acts());
+                            && play.finder()
+                                    .affectsLaterStarts(step.on(), change.get().acts());
                     questions.add(new Question(
                             step,
                             change.get(),
@@ -154,11 +151,11 @@ public final class StartPlanner implements PlayReview {
     }
 
     /** Returns the history of a step's machine, with the members that the step interrupts. */
-    private History historyOf(PlannedStep step) {
+    private History historyOf(PlannedStep step, List<AffectedMember> interrupted) {
         History history = histories.computeIfAbsent(
                 machineOf.apply(step.knownTarget().orElse(step.host())),
                 _ -> new History(new ArrayList<>(), new HashMap<>()));
-        for (AffectedMember member : disruptions.membersInterruptedBy(step.place())) {
+        for (AffectedMember member : interrupted) {
             CommandRules.interruptedTargets(step.acts())
                     .forEach(target -> history.interrupted()
                             .computeIfAbsent(target, _ -> new LinkedHashSet<>())

@@ -16,7 +16,7 @@ import dev.rappel.engine.module.ServiceMember;
 import dev.rappel.engine.module.UndeclaredDisruption;
 import dev.rappel.engine.playbook.model.Task;
 import dev.rappel.engine.registry.DeclaredGuard;
-import dev.rappel.engine.settings.TurnSettings;
+import dev.rappel.engine.settings.CommandTurnSettings;
 import dev.rappel.engine.text.Failure;
 import java.util.ArrayList;
 import java.util.List;
@@ -30,7 +30,7 @@ import java.util.stream.Stream;
  *   <li>An act gets the full guard if its {@link InferredEffects} or a {@link SuspectedInterruption} take down a member.
  *   <li>If a guard fails to tell whether they do, that is a hazard.
  *   <li>Such an act, and one with an {@link UndeclaredDisruption}, takes turns on the other serving members of its host.
- *   <li>None of this applies in a play that allows an outage, and {@link TurnSettings} turns the last rule off.
+ *   <li>None of this applies in a play that allows an outage, and {@link CommandTurnSettings} turns the last rule off.
  * </ol>
  *
  * @param on the host that the call runs on
@@ -79,7 +79,7 @@ public record CommandRules(MemberFinder finder, Task task, String on, RunAs priv
     }
 
     private boolean isEnabled() throws Failure {
-        return settings().fromVariables(TurnSettings.class, on).enabled();
+        return settings().fromVariables(CommandTurnSettings.class, on).enabled();
     }
 
     private GuardSettings settings() {

@@ -20,18 +20,12 @@ import dev.rappel.engine.plan.AllowancePlanner;
 import dev.rappel.engine.plan.PlannedOutcome;
 import dev.rappel.engine.plan.PlayPlan;
 import dev.rappel.engine.plan.TaskPlan;
-import dev.rappel.engine.plan.disruption.ClientForecaster;
 import dev.rappel.engine.plan.disruption.DisruptionPlanner;
 import dev.rappel.engine.plan.disruption.FailurePaths;
-import dev.rappel.engine.plan.disruption.GuardReview;
+import dev.rappel.engine.plan.disruption.InterruptedMembers;
 import dev.rappel.engine.plan.disruption.InterruptionForecast;
-import dev.rappel.engine.plan.disruption.LockstepReview;
 import dev.rappel.engine.plan.disruption.PlannedStep;
 import dev.rappel.engine.plan.disruption.PlayReview;
-import dev.rappel.engine.plan.disruption.ProcessRestrictionReview;
-import dev.rappel.engine.plan.disruption.SafeguardPlanner;
-import dev.rappel.engine.plan.disruption.StartPlanner;
-import dev.rappel.engine.plan.disruption.TurnPlanner;
 import dev.rappel.engine.plan.observe.HostAccessWithPeers;
 import dev.rappel.engine.plan.observe.HostObserver;
 import dev.rappel.engine.plan.observe.MemberFinder;
@@ -115,7 +109,6 @@ public final class Planner {
     private final List<Play> plays = new ArrayList<>();
 
     private final ReservationOutlook reservations;
-    private final DisruptionPlanner disruptions;
 
     private final PredictedValues predicted;
 
@@ -124,9 +117,8 @@ public final class Planner {
     private final TaskFiles files;
     private final SideEffectWork sideEffectWork;
 
-    private final ClientForecaster clients;
     private final InterruptionForecast interruptions;
-    private final List<PlayReview> reviews;
+    private final PlayReviews reviews;
 
     /** The steps of the current play, in the order of its tasks. */
     private final List<PlannedStep> steps = new ArrayList<>();
@@ -180,23 +172,11 @@ public final class Planner {
         this.machines = new Machines(hosts, parallel, unreachable);
         this.allowances = new AllowancePlanner(machines::of);
         this.reservations = new ReservationOutlook(hosts, parallel);
-        this.disruptions = new DisruptionPlanner(calls, parallel, reservations);
 
         this.files = new TaskFiles(calls);
         this.sideEffectWork = new SideEffectWork(calls);
-        this.clients = new ClientForecaster(parallel, disruptions);
-        this.interruptions = new InterruptionForecast(calls, parallel, disruptions);
-        this.reviews = List.of(
-                new LaterPrivateFiles(),
-                new ProcessRestrictionReview(calls, hosts, parallel),
-                new GuardReview(new TurnPlanner(calls, parallel), disruptions),
-                new LockstepReview(calls, parallel),
-                new StartPlanner(
-                        parallel, disruptions, machines::of, new SafeguardPlanner(calls.ledger(), calls::moduleName)),
-                (plan, play) -> PredictedLedger.mark(plan, play.steps(), calls.ledger()),
-                interruptions,
-                clients,
-                new PrematureChecks());
+        this.interruptions = new InterruptionForecast(calls, parallel);
+        this.reviews = new PlayReviews(calls, hosts, machines, parallel, reservations, interruptions);
     }
 
     /**
@@ -289,7 +269,8 @@ public final class Planner {
                 finder,
                 access,
                 partition -> new StrategyHostSorter.Decided(
-                        partition, partition.stream().filter(last::contains).toList()));
+                        partition, partition.stream().filter(last::contains).toList()),
+                InterruptedMembers.NONE);
         PlayPlan plan = new PlayPlan(
                         number,
                         play.title(),
@@ -300,10 +281,7 @@ public final class Planner {
                         play.allowOutage(),
                         List.of())
                 .withAdded(Notices.of(notices));
-        for (PlayReview review : reviews) {
-            plan = review.review(plan, reviewed);
-        }
-        return plan;
+        return reviews.review(plan, reviewed);
     }
 
     /**
@@ -820,7 +798,7 @@ public final class Planner {
 
     /** Asks the guards what their clients will notice of these plays, which this object has planned. */
     public List<ClientForecast> forecasts(List<PlayPlan> plans) throws Failure, InterruptedException {
-        return clients.forecasts(plans);
+        return reviews.forecasts(plans);
     }
 
     /** Returns the local files that the tasks read. */

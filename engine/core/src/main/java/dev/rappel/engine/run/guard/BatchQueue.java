@@ -29,7 +29,7 @@ public final class BatchQueue {
     private final Guards guards;
     private final PlayPlan plan;
     private final List<String> hosts;
-    private final TurnOrder turns;
+    private final CommandTurnOrder turns;
 
     private final Map<String, List<AffectedMember>> waiting = new ConcurrentHashMap<>();
     private volatile Set<String> admitted = Set.of();
@@ -47,7 +47,7 @@ public final class BatchQueue {
         this.guards = guards;
         this.plan = plan;
         this.hosts = List.copyOf(hosts);
-        this.turns = new TurnOrder(plan.turns());
+        this.turns = new CommandTurnOrder(plan.turns());
         if (hosts.size() == 1) {
             released.addAll(hosts);
         }
@@ -71,7 +71,7 @@ public final class BatchQueue {
         turns.pass(host);
     }
 
-    /** See {@link TurnOrder#await}. */
+    /** See {@link CommandTurnOrder#await}. */
     void awaitTurn(String host, Consumer<String> waitingFor) throws InterruptedException {
         turns.await(host, waitingFor);
     }

@@ -14,7 +14,7 @@ import java.util.stream.Collectors;
  * Orders the first turns of the hosts that run a task together. A host only waits for hosts that were started before it,
  * so a limit on forks cannot cause a deadlock. Thread-safe.
  */
-final class TurnOrder {
+final class CommandTurnOrder {
     private static final Duration REPORT_DELAY = Duration.ofSeconds(1);
 
     private final List<CommandTurns> clusters;
@@ -22,7 +22,7 @@ final class TurnOrder {
     /** The hosts that have yet to take their first turn, in order. */
     private final SequencedSet<String> pending = new LinkedHashSet<>();
 
-    TurnOrder(List<CommandTurns> clusters) {
+    CommandTurnOrder(List<CommandTurns> clusters) {
         this.clusters = clusters;
     }
 
