@@ -10,8 +10,13 @@ import java.util.stream.Collectors;
 /** The output of a script whose lines each hold a keyword, a space and a value. */
 public record KeywordLines(Map<String, List<String>> values) {
     public static KeywordLines parse(String output) {
+        return parse(output, " ");
+    }
+
+    /** @param separator follows the keyword, in place of the space */
+    public static KeywordLines parse(String output, String separator) {
         return new KeywordLines(output.lines()
-                .map(line -> line.split(" ", 2))
+                .map(line -> line.split(separator, 2))
                 .filter(fields -> fields.length == 2)
                 .collect(Collectors.groupingBy(
                         fields -> fields[0], Collectors.mapping(fields -> fields[1], Collectors.toList()))));

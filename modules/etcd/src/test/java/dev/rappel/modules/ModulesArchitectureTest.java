@@ -62,14 +62,15 @@ final class ModulesArchitectureTest {
     }
 
     @ArchTest
-    static final ArchRule configuration_code_does_not_access_hosts = CompositeArchRule.of(
-                    dependsOnlyOn("etcd.format.config", "etcd.format.version"))
-            .and(noClasses()
-                    .that()
-                    .resideInAPackage(PACKAGE + "etcd.format.config..")
-                    .should()
-                    .dependOnClassesThat()
-                    .resideInAPackage("dev.rappel.engine.module.."));
+    static final ArchRule configuration_is_self_contained = dependsOnlyOn("etcd.format.config", "etcd.format.version");
+
+    @ArchTest
+    static final ArchRule formats_do_not_access_hosts = noClasses()
+            .that()
+            .resideInAPackage(PACKAGE + "etcd.format..")
+            .should()
+            .dependOnClassesThat()
+            .haveSimpleName("HostAccess");
 
     @ArchTest
     static final ArchRule rpc_depends_only_on_net = dependsOnlyOn("etcd.access.rpc", "net");

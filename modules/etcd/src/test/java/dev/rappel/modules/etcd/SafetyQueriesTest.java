@@ -258,22 +258,9 @@ final class SafetyQueriesTest {
                 row("held data", MEMBER, script("job/membership/holds.sh", "data", ""), "data/member", true),
                 row(
                         "needs",
-                        "put etc/passwd; tool systemctl 'echo LoadState=not-found'; tool stat 'echo 1 2'",
-                        script(
-                                "job/membership/needs.sh",
-                                "USER",
-                                "no-such-user",
-                                "0",
-                                "UNIT",
-                                "a",
-                                "0",
-                                "NO_MOUNT",
-                                "/",
-                                "0",
-                                "SPACE",
-                                "/",
-                                "9"),
-                        "0 0\n1 0\n2 0\n3 2",
+                        "put etc/passwd; tool systemctl 'echo LoadState=not-found'",
+                        script("job/membership/needs.sh", "USER", "no-such-user", "UNIT", "a", "RENAMABLE", "/"),
+                        "0\n1\n2",
                         true),
                 row(
                         "present files",
@@ -313,9 +300,9 @@ final class SafetyQueriesTest {
                         false),
                 row(
                         "restore state",
-                        MEMBER + "tool df 'echo; echo a 1 1 5'",
+                        MEMBER,
                         script("job/restore/look.sh", "data", "", ""),
-                        "free=5.*db_size=9.*",
+                        "data=yes.*db_size=9.*",
                         false),
                 row(
                         "restore history",
@@ -325,9 +312,15 @@ final class SafetyQueriesTest {
                         false),
                 row(
                         "new member's paths",
-                        MEMBER + "tool getent 'exit 2'; tool findmnt 'echo 5 rw /'",
-                        script("job/creation/paths.sh", "data", "data"),
-                        "entry:data member.*mount:data 5 rw /.*",
+                        MEMBER + "tool findmnt 'echo 9 5 rw /'",
+                        script("member/start/path-facts.sh", "1", "data"),
+                        "entry:data\tmember.*mount:data\t5 rw /.*",
+                        false),
+                row(
+                        "new member's account",
+                        "tool getent 'exit 2'",
+                        script("job/creation/account-facts.sh"),
+                        "(missing \\w+\\s*)*",
                         false),
                 row("traces", MEMBER, script("job/creation/traces.sh", "data", "", "data"), "data data.*", false),
                 row(

@@ -9,7 +9,7 @@ import dev.rappel.engine.module.ServiceMember;
 import dev.rappel.engine.value.Value;
 import dev.rappel.modules.ResultBuilder;
 import dev.rappel.modules.etcd.access.survey.MemberReason;
-import dev.rappel.modules.etcd.access.survey.QuorumRules;
+import dev.rappel.modules.etcd.cluster.quorum.QuorumRules;
 import java.util.List;
 import java.util.stream.Stream;
 

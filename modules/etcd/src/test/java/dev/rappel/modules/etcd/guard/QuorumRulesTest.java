@@ -10,7 +10,7 @@ import dev.rappel.modules.etcd.access.rpc.ListedMember;
 import dev.rappel.modules.etcd.access.rpc.MemberAlarm;
 import dev.rappel.modules.etcd.access.survey.ClusterState;
 import dev.rappel.modules.etcd.access.survey.MemberReport;
-import dev.rappel.modules.etcd.access.survey.QuorumRules;
+import dev.rappel.modules.etcd.cluster.quorum.QuorumRules;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

@@ -85,7 +85,7 @@ final class RestoreStartIT {
                                 "etcd1",
                                 "cp -a %1$s /run/pki; %2$s".formatted(pki, selfSigned),
                                 "cp -a /run/pki/. " + pki,
-                                "not valid for its peer URL"),
+                                "its peer certificate is not valid for"),
                         withFile(
                                 "etcd2",
                                 pki + "server-key.pem",

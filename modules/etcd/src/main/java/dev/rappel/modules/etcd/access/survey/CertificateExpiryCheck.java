@@ -5,6 +5,7 @@ import dev.rappel.engine.module.Remedy;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.text.syntax.ShellWords;
 import dev.rappel.modules.Failures;
+import dev.rappel.modules.etcd.access.tls.HostTls;
 import dev.rappel.modules.etcd.format.tls.ExpiringCertificate;
 import dev.rappel.modules.etcd.format.tls.MemberTls;
 import dev.rappel.modules.etcd.format.tls.TlsFault;
@@ -97,7 +98,7 @@ public final class CertificateExpiryCheck {
                     .ifPresent(generated::add);
             Map<String, TlsFile> files = new HashMap<>();
             for (Map.Entry<String, String> path : pathsByOption(running).entrySet()) {
-                TlsFile.on(host, path.getValue())
+                HostTls.file(host, path.getValue())
                         .ifPresentOrElse(
                                 file -> files.put(path.getKey(), file),
                                 () -> errors.add(path.getValue() + " does not exist"));

@@ -4,6 +4,7 @@ import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.platform.PemReader;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.modules.etcd.access.rpc.EtcdClientTls;
+import dev.rappel.modules.etcd.access.tls.HostTls;
 import dev.rappel.modules.etcd.format.tls.MemberTls;
 import dev.rappel.modules.etcd.format.tls.TlsFile;
 import dev.rappel.modules.etcd.format.tls.TlsRole;
@@ -138,7 +139,7 @@ record ClientCertificates(EtcdClientTls client, Optional<X509Certificate> servin
         String name = path + " on " + host.name();
         return new TlsFile(
                 name,
-                TlsFile.on(host, path)
+                HostTls.file(host, path)
                         .map(TlsFile::text)
                         .orElseThrow(() -> Failure.of(Failure.Kind.FAILED, "cannot read " + name)
                                 .why("no such file")

@@ -95,7 +95,7 @@ public record ClusterState(List<MemberReport> reports, Map<String, MemberControl
                 .toList();
     }
 
-    boolean isBeside(ListedMember member, MemberReport.Answered other) {
+    public boolean isBeside(ListedMember member, MemberReport.Answered other) {
         return !Collections.disjoint(
                 addresses(member.peerUrls()), addresses(peerUrls(other.status().id())));
     }
@@ -167,7 +167,7 @@ public record ClusterState(List<MemberReport> reports, Map<String, MemberControl
     }
 
     /** Whether a CORRUPT alarm names this member, or names none because etcd cannot tell which one is corrupt. */
-    boolean mayBeCorrupt(long id) {
+    public boolean mayBeCorrupt(long id) {
         return alarms().stream().anyMatch(alarm -> alarm.isCorrupt() && (alarm.member() == id || alarm.member() == 0));
     }
 

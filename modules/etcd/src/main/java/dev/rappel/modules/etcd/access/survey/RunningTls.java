@@ -4,6 +4,7 @@ import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.modules.SafetyQuery;
 import dev.rappel.modules.ScriptFactory;
+import dev.rappel.modules.etcd.access.tls.HostTls;
 import dev.rappel.modules.etcd.format.tls.MemberTls;
 import dev.rappel.modules.etcd.format.tls.TlsFile;
 import dev.rappel.modules.etcd.format.tls.TlsRole;
@@ -24,7 +25,7 @@ public final class RunningTls {
                 options -> dialingOptions(options).stream()
                         .flatMap(name -> options.path(name).stream())
                         .toList());
-        MemberTls.Source files = MemberTls.Source.on(host, running::path);
+        MemberTls.Source files = HostTls.source(host, running::path);
         MemberTls.Source emptyIfMissing =
                 option -> files.file(option).or(() -> running.path(option).map(path -> new TlsFile(path, "")));
         return MemberTls.read(emptyIfMissing.only(dialingOptions(running)::contains));
@@ -39,7 +40,7 @@ public final class RunningTls {
     /** Reads the certificate that it shows to clients, and the CAs for theirs. */
     public static MemberTls forClients(HostAccess host, String unit) throws Failure, InterruptedException {
         RunningMemberOptions running = RunningMemberOptions.of(host, unit);
-        return MemberTls.read(MemberTls.Source.on(host, running::path)
+        return MemberTls.read(HostTls.source(host, running::path)
                 .only(Set.of(TlsRole.SERVES_CLIENTS.certificateOption(), TlsSide.CLIENT.caOption())::contains));
     }
 

@@ -1,6 +1,5 @@
 /**
- * Queries a cluster through its hosts: which member runs where, what its problems are, and whether
- * a member can be stopped safely.
+ * Queries a cluster through its hosts: which member runs where, and what its problems are.
  *
  * <p>Members are queried in parallel. This package is read-only and must not depend on tasks or
  * their arguments.

@@ -8,7 +8,7 @@ import dev.rappel.modules.etcd.access.survey.ClusterHealthCheck;
 import dev.rappel.modules.etcd.access.survey.ClusterProblem;
 import dev.rappel.modules.etcd.access.survey.ClusterState;
 import dev.rappel.modules.etcd.access.survey.MemberReport;
-import dev.rappel.modules.etcd.access.survey.QuorumRules;
+import dev.rappel.modules.etcd.cluster.quorum.QuorumRules;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;

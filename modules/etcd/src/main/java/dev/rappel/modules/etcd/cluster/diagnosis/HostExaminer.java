@@ -9,6 +9,7 @@ import dev.rappel.modules.etcd.access.probe.Activity;
 import dev.rappel.modules.etcd.access.probe.Deployment;
 import dev.rappel.modules.etcd.access.survey.MemberAccessByHost;
 import dev.rappel.modules.etcd.access.survey.PeerListener;
+import dev.rappel.modules.etcd.access.tls.HostTls;
 import dev.rappel.modules.etcd.format.tls.MemberTls;
 import dev.rappel.modules.etcd.format.tls.TlsFault;
 import dev.rappel.modules.etcd.format.tls.TlsRole;
@@ -174,7 +175,7 @@ record HostExaminer(
         Predicate<String> isUsed =
                 option -> !option.endsWith("key-file") && !option.equals(TlsRole.DIALS_CLIENTS.certificateOption());
         try {
-            return MemberTls.read(MemberTls.Source.on(host, member::hostPath).only(isUsed))
+            return MemberTls.read(HostTls.source(host, member::hostPath).only(isUsed))
                     .faults(TlsFault.Kind.EXPIRED, Instant.now())
                     .stream()
                     .filter(fault -> member.option(fault.side().listenOption())

@@ -3,6 +3,7 @@ package dev.rappel.modules.etcd.cluster.report;
 import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.modules.etcd.access.rpc.Endpoint;
+import dev.rappel.modules.etcd.access.tls.HostTls;
 import dev.rappel.modules.etcd.format.tls.TlsFile;
 import dev.rappel.modules.etcd.member.discovery.Member;
 import dev.rappel.modules.tls.CertificateNames;
@@ -16,7 +17,7 @@ final class ServerNameCheck {
     static Optional<StatusWarning> warning(HostAccess host, Member member) throws InterruptedException {
         Optional<String> path = member.hostPath("cert-file");
         try {
-            Optional<TlsFile> file = path.isEmpty() ? Optional.empty() : TlsFile.on(host, path.get());
+            Optional<TlsFile> file = path.isEmpty() ? Optional.empty() : HostTls.file(host, path.get());
             if (file.isEmpty()) {
                 return Optional.empty();
             }

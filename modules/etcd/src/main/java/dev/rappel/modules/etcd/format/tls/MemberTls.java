@@ -1,6 +1,5 @@
 package dev.rappel.modules.etcd.format.tls;
 
-import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.modules.tls.KeyPairCheck;
 import java.security.PrivateKey;
@@ -15,7 +14,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedSet;
-import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -29,13 +27,6 @@ public final class MemberTls {
     public interface Source {
         /** Returns empty if the option is not set, or the file is missing or not to be read. */
         Optional<TlsFile> file(String option) throws Failure, InterruptedException;
-
-        static Source on(HostAccess host, Function<String, Optional<String>> pathOfOption) {
-            return option -> {
-                Optional<String> path = pathOfOption.apply(option);
-                return path.isEmpty() ? Optional.empty() : TlsFile.on(host, path.get());
-            };
-        }
 
         /** Returns a source that reads only the files of some options. */
         default Source only(Predicate<String> options) {

@@ -1,6 +1,5 @@
 package dev.rappel.modules.etcd.format.tls;
 
-import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.platform.PemReader;
 import dev.rappel.engine.text.Failure;
 import java.nio.charset.StandardCharsets;
@@ -19,16 +18,11 @@ import java.util.Optional;
  * @param text the file's bytes, one character each; never shown
  */
 public record TlsFile(String name, String text) {
-    private static final long MAX_BYTES = 1 << 20;
+    public static final long MAX_BYTES = 1 << 20;
     private static final String REPLACE = "replace it with a valid one";
 
     public TlsFile(String name, byte[] bytes) {
         this(name, new String(bytes, StandardCharsets.ISO_8859_1));
-    }
-
-    /** Returns empty if the file does not exist. */
-    public static Optional<TlsFile> on(HostAccess host, String path) throws Failure, InterruptedException {
-        return host.read(path, MAX_BYTES).map(bytes -> new TlsFile(path, bytes));
     }
 
     /**

@@ -5,6 +5,7 @@ import dev.rappel.engine.text.Failure;
 import dev.rappel.modules.etcd.access.rpc.Endpoint;
 import dev.rappel.modules.etcd.access.rpc.ListedMember;
 import dev.rappel.modules.etcd.access.survey.ClusterProblem;
+import dev.rappel.modules.etcd.access.tls.HostTls;
 import dev.rappel.modules.etcd.format.tls.TlsFile;
 import dev.rappel.modules.etcd.member.peer.PeerHandshake;
 import java.util.List;
@@ -30,7 +31,7 @@ final class NewCertificateTrial {
             return Optional.empty();
         }
         String keyPath = keyFile.get().path();
-        TlsFile presentKey = TlsFile.on(host, keyPath).orElseGet(() -> new TlsFile(keyPath, ""));
+        TlsFile presentKey = HostTls.file(host, keyPath).orElseGet(() -> new TlsFile(keyPath, ""));
         PeerHandshake renewed = new PeerHandshake(
                 given.get().chain(),
                 member.newFiles(prefix + "key-file").orElse(presentKey).privateKey(),

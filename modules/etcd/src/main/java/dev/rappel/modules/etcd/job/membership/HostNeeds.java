@@ -2,13 +2,13 @@ package dev.rappel.modules.etcd.job.membership;
 
 import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.text.Failure;
-import dev.rappel.engine.text.QuantityText;
 import dev.rappel.modules.SafetyQuery;
 import dev.rappel.modules.ScriptFactory;
 import dev.rappel.modules.etcd.format.config.UnitSandbox;
 import dev.rappel.modules.etcd.format.config.UnitSettings;
 import dev.rappel.modules.etcd.member.discovery.HostProblem;
-import java.util.ArrayList;
+import dev.rappel.modules.etcd.member.start.PathFacts;
+import dev.rappel.modules.etcd.member.start.Placement;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
@@ -18,10 +18,8 @@ import java.util.stream.Stream;
 
 /** Collects what a join needs of its host and cannot provide itself, and checks it all in one round trip. */
 final class HostNeeds {
-    /** etcd preallocates the current WAL segment and the next (server/storage/wal/file_pipeline.go). */
-    private static final long WAL_BYTES = 2 * 64_000_000;
 
-    /** The checks of {@code needs.sh}. Each text takes the subject, the free space and the required space. */
+    /** The checks of {@code needs.sh}. Each text takes the subject. */
     enum Kind {
         USER("the user %s does not exist", "create the user %s"),
         GROUP("the group %s does not exist", "create the group %s"),
@@ -29,17 +27,12 @@ final class HostNeeds {
         UNIT("the unit requires %s, which does not exist", "install %s"),
         PATH("the unit requires %s, which does not exist", "create %s as on the other members"),
         VACANT("%s is a file or a dangling link, not a directory", "remove %s"),
-        WRITABLE("%s is on a read-only file system", "make %s writable"),
-        NO_MOUNT(
-                "the WAL directory %s is a mount point, which etcd cannot replace at its first start",
-                "mount the disk at the parent of %s, or set wal-dir to a subdirectory on the other members"),
         LINKABLE(
                 "the state directory %s also exists in /var/lib/private, so systemd cannot link it there",
                 "move %s aside"),
         RENAMABLE(
                 "the state directory %s is a mount point, which systemd cannot move for a dynamic user",
-                "mount the disk of %s at the same name in /var/lib/private"),
-        SPACE("only %2$s free at %1$s, and the new member needs %3$s", "free up disk space at %s");
+                "mount the disk of %s at the same name in /var/lib/private");
 
         private final String problem;
         private final String help;
@@ -50,26 +43,24 @@ final class HostNeeds {
         }
     }
 
-    private record Need(Kind kind, String subject, long bytes) {}
+    private record Need(Kind kind, String subject) {}
 
     private final Set<Need> needs = new LinkedHashSet<>();
+    private final Set<String> writable = new LinkedHashSet<>();
+    private Placement storage = Placement.ofNewMember("", "", 0);
 
     void add(Kind kind, String subject) {
-        needs.add(new Need(kind, subject, 0));
+        needs.add(new Need(kind, subject));
     }
 
-    /** Adds the space for a database of this size and for the WAL. */
+    /** Adds a directory that will receive a file. */
+    void addWritable(String directory) {
+        writable.add(directory);
+    }
+
+    /** Adds the place for a database of this size and for the WAL. */
     void addStorage(DataDirectories directories, long dbBytes) {
-        boolean separateWal = !directories.wal().isEmpty();
-        if (!directories.data().isEmpty()) {
-            add(Kind.WRITABLE, directories.data());
-            needs.add(new Need(Kind.SPACE, directories.data(), dbBytes + (separateWal ? 0 : WAL_BYTES)));
-        }
-        if (separateWal) {
-            add(Kind.WRITABLE, directories.wal());
-            add(Kind.NO_MOUNT, directories.wal());
-            needs.add(new Need(Kind.SPACE, directories.wal(), WAL_BYTES));
-        }
+        storage = Placement.ofNewMember(directories.data(), directories.wal(), dbBytes);
     }
 
     /**
@@ -100,22 +91,24 @@ final class HostNeeds {
     /** @throws Failure of kind REFUSED, with all needs that the host does not meet */
     void check(HostAccess host) throws Failure, InterruptedException {
         List<Need> all = List.copyOf(needs);
-        String[] arguments = all.stream()
-                .flatMap(need -> Stream.of(need.kind.name(), need.subject, Long.toString(need.bytes)))
-                .toArray(String[]::new);
-        List<HostProblem> problems = new ArrayList<>();
-        for (String line : SafetyQuery.of(
-                        "the requirements of the new member",
-                        ScriptFactory.text(HostNeeds.class, "needs.sh"),
-                        arguments)
-                .lines(host)) {
-            String[] fields = line.split(" ", 2);
-            Need need = all.get(Integer.parseInt(fields[0]));
-            problems.add(new HostProblem(
-                    need.kind.problem.formatted(
-                            need.subject, QuantityText.size(Long.parseLong(fields[1])), QuantityText.size(need.bytes)),
-                    need.kind.help.formatted(need.subject)));
+        SafetyQuery unmet = SafetyQuery.of(
+                "the requirements of the new member",
+                ScriptFactory.text(HostNeeds.class, "needs.sh"),
+                all.stream()
+                        .flatMap(need -> Stream.of(need.kind.name(), need.subject))
+                        .toArray(String[]::new));
+        SafetyQuery paths = PathFacts.query(storage.directories(), writable);
+        host.prefetch(List.of(unmet.script(), paths.script()), List.of());
+        Set<HostProblem> problems = new LinkedHashSet<>();
+        for (String position : unmet.lines(host)) {
+            Need need = all.get(Integer.parseInt(position));
+            problems.add(
+                    new HostProblem(need.kind.problem.formatted(need.subject), need.kind.help.formatted(need.subject)));
         }
+        PathFacts facts = PathFacts.parse(paths.output(host));
+        writable.forEach(
+                directory -> Placement.whyUnwritable(facts, directory, 0).ifPresent(problems::add));
+        storage.obstacles(facts).forEach(obstacle -> problems.add(obstacle.problem()));
         if (!problems.isEmpty()) {
             throw Failure.of(
                             Failure.Kind.REFUSED,

@@ -13,9 +13,10 @@ import dev.rappel.modules.etcd.format.tls.TlsIdentity;
 import dev.rappel.modules.etcd.format.tls.TlsRole;
 import dev.rappel.modules.etcd.format.tls.TlsSide;
 import dev.rappel.modules.etcd.member.peer.PeerHandshake;
+import dev.rappel.modules.etcd.member.peer.PeerNames;
 import dev.rappel.modules.etcd.member.peer.PeerReachability;
-import dev.rappel.modules.tls.CertificateNames;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -69,20 +70,14 @@ record JoinConnections(HostAccess host, JoiningMember identity, ClusterState clu
         }
     }
 
-    /** Checks the name that the peers verify when they connect. */
     private void checkIncoming(String path, TlsIdentity shown) throws Failure {
-        CertificateNames names = CertificateNames.of(shown.chain().getFirst());
+        List<Endpoint.Url> urls = new ArrayList<>();
         for (String written : identity.peerUrls()) {
-            Endpoint.Url url = Endpoint.Url.parse(written);
-            if (url.tls() && !names.has(url.host())) {
-                throw refused(
-                        path,
-                        "not valid for %s, only for %s"
-                                .formatted(
-                                        url.host(),
-                                        names.names().isEmpty() ? "no address" : String.join(", ", names.names())),
-                        RENEW + url.host());
-            }
+            urls.add(Endpoint.Url.parse(written));
+        }
+        Optional<String> why = PeerNames.whyUnreachable(shown.chain().getFirst(), urls);
+        if (why.isPresent()) {
+            throw refused(path, why.get(), RENEW + urls.getFirst().host());
         }
     }
 

@@ -12,6 +12,7 @@ import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.value.Value;
 import dev.rappel.modules.SafetyQuery;
 import dev.rappel.modules.ScriptFactory;
+import dev.rappel.modules.etcd.access.tls.HostTls;
 import dev.rappel.modules.etcd.format.config.ReferencedFiles;
 import dev.rappel.modules.etcd.format.config.UnitSandbox;
 import dev.rappel.modules.etcd.format.tls.TlsFile;
@@ -135,7 +136,7 @@ final class NewMemberSetup {
         return switch (file == null ? null : file.content()) {
             case FileContent.Local(Path local, var _, var _) -> Optional.of(TlsFile.supplied(local));
             case FileContent.Inline(Value.Text(String text), var _, var _) -> Optional.of(new TlsFile(path, text));
-            case null, default -> TlsFile.on(host, path);
+            case null, default -> HostTls.file(host, path);
         };
     }
 
@@ -329,7 +330,7 @@ final class NewMemberSetup {
 
     /** Records that an act writes a path. */
     private void require(String path, MemberFileOwnership.Permissions permissions) {
-        needs.add(HostNeeds.Kind.WRITABLE, path.substring(0, Math.max(1, path.lastIndexOf('/'))));
+        needs.addWritable(path.substring(0, Math.max(1, path.lastIndexOf('/'))));
         owners.add(permissions.owner());
     }
 

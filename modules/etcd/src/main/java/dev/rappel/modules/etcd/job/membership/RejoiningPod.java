@@ -5,6 +5,7 @@ import dev.rappel.engine.module.Approval;
 import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.modules.etcd.access.rpc.Endpoint;
+import dev.rappel.modules.etcd.access.tls.HostTls;
 import dev.rappel.modules.etcd.format.config.ConfigTranslation;
 import dev.rappel.modules.etcd.format.config.OptionSetter;
 import dev.rappel.modules.etcd.format.tls.TlsFile;
@@ -88,7 +89,7 @@ record RejoiningPod(Member pod, MinorVersion minor) {
         if (path.isEmpty()) {
             return Optional.empty();
         }
-        return Optional.of(TlsFile.on(host, path.get())
+        return Optional.of(HostTls.file(host, path.get())
                 .orElseThrow(() -> Failure.of(
                                 Failure.Kind.REFUSED,
                                 "the static pod's %s, %s, does not exist".formatted(option, path.get()))

@@ -2,7 +2,6 @@ package dev.rappel.modules.etcd.job.restore;
 
 import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.text.Failure;
-import dev.rappel.engine.text.QuantityText;
 import dev.rappel.modules.NameValueParser;
 import dev.rappel.modules.SafetyQuery;
 import dev.rappel.modules.ScriptFactory;
@@ -20,6 +19,8 @@ import dev.rappel.modules.etcd.member.discovery.HostProblem;
 import dev.rappel.modules.etcd.member.discovery.Member;
 import dev.rappel.modules.etcd.member.discovery.MemberContainer;
 import dev.rappel.modules.etcd.member.discovery.MemberDiscovery;
+import dev.rappel.modules.etcd.member.start.PathFacts;
+import dev.rappel.modules.etcd.member.start.Placement;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -34,17 +35,18 @@ import java.util.stream.Stream;
  * @param peer its peer URLs in the restored cluster; empty until they have been chosen
  */
 record MemberToRestore(
-        String host, Member member, Map<String, String> state, StoredData data, Optional<PeerUrlChoice.Result> peer) {
-    private static final long KIB = 1024;
+        String host,
+        Member member,
+        Map<String, String> state,
+        StoredData data,
+        PathFacts paths,
+        Optional<PeerUrlChoice.Result> peer) {
 
     /**
      * The number of copies that need disk space: the uploaded snapshot and the data restored from it. The current
      * data is only renamed.
      */
     private static final int COPIES = 2;
-
-    /** The size of a WAL segment, which the restore tool preallocates. */
-    private static final long WAL_BYTES = 64_000_000;
 
     private static final long DEFAULT_QUOTA = 2L << 30;
 
@@ -55,7 +57,7 @@ record MemberToRestore(
     }
 
     MemberToRestore(String host, Member member, Map<String, String> state, StoredData data) {
-        this(host, member, state, data, Optional.empty());
+        this(host, member, state, data, PathFacts.NONE, Optional.empty());
     }
 
     /** @param minor the snapshot's version. If the host has only kept that, the member is described as it will be with it */
@@ -68,14 +70,20 @@ record MemberToRestore(
         Map<String, String> state = new HashMap<>();
         kept.flatMap(_ -> found.installedMinor())
                 .ifPresent(installed -> state.put("other_minor", installed.toString()));
+        PathFacts paths = PathFacts.NONE;
         if (directory.isPresent()) {
-            state.putAll(NameValueParser.pairs(SafetyQuery.of(
-                            "the etcd data directory",
-                            ScriptFactory.text(MemberToRestore.class, "look.sh"),
-                            directory.get(),
-                            RestoreTool.find(member).orElse(""),
-                            walDir(member))
-                    .lines(host)));
+            SafetyQuery progress = SafetyQuery.of(
+                    "the etcd data directory",
+                    ScriptFactory.text(MemberToRestore.class, "look.sh"),
+                    directory.get(),
+                    RestoreTool.find(member).orElse(""),
+                    walDir(member));
+            SafetyQuery places = PathFacts.query(
+                    List.of(),
+                    Placement.ofRestore(directory.get(), walDir(member), 0).directories());
+            host.prefetch(List.of(progress.script(), places.script()), List.of());
+            state.putAll(NameValueParser.pairs(progress.lines(host)));
+            paths = PathFacts.parse(places.output(host));
         }
         Optional<ImageRestoreTool> imageTool = ImageRestoreTool.of(member);
         if (imageTool.isPresent() && imageTool.get().isAvailable(host)) {
@@ -85,7 +93,9 @@ record MemberToRestore(
                 host.name(),
                 member,
                 state,
-                directory.isEmpty() ? StoredData.NONE : StoredData.read(host, directory.get(), state));
+                directory.isEmpty() ? StoredData.NONE : StoredData.read(host, directory.get(), state),
+                paths,
+                Optional.empty());
     }
 
     /** The minor version that is installed in the place of the snapshot's, which the host has kept. */
@@ -216,7 +226,7 @@ record MemberToRestore(
     }
 
     MemberToRestore with(PeerUrlChoice.Result chosen) {
-        return new MemberToRestore(host, member, state, data, Optional.of(chosen));
+        return new MemberToRestore(host, member, state, data, paths, Optional.of(chosen));
     }
 
     /** Returns this member with the peer URLs that its name has in an {@code --initial-cluster}; empty if it has none. */
@@ -293,14 +303,14 @@ record MemberToRestore(
     MemberToRestore prepared(String token) {
         Map<String, String> updated = new HashMap<>(state);
         updated.put("ready", token);
-        return new MemberToRestore(host, member, updated, data, peer);
+        return new MemberToRestore(host, member, updated, data, paths, peer);
     }
 
     /** Returns this member with the restored data in use. */
     MemberToRestore restored(String token) {
         Map<String, String> updated = new HashMap<>(state);
         updated.put("live", token);
-        return new MemberToRestore(host, member, updated, data, peer);
+        return new MemberToRestore(host, member, updated, data, paths, peer);
     }
 
     /** Returns the revision bump that was applied to the member's live or staged data with this restore token. */
@@ -476,26 +486,15 @@ record MemberToRestore(
                     "etcd %s is installed, but the snapshot is from %s".formatted(here, other.get()),
                     "install etcd %s on the host, and change the version after the restore".formatted(other.get()));
         }
-        return hasDataOf(token)
-                ? Optional.empty()
-                : lacksSpace("free", "data", bytes * COPIES + WAL_BYTES)
-                        .or(() -> lacksSpace("wal_free", "WAL", WAL_BYTES));
+        Placement placement = Placement.ofRestore(dataDir(), walDir(), bytes * COPIES);
+        return (hasDataOf(token) ? placement.withoutSpace() : placement)
+                .obstacles(paths).stream()
+                        .findFirst()
+                        .flatMap(obstacle -> problem(
+                                obstacle.problem().what(), obstacle.problem().help()));
     }
 
-    private Optional<ClusterProblem> lacksSpace(String key, String purpose, long needed) {
-        return Optional.ofNullable(state.get(key))
-                .map(kib -> Long.parseLong(kib) * KIB)
-                .filter(free -> free < needed)
-                .flatMap(free -> problem(
-                        "%s free for its %s, but %s needed in addition to the current data"
-                                .formatted(QuantityText.size(free), purpose, QuantityText.size(needed)),
-                        "free up disk space on that host"));
-    }
-
-    /**
-     * Whether etcd exits on data of this storage version. Releases without storage versions start
-     * regardless.
-     */
+    /** Whether etcd exits on data of this storage version. Releases without storage versions start regardless. */
     private static boolean isTooNew(MinorVersion data, MinorVersion etcd) {
         return EtcdVersions.STORAGE_VERSION.includes(etcd) && data.compareTo(etcd) > 0;
     }

@@ -18,13 +18,13 @@ import dev.rappel.modules.etcd.member.discovery.Member;
 import dev.rappel.modules.etcd.member.discovery.MemberScripts;
 import dev.rappel.modules.etcd.member.mount.MountSettings;
 import dev.rappel.modules.etcd.member.peer.PeerHandshake;
+import dev.rappel.modules.etcd.member.peer.PeerNames;
 import dev.rappel.modules.etcd.member.start.MemberStart;
 import dev.rappel.modules.etcd.member.start.StartChecks;
 import dev.rappel.modules.etcd.member.start.StartFindings;
 import dev.rappel.modules.etcd.member.start.TlsFiles;
 import dev.rappel.modules.etcd.member.start.Waivers;
 import dev.rappel.modules.tls.CertificateChainCheck;
-import dev.rappel.modules.tls.CertificateNames;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -105,6 +105,8 @@ final class RestoredStartCheck {
                 .lines(host)
                 .stream()
                 .distinct()
+                // Placement reports these two.
+                .filter(line -> !line.startsWith("not_directory ") && !line.startsWith("read_only "))
                 .map(line -> line.startsWith("mounted ")
                         ? new HostProblem(
                                 "a file system is mounted at %s, but the restore renames %s/member"
@@ -126,14 +128,13 @@ final class RestoredStartCheck {
     }
 
     private static Optional<HostProblem> uncovered(MemberToRestore member, PeerHandshake own) {
-        CertificateNames names = CertificateNames.of(own.chain().getFirst());
+        if (own.trusted().isEmpty()) {
+            return Optional.empty();
+        }
         List<Endpoint.Url> urls = PeerUrlChoice.parse(List.of(member.peerUrls().split(",", -1)));
-        return own.trusted().isEmpty() || urls.stream().anyMatch(url -> !url.tls() || names.has(url.host()))
-                ? Optional.empty()
-                : Optional.of(new HostProblem(
-                        "its peer certificate is not valid for its peer URL %s, only for %s"
-                                .formatted(member.peerUrls(), String.join(", ", names.names())),
-                        "install a certificate for that address"));
+        return PeerNames.whyUnreachable(own.chain().getFirst(), urls)
+                .map(why -> new HostProblem(
+                        "its peer certificate is " + why, "install a certificate for the address of its peer URL"));
     }
 
     private static Optional<HostProblem> untrusted(Findings own, List<Findings> all) {

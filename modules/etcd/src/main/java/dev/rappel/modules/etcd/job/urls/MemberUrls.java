@@ -14,6 +14,7 @@ import dev.rappel.modules.etcd.access.survey.ClusterState;
 import dev.rappel.modules.etcd.access.survey.HostRoute;
 import dev.rappel.modules.etcd.access.survey.InitialCluster;
 import dev.rappel.modules.etcd.access.survey.MemberAccessByHost;
+import dev.rappel.modules.etcd.access.tls.HostTls;
 import dev.rappel.modules.etcd.cluster.clients.MemberListeners;
 import dev.rappel.modules.etcd.format.config.ConfigSetting;
 import dev.rappel.modules.etcd.format.tls.TlsFile;
@@ -180,7 +181,7 @@ record MemberUrls(HostAccess host, Member member, Optional<ListedMember> entry) 
     }
 
     Optional<TlsFile> pemAt(String path) throws Failure, InterruptedException {
-        return TlsFile.on(host, path);
+        return HostTls.file(host, path);
     }
 
     /** Returns the certificate that it is configured with, if any. */

@@ -5,6 +5,7 @@ import dev.rappel.engine.text.Failure;
 import dev.rappel.modules.SafetyQuery;
 import dev.rappel.modules.ScriptFactory;
 import dev.rappel.modules.etcd.access.probe.Deployment;
+import dev.rappel.modules.etcd.access.tls.HostTls;
 import dev.rappel.modules.etcd.format.config.UnitCredentials;
 import dev.rappel.modules.etcd.format.tls.MemberTls;
 import dev.rappel.modules.etcd.format.tls.TlsFault;
@@ -39,7 +40,7 @@ public final class TlsFiles {
     }
 
     public static TlsFiles load(HostAccess host, MemberStart start) throws Failure, InterruptedException {
-        return new TlsFiles(start, MemberTls.read(MemberTls.Source.on(host, start::file)));
+        return new TlsFiles(start, MemberTls.read(HostTls.source(host, start::file)));
     }
 
     static List<String> paths(MemberStart start) {

@@ -1,12 +1,10 @@
 # shellcheck shell=sh
-# Prints the position of each need that this host does not meet, followed by the free bytes if it lacks space.
-# $@ triples: the kind of need, its subject, and a number of bytes or 0
-
-# Sets at to a path, or to its nearest ancestor that exists.
-nearest() {
-  at=$1
-  while [ ! -e "${at:-/}" ]; do at=${at%/*}; done
-  at=${at:-/}
+# Prints the position of each need that this host does not meet.
+# $@ pairs: the kind of need, and its subject
+is_no_mount() {
+  need mountpoint
+  mountpoint -q -- "$1" 2> /dev/null
+  case $? in 0) false ;; 1 | 32) true ;; *) exit 1 ;; esac
 }
 is_met() {
   case $1 in
@@ -16,23 +14,13 @@ is_met() {
     ACCOUNT_TOOL) command -v "$2" > /dev/null ;;
     PATH) [ -e "$2" ] ;;
     VACANT) [ ! -e "$2" ] && [ ! -L "$2" ] ;;
-    WRITABLE) nearest "$2" && [ -w "$at" ] ;;
-    NO_MOUNT) need mountpoint; mountpoint -q -- "$2" 2> /dev/null; case $? in 0) false ;; 1 | 32) true ;; *) exit 1 ;; esac ;;
     LINKABLE) [ -L "$2" ] || [ ! -e "$2" ] || [ ! -e "/var/lib/private/${2#/var/lib/}" ] ;;
-    RENAMABLE) [ -L "$2" ] || is_met NO_MOUNT "$2" ;;
-    SPACE)
-      nearest "$2"
-      free=$(stat -f -c '%a %S' -- "$at") || exit
-      free=$((${free% *} * ${free#* }))
-      # Some file systems report no size.
-      [ "$free" -ge "$3" ] || [ "$(stat -f -c %b -- "$at")" = 0 ]
-      ;;
+    RENAMABLE) [ -L "$2" ] || is_no_mount "$2" ;;
   esac
 }
 position=0
-while [ $# -gt 2 ]; do
-  free=0
-  is_met "$1" "$2" "$3" || echo "$position $free"
+while [ $# -gt 1 ]; do
+  is_met "$1" "$2" || echo "$position"
   position=$((position + 1))
-  shift 3
+  shift 2
 done

@@ -1,15 +1,8 @@
-# How far a member's data is restored, and whether there is room for that. $1 the data directory, $2 the program that
+# How far a member's data is restored. $1 the data directory, $2 the program that
 # restores, if there is one, $3 the directory of the write-ahead log where it has one of its own
-need readlink df cat stat head base64 grep
+need cat stat head base64 grep
 d=$1
 say() { printf '%s=%s\n' "$1" "$2"; }
-free() {
-  at=$(readlink -m -- "$1")
-  while [ ! -d "$at" ]; do at=${at%/*} at=${at:-/}; done
-  df -Pk -- "$at" | { read -r _; read -r _ _ _ available _; echo "$available"; }
-}
-say free "$(free "$d")"
-[ -z "$3" ] || say wal_free "$(free "$3")"
 [ ! -d "$d/member" ] || say data yes
 t=
 { read -r t < "$d/member/restored"; } 2>/dev/null

@@ -8,6 +8,7 @@ import dev.rappel.engine.module.Upload;
 import dev.rappel.engine.value.Value;
 import dev.rappel.modules.KeywordLines;
 import dev.rappel.modules.etcd.access.survey.AddressSettings;
+import dev.rappel.modules.etcd.member.start.PathFacts;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -27,6 +28,7 @@ final class HostDirectoriesTest {
                         "/ /etc /etc/systemd /etc/systemd/system /var /var/lib /opt /mnt /mnt/nvme".split(" ", -1))
                 .map("\npath drwxr-xr-x root root "::concat)
                 .collect(Collectors.joining());
+        String lines = facts.replace(';', '\n') + base;
         return new HostDirectories(
                 new NewMemberSettings(
                         false,
@@ -36,7 +38,9 @@ final class HostDirectoriesTest {
                         2380,
                         new MemberLayout("/opt/etcd/bin", "/etc/etcd"),
                         new AddressSettings(Optional.empty(), Optional.empty(), Optional.empty())),
-                KeywordLines.parse(facts.replace(';', '\n') + base));
+                PathFacts.parse(
+                        lines.replaceAll("(?m)^path (.*) (\\S+)$", "path:$2 $1").replaceAll("(?m)^(\\S+) ", "$1\t")),
+                KeywordLines.parse(lines));
     }
 
     @Test
@@ -72,7 +76,7 @@ final class HostDirectoriesTest {
                 "missing useradd | cannot be created without useradd",
                 "readonly /etc | user etcd cannot be created",
                 "mount:/opt 999 rw,noexec /opt | noexec",
-                "mount:/var/lib 999 rw /var | free space",
+                "mount:/var/lib 999 rw /var | free at /var/lib/etcd",
                 "real:/opt /home/opt | hidden",
                 "path -rw-r--r-- root root /opt/etcd | not a directory",
                 "path drwxr-x--- root root /mnt | cannot enter /mnt"

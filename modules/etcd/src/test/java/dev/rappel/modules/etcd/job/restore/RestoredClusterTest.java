@@ -7,10 +7,12 @@ import dev.rappel.modules.etcd.change.TestMember;
 import dev.rappel.modules.etcd.format.version.MinorVersion;
 import dev.rappel.modules.etcd.job.snapshot.SnapshotSummary;
 import dev.rappel.modules.etcd.member.discovery.Member;
+import dev.rappel.modules.etcd.member.start.PathFacts;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
@@ -79,7 +81,7 @@ final class RestoredClusterTest {
                 .singleElement()
                 .extracting(ClusterProblem::seen)
                 .asString()
-                .contains("free for its data");
+                .contains("free at /data");
     }
 
     @Test
@@ -159,7 +161,7 @@ final class RestoredClusterTest {
                 .singleElement()
                 .extracting(ClusterProblem::seen)
                 .asString()
-                .contains("free for its data");
+                .contains("free at /data");
     }
 
     /** As one that a timer took before the downgrade, with nothing beside it. */
@@ -199,7 +201,8 @@ final class RestoredClusterTest {
     private MemberToRestore started(MemberToRestore member) {
         Map<String, String> state = new HashMap<>(member.restored(first).state());
         state.put("started", "yes");
-        return new MemberToRestore(member.host(), member.member(), state, member.data());
+        return new MemberToRestore(
+                member.host(), member.member(), state, member.data(), member.paths(), Optional.empty());
     }
 
     private static String later(boolean serves, MemberToRestore... members) {
@@ -221,8 +224,8 @@ final class RestoredClusterTest {
     }
 
     private static MemberToRestore member(String name, Map<String, String> more, String flag, String url) {
-        Map<String, String> state = new HashMap<>(Map.of("free", "100000"));
-        state.putAll(more);
+        Map<String, String> state = new HashMap<>(more);
+        String free = Objects.requireNonNullElse(state.remove("free"), "unknown");
         Member member = TestMember.of(
                 TestMember.unit("""
                     [Service]
@@ -230,6 +233,7 @@ final class RestoredClusterTest {
                     """.formatted(name, flag, url)),
                 "binary etcd 00 3.6.14 - /usr/bin/etcd",
                 "binary etcdutl 00 3.6.14 - /usr/bin/etcdutl");
-        return new MemberToRestore(name, member, state, StoredData.NONE);
+        return new MemberToRestore(
+                name, member, state, StoredData.NONE, PathFacts.parse("mount:/\t" + free + " rw /"), Optional.empty());
     }
 }

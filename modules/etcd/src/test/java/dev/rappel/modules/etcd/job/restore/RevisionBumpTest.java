@@ -67,7 +67,7 @@ final class RevisionBumpTest {
         assertThat(cluster(at("a", 90)).withRequestedBump(Optional.of(0L)).bumpRevision())
                 .isZero();
 
-        RestoredCluster old = cluster(host("a", data("c1", Set.of(), 90), Map.of("free", "999999"), ""));
+        RestoredCluster old = cluster(host("a", data("c1", Set.of(), 90), Map.of(), ""));
         assertThat(old.problems()).isEmpty();
         assertThat(old.withRequestedBump(Optional.of(500L)).problems())
                 .extracting(ClusterProblem::seen)

@@ -1,4 +1,4 @@
-package dev.rappel.modules.etcd.access.survey;
+package dev.rappel.modules.etcd.cluster.quorum;
 
 import dev.rappel.engine.module.GuardVerdict;
 import dev.rappel.engine.module.NoteKind;
@@ -7,6 +7,10 @@ import dev.rappel.engine.value.Value;
 import dev.rappel.modules.ResultBuilder;
 import dev.rappel.modules.etcd.access.rpc.ListedMember;
 import dev.rappel.modules.etcd.access.rpc.MemberAlarm;
+import dev.rappel.modules.etcd.access.survey.ClusterHealthCheck;
+import dev.rappel.modules.etcd.access.survey.ClusterProblem;
+import dev.rappel.modules.etcd.access.survey.ClusterState;
+import dev.rappel.modules.etcd.access.survey.MemberReport;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
