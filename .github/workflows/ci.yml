@@ -13,7 +13,7 @@ jobs:
     runs-on: ubuntu-24.04
     timeout-minutes: 90
     steps:
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v7
       - uses: ./.github/actions/setup
         id: setup
       - name: Run the checks as root, which the labs need
@@ -24,7 +24,7 @@ jobs:
           sudo tar -C /root -cf ~/caches.tar --exclude=releases/unpacked
           .m2/repository .cache/rappel/{images,packages,releases} --ignore-failed-read
       - if: steps.setup.outputs.cache-hit != 'true'
-        uses: actions/cache/save@v4
+        uses: actions/cache/save@v6
         with:
           path: ~/caches.tar
           key: ${{ steps.setup.outputs.cache-key }}

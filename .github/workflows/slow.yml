@@ -17,7 +17,7 @@ jobs:
     outputs:
       shards: ${{ steps.list.outputs.shards }}
     steps:
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v7
       - id: list
         run: echo "shards=$(.ci/slow --list | jq -Rnc '[inputs]')" >>"$GITHUB_OUTPUT"
   test:
@@ -29,7 +29,7 @@ jobs:
       matrix:
         shard: ${{ fromJSON(needs.list.outputs.shards) }}
     steps:
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v7
       - uses: ./.github/actions/setup
       - name: Run the shard as root, which the labs need
         env:
@@ -37,7 +37,7 @@ jobs:
           SEED: ${{ inputs.seed }}
         run: sudo env "PATH=$PATH" "JAVA_HOME=$JAVA_HOME" .ci/slow "$SHARD" "$SEED"
       - if: failure()
-        uses: actions/upload-artifact@v4
+        uses: actions/upload-artifact@v7
         with:
           name: reports-${{ matrix.shard }}
           path: |

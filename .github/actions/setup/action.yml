@@ -12,7 +12,7 @@ outputs:
 runs:
   using: composite
   steps:
-    - uses: actions/setup-java@v4
+    - uses: actions/setup-java@v6
       with:
         distribution: temurin
         java-version: "25"
@@ -20,15 +20,15 @@ runs:
       with:
         maven-version: 3.10.3
     - name: Install the Pythons that older series of ansible-core need
-      uses: actions/setup-python@v5
+      uses: actions/setup-python@v7
       with:
         python-version: |
           3.11
           3.13
-    - uses: actions/setup-python@v5
+    - uses: actions/setup-python@v7
       with:
         python-version-file: .python-version
-    - uses: actions/setup-go@v5
+    - uses: actions/setup-go@v7
       with:
         go-version: "1.27"
         cache: false
@@ -39,7 +39,7 @@ runs:
       run: date +month=%Y-%m >>"$GITHUB_OUTPUT"
     # An archive, because the cache action cannot access root's files.
     - id: cache
-      uses: actions/cache/restore@v4
+      uses: actions/cache/restore@v6
       with:
         path: ~/caches.tar
         key: root-${{ runner.arch }}-${{ steps.month.outputs.month }}-${{ hashFiles('**/pom.xml', 'lab/src/main/resources/**') }}
