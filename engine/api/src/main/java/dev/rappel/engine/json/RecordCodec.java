@@ -1,16 +1,20 @@
 package dev.rappel.engine.json;
 
+import com.google.common.collect.Maps;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.Method;
 import java.lang.reflect.RecordComponent;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Stores a record as a JSON object, by matching its components with the declared fields by position. */
+/** Stores a record as a JSON object, by matching its components with the declared fields by name. */
 final class RecordCodec<R extends Record> {
     private record Binding(StoredField field, Class<?> type, Function<Object, Object> getter, Codec<Object> codec) {}
 
@@ -21,18 +25,25 @@ final class RecordCodec<R extends Record> {
 
     RecordCodec(Schema schema, Class<R> type, List<StoredField> fields) {
         this.schema = schema;
-        List<RecordComponent> components = List.of(type.getRecordComponents());
-        if (fields.stream().filter(field -> !field.derived).count() != components.size()) {
-            throw new IllegalStateException("the declared fields of " + type + " do not match " + components);
+        Map<String, RecordComponent> components =
+                Maps.uniqueIndex(List.of(type.getRecordComponents()), RecordComponent::getName);
+        List<String> declared = fields.stream()
+                .filter(field -> !field.derived)
+                .map(field -> field.component)
+                .toList();
+        if (declared.size() != components.size() || !declared.containsAll(components.keySet())) {
+            throw new IllegalStateException(type + " has " + components.keySet() + ", but declares " + declared);
         }
+        Map<String, Binding> bindings = new HashMap<>();
         for (StoredField field : fields) {
             if (field.derived) {
                 storedOrder.add(new Binding(field, type, Function.identity(), schema.codec(type, field)));
             } else {
-                componentOrder.add(bind(field, components.get(componentOrder.size())));
-                storedOrder.add(componentOrder.getLast());
+                storedOrder.add(bind(field, Objects.requireNonNull(components.get(field.component))));
+                bindings.put(field.component, storedOrder.getLast());
             }
         }
+        components.keySet().forEach(name -> componentOrder.add(bindings.get(name)));
         Class<?>[] parameters = componentOrder.stream().map(Binding::type).toArray(Class<?>[]::new);
         constructor = reflect(() -> type.getDeclaredConstructor(parameters));
         constructor.setAccessible(true);

@@ -76,7 +76,7 @@ public final class Schema {
         codecs.put(type, codec);
     }
 
-    /** @param fields a stored name or a {@link StoredField} for each component, in the order of the components */
+    /** @param fields a stored name or a {@link StoredField} for each component, in the order in which they are stored */
     public <R extends Record> Codec<R> record(Class<R> type, Object... fields) {
         List<StoredField> declared = Stream.of(fields)
                 .map(field -> field instanceof String name ? StoredField.field(name) : (StoredField) field)

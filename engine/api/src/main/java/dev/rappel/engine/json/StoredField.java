@@ -1,5 +1,6 @@
 package dev.rappel.engine.json;
 
+import com.google.common.base.CaseFormat;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
@@ -7,6 +8,7 @@ import tools.jackson.databind.JsonNode;
 /** Declares a field of a record in a {@link Schema}, where its name alone is not enough. */
 public final class StoredField {
     final String name;
+    String component;
     boolean inline;
     boolean derived;
     boolean omitEmpty;
@@ -21,6 +23,7 @@ public final class StoredField {
 
     private StoredField(String name) {
         this.name = name;
+        this.component = CaseFormat.LOWER_UNDERSCORE.to(CaseFormat.LOWER_CAMEL, name);
     }
 
     public static StoredField field(String name) {
@@ -33,7 +36,7 @@ public final class StoredField {
     }
 
     /**
-     * A component whose fields are stored in the parent object. The name is only a label, except that an {@code
+     * A component whose fields are stored in the parent object. The name is not stored, but an {@code
      * Optional} is read as present if the parent has a field of that name.
      */
     public static StoredField inline(String name) {
@@ -42,7 +45,7 @@ public final class StoredField {
         return field;
     }
 
-    /** A field that is computed from the record and never read. It takes no component's position. */
+    /** A field that is computed from the record and never read. */
     public static <R, T> StoredField derived(String name, Codec<T> codec, Function<R, T> value) {
         StoredField field = field(name);
         field.derived = true;
@@ -61,6 +64,12 @@ public final class StoredField {
         StoredField field = field(name);
         field.omitEmpty = true;
         return field;
+    }
+
+    /** Names the record's component, where that is not the stored name in camel case. */
+    public StoredField of(String componentName) {
+        component = componentName;
+        return this;
     }
 
     public StoredField unmasked() {

@@ -75,7 +75,14 @@ public final class EventJson {
         event("order_decided", Event.OrderDecided.class, "play", "part", "hosts", "last");
         event("batch_confirmed", Event.BatchConfirmed.class, "play", "hosts", "yes");
         event("batch_started", Event.BatchStarted.class, "play", "part", "number", "hosts");
-        event("batch_ended", Event.BatchEnded.class, "play", "number", "hosts", "took", "well");
+        event(
+                "batch_ended",
+                Event.BatchEnded.class,
+                "play",
+                "number",
+                "hosts",
+                "took",
+                field("well").of("succeeded"));
         event("batch_failed", Event.BatchFailed.class, inline("failure"), "rolls_back");
         event("pace_set", Event.PaceSet.class, "confirm", "soak", "leave");
         event("hooks_progressed", Event.HooksProgressed.class, "host", "play", "stage");
@@ -104,10 +111,14 @@ public final class EventJson {
     }
 
     private static void declareTaskEvents() {
-        event("task_started", Event.TaskStarted.class, PLACE, field("call").journalOnly());
+        event(
+                "task_started",
+                Event.TaskStarted.class,
+                PLACE,
+                field("call").of("invocation").journalOnly());
         event("says", Event.Progress.class, PLACE, "text");
         Codec<Boolean> stream = Codec.TEXT.map("stderr"::equals, stderr -> stderr ? "stderr" : "stdout");
-        event("output", Event.Output.class, PLACE, field("stream").using(stream), "line", "skipped");
+        event("output", Event.Output.class, PLACE, field("stream").of("stderr").using(stream), "line", "skipped");
         event("message", Event.Message.class, PLACE, "text", "verbosity");
         event("lookup_ran", Event.LookupRan.class, PLACE, "result");
         event("result", Event.ResultKnown.class, PLACE, "result", "facts");
@@ -177,10 +188,10 @@ public final class EventJson {
         event("member_returned", Event.MemberReturned.class, PLACE, "member");
 
         StoredField exclusive = omitEmpty("exclusive").journalOnly();
-        StoredField members = field("members").journalOnly();
+        StoredField members = field("members").of("interruptions").journalOnly();
         event("act_started", Event.ActStarted.class, PLACE, "number", ACT, REMEDY, exclusive, members);
         SCHEMA.record(Event.Receipt.class, unmasked("arguments"), "done");
-        StoredField receipt = inline("arguments").journalOnly();
+        StoredField receipt = inline("arguments").of("receipt").journalOnly();
         event("act_ended", Event.ActEnded.class, PLACE, "number", ACT, REMEDY, "took", receipt, "outcome");
         event("act_refused", Event.ActRefused.class, PLACE, "number");
     }
@@ -203,7 +214,7 @@ public final class EventJson {
                 Event.UndoEnded.class,
                 "host",
                 derived("well", Codec.BOOLEAN, (Event.UndoEnded e) -> e.stuck().isEmpty()),
-                "failure",
+                field("failure").of("stuck"),
                 omitEmpty("left"),
                 omitEmpty("partly"),
                 omitEmpty("point_of_no_return"),

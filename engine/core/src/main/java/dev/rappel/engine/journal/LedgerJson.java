@@ -98,12 +98,24 @@ final class LedgerJson {
     static {
         Codec<StoredFailure> failure = SCHEMA.record(StoredFailure.class, "kind", "what", "why", "help", "evidence");
         SCHEMA.define(Failure.class, failure.map(StoredFailure::toFailure, StoredFailure::of));
-        SCHEMA.record(Place.class, "play", "task", "turn", "host", "title");
+        SCHEMA.record(Place.class, "play", "task", field("turn").of("iteration"), "host", "title");
         SCHEMA.record(RunAs.class, "user");
         StoredField traits = field("traits").using(sortedByName(Invocation.Trait.class));
-        SCHEMA.record(Invocation.class, unmasked("item"), unmasked("digest"), "on", "machine", inline("user"), traits);
+        SCHEMA.record(
+                Invocation.class,
+                unmasked("item"),
+                unmasked("digest").of("arguments"),
+                "on",
+                "machine",
+                inline("user"),
+                traits);
 
-        SCHEMA.record(Interruption.Member.class, unmasked("service"), "host", "unit", "cluster");
+        SCHEMA.record(
+                Interruption.Member.class,
+                unmasked("service"),
+                "host",
+                "unit",
+                field("cluster").of("clusterId"));
         SCHEMA.record(
                 Interruption.class,
                 inline("member"),
@@ -128,13 +140,31 @@ final class LedgerJson {
         Codec<StoredProgress> progress =
                 SCHEMA.record(StoredProgress.class, "started", "state", "done", "members", "reversal", marks, "watch");
         SCHEMA.define(Entry.Progress.class, progress.map(StoredProgress::toProgress, StoredProgress::of));
-        SCHEMA.record(Entry.class, "id", inline("place"), "call", "batch", inline("intent"), inline("progress"));
+        SCHEMA.record(
+                Entry.class,
+                "id",
+                inline("place"),
+                field("call").of("invocation"),
+                "batch",
+                inline("intent"),
+                inline("progress"));
 
         SCHEMA.record(InheritedChange.class, "origin", "role", "entry");
         SCHEMA.record(TaskOutcome.Failed.class, "failure", omitEmpty("rescuable"));
-        SCHEMA.record(TaskOutcome.class, inline("place"), "call", "result", "facts", inline("failure"));
+        SCHEMA.record(
+                TaskOutcome.class,
+                inline("place"),
+                field("call").of("invocation"),
+                "result",
+                "facts",
+                inline("failure").of("failed"));
         SCHEMA.record(BatchFailure.OpenBlock.class, "start", "always", "end");
-        SCHEMA.record(BatchFailure.HostState.class, "host", "failure", omitEmpty("reopened"), "blocks");
+        SCHEMA.record(
+                BatchFailure.HostState.class,
+                "host",
+                "failure",
+                omitEmpty("reopened").of("crashed"),
+                "blocks");
         SCHEMA.record(BatchFailure.class, "play", "task", "hosts");
 
         SCHEMA.record(Outline.TaskAddress.class, unmasked("module"), unmasked("name"), unmasked("content"));

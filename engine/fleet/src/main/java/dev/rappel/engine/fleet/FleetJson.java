@@ -73,14 +73,18 @@ public record FleetJson(KnownSecrets secrets) {
                 unmasked("id"),
                 field("files").using(digests.map(FleetJson::toFiles, FleetJson::byPath)));
         SCHEMA.define(Footprint.class, digests.map(FleetJson::toFootprint, FleetJson::byEntry));
-        SCHEMA.record(StoredInvocation.class, unmasked("invocation"), "needs_process", unmasked("failed_dependents"));
+        SCHEMA.record(
+                StoredInvocation.class,
+                unmasked("invocation").of("id"),
+                "needs_process",
+                unmasked("failed_dependents"));
         Codec<StoredService> service = SCHEMA.record(
                 StoredService.class, unmasked("host"), unmasked("unit"), "member", "restarts", inline("invocation"));
         SCHEMA.define(RunningService.class, service.map(StoredService::toService, StoredService::of));
         SCHEMA.record(ClusterBaseline.class, "services", unmasked("cluster_ids"), "revision", "footprint");
         SCHEMA.record(
                 ClusterRecord.class,
-                unmasked("cluster"),
+                unmasked("cluster").of("name"),
                 "state",
                 "wave",
                 "shard",
@@ -102,7 +106,7 @@ public record FleetJson(KnownSecrets secrets) {
                 "waves",
                 "parallel",
                 "max_failed",
-                field("wave_soak_ms").using(millis),
+                field("wave_soak_ms").of("soak").using(millis),
                 omitEmpty("skips_canary_soak"));
         Codec<Plan> plan = new Codec<>((value, to) -> new PlanJson(to.secrets()).write(value), PlanJson::read);
         SCHEMA.record(FleetRequest.class, field("plan").using(plan), unmasked("each"), unmasked("clusters"));

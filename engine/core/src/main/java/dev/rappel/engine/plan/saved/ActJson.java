@@ -65,27 +65,27 @@ public final class ActJson {
                 unstored("differs", _ -> false));
         SCHEMA.record(
                 Script.class,
-                "script",
+                field("script").of("text"),
                 "parameters",
                 field("environment").using(Codec.REQUIRED_MAP.map(Value.MapValue::fields, Value.MapValue::new)),
                 field("deadline").using(Codec.UNMASKED.map(Duration::parse, Duration::toString)),
                 unstored("impact", _ -> Script.Impact.ANY),
                 unstored("command", _ -> ""));
-        SCHEMA.record(Step.Run.class, "run");
-        SCHEMA.record(Step.Put.class, "put");
+        SCHEMA.record(Step.Run.class, field("run").of("script"));
+        SCHEMA.record(Step.Put.class, field("put").of("upload"));
         SCHEMA.sealed(Step.class, node -> node.has("run") ? Step.Run.class : Step.Put.class);
 
         SCHEMA.record(Undo.Steps.class, "steps", "then", "tidy");
         SCHEMA.record(Undo.Nothing.class, derived("nothing", Codec.BOOLEAN, _ -> true));
-        SCHEMA.record(Undo.Impossible.class, "impossible");
+        SCHEMA.record(Undo.Impossible.class, field("impossible").of("why"));
         SCHEMA.sealed(
                 Undo.class,
                 node -> node.has("impossible")
                         ? Undo.Impossible.class
                         : node.has("nothing") ? Undo.Nothing.class : Undo.Steps.class);
 
-        SCHEMA.record(Disruption.Unit.class, "unit");
-        SCHEMA.record(Disruption.Container.class, "container");
+        SCHEMA.record(Disruption.Unit.class, field("unit").of("name"));
+        SCHEMA.record(Disruption.Container.class, field("container").of("name"));
         SCHEMA.record(Disruption.WholeHost.class);
         SCHEMA.sealed(
                 Disruption.Target.class,

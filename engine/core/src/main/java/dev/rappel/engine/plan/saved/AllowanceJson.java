@@ -1,5 +1,6 @@
 package dev.rappel.engine.plan.saved;
 
+import static dev.rappel.engine.json.StoredField.field;
 import static dev.rappel.engine.json.StoredField.inline;
 import static dev.rappel.engine.json.StoredField.omitEmpty;
 
@@ -30,7 +31,11 @@ final class AllowanceJson {
         schema.variant("anything", PermitScope.Anything.class);
         schema.tagged(PermitScope.class, "scope");
         schema.define(Cause.class, Codec.ofEnum(Cause.class).orDefault(Cause.NONE));
-        Codec<Permit> permit = schema.record(Permit.class, inline("scope"), "after", "turn");
+        Codec<Permit> permit = schema.record(
+                Permit.class,
+                inline("scope"),
+                field("after").of("cause"),
+                field("turn").of("iteration"));
         schema.define(Allowance.class, permit.list().map(Allowance::new, Allowance::permits));
     }
 

@@ -1,5 +1,6 @@
 package dev.rappel.engine.plan.saved;
 
+import static dev.rappel.engine.json.StoredField.field;
 import static dev.rappel.engine.json.StoredField.omitEmpty;
 import static dev.rappel.engine.json.StoredField.unmasked;
 
@@ -28,12 +29,12 @@ public final class NoticesJson {
                 "harm",
                 unmasked("hosts"),
                 "subject",
-                "why",
+                field("why").of("text"),
                 "remedy",
-                unmasked("accepted_with"));
+                unmasked("accepted_with").of("acceptance"));
         schema.define(
                 Notices.class,
-                schema.record(Stored.class, omitEmpty("warnings"), omitEmpty("hazards"))
+                schema.record(Stored.class, omitEmpty("warnings").of("notes"), omitEmpty("hazards"))
                         .map(Stored::toNotices, notices -> new Stored(notices.noteLines(), notices.hazards())));
     }
 }

@@ -73,13 +73,16 @@ public final class PlanJson {
                 "lines",
                 field("figures").using(Codec.REQUIRED_MAP),
                 StoredField.unstored("hazards", _ -> List.of()));
-        SCHEMA.record(ClientImpact.class, omitEmpty("precautions"), omitEmpty("client_forecasts"));
+        SCHEMA.record(
+                ClientImpact.class,
+                omitEmpty("precautions").of("allowsPrecautions"),
+                omitEmpty("client_forecasts").of("forecasts"));
 
         SCHEMA.record(
                 Plan.class,
                 unmasked("id"),
                 "made",
-                "asked",
+                field("asked").of("request"),
                 "files",
                 "plays",
                 "identities",
@@ -108,7 +111,7 @@ public final class PlanJson {
                 unmasked("key"),
                 unmasked("digest"),
                 omitEmpty("lines"),
-                unmasked("sha256_of_rest"));
+                unmasked("sha256_of_rest").of("rest"));
         SCHEMA.define(
                 Plan.FileHash.Use.class, Codec.ofEnum(Plan.FileHash.Use.class).orDefault(Plan.FileHash.Use.DIRECT));
         Codec<Plan.FileHash> file =
@@ -132,7 +135,11 @@ public final class PlanJson {
         AllowanceJson.declareIn(SCHEMA);
         SCHEMA.record(ExpectedInterruption.class, "certain", "targets", unmasked("guards"));
         Codec<TaskPlan.HostPlan> host = SCHEMA.record(
-                TaskPlan.HostPlan.class, unmasked("host"), "turns", omitEmpty("allowance"), omitEmpty("interruptions"));
+                TaskPlan.HostPlan.class,
+                unmasked("host"),
+                field("turns").of("iterations"),
+                omitEmpty("allowance"),
+                omitEmpty("interruptions"));
         SCHEMA.define(
                 TaskPlan.HostPlan.class, host.map(AllowanceJson::restorePlannedActs, AllowanceJson::omitPlannedActs));
         SCHEMA.record(TaskIndex.class, "play", "task");
@@ -146,7 +153,7 @@ public final class PlanJson {
                 omitEmpty("on_failure"),
                 omitEmpty("follows"),
                 omitEmpty("changed_earlier"),
-                "hosts",
+                field("hosts").of("hostPlans"),
                 omitEmpty("allowance"),
                 "hook");
     }
@@ -158,7 +165,12 @@ public final class PlanJson {
                 .using(new Codec<>(Codec.ofEnum(Handover.class).optional()::write, PlanJson::readHandover));
         SCHEMA.record(GuardedCluster.class, service, unmasked("id"), "hosts", leader, handover, "warnings");
         SCHEMA.record(CommandTurns.class, service, unmasked("id"), "hosts", "down", leader);
-        SCHEMA.record(Interruption.Member.class, service, unmasked("host"), unmasked("unit"), unmasked("id"));
+        SCHEMA.record(
+                Interruption.Member.class,
+                service,
+                unmasked("host"),
+                unmasked("unit"),
+                unmasked("id").of("clusterId"));
         SCHEMA.record(RewritingMember.class, inline("member"), "tasks", "certain", "leads");
         SCHEMA.record(
                 PlayPlan.class,
@@ -168,9 +180,9 @@ public final class PlanJson {
                 "rolls",
                 "hosts",
                 "tasks",
-                omitEmpty("allow_outage"),
+                omitEmpty("allow_outage").of("allowsOutage"),
                 omitEmpty("clusters"),
-                omitEmpty("command_turns"),
+                omitEmpty("command_turns").of("turns"),
                 omitEmpty("rewriting_members"),
                 inline("notices"),
                 unstored("needed", _ -> Set.of()),
@@ -187,11 +199,17 @@ public final class PlanJson {
                 omitEmpty("no_ansible_core"),
                 omitEmpty("ask_pass"),
                 omitEmpty("ask_become_pass"));
-        SCHEMA.record(AnsibleConfig.class, "ansible_config", omitEmpty("ansible_settings"));
+        SCHEMA.record(
+                AnsibleConfig.class,
+                field("ansible_config").of("file"),
+                omitEmpty("ansible_settings").of("values"));
         SCHEMA.record(AdHocTask.class, "pattern", "module", "arguments");
         SCHEMA.record(ClusterSelection.class, "each", "name");
         SCHEMA.record(Acceptances.Occurrence.class, unmasked("name"), unmasked("host"), "subject");
-        SCHEMA.record(Acceptances.class, omitEmpty("accept").unmasked(), omitEmpty("accepted_earlier"));
+        SCHEMA.record(
+                Acceptances.class,
+                omitEmpty("accept").of("names").unmasked(),
+                omitEmpty("accepted_earlier").of("seen"));
         SCHEMA.record(
                 PlanRequest.class,
                 "playbooks",

@@ -46,7 +46,17 @@ final class ResumeStateJson {
         SCHEMA.define(Value.MapValue.class, Codec.REQUIRED_MAP);
         StoredField host = unmasked("host");
         StoredField batch = field("batch").orElse(_ -> Entry.UNKNOWN_BATCH);
-        SCHEMA.record(Finished.class, host, "play", "task", "turn", batch, "title", "acts", "done", "arguments");
+        SCHEMA.record(
+                Finished.class,
+                host,
+                "play",
+                "task",
+                "turn",
+                batch,
+                "title",
+                "acts",
+                "done",
+                field("arguments").of("digest"));
         SCHEMA.record(Ledger.Phase.class, host, "play", "task", unmasked("module"), "result");
         SCHEMA.record(
                 Ledger.Batch.class,
@@ -54,7 +64,7 @@ final class ResumeStateJson {
                 unmasked("hosts"),
                 unstored("pinned", _ -> false),
                 unstored("ended", _ -> false));
-        SCHEMA.record(Summary.class, "finished", "results", "batches");
+        SCHEMA.record(Summary.class, "finished", field("results").of("phases"), "batches");
     }
 
     private ResumeStateJson() {}
