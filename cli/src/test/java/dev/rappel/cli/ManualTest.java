@@ -197,7 +197,7 @@ final class ManualTest {
             Path script = TOP.resolve(found.group(1));
             assertThat(script).as("%s in %s", found.group(), page).isExecutable();
             if (found.group(2) != null && script.endsWith("run.sh")) {
-                assertThat(files("bench", ".sh"))
+                assertThat(files("tests/bench", ".sh"))
                         .as("%s in %s", found.group(), page)
                         .anySatisfy(file -> assertThat(file).content().contains("scenario_" + found.group(2) + "()"));
             }
