@@ -1,5 +1,6 @@
 package dev.rappel.cli.command;
 
+import com.google.common.base.Strings;
 import dev.rappel.cli.help.Examples;
 import dev.rappel.cli.session.ConnectingCommandOptions;
 import dev.rappel.cli.session.InventoryOptions;
@@ -147,8 +148,7 @@ public final class FactsCommand implements Callable<Integer> {
         List<String> lines = new ArrayList<>();
         lines.add(style.line(host));
         facts.forEach((name, value) -> lines.add("  "
-                + name
-                + " ".repeat(width - name.length() + 2)
+                + Strings.padEnd(name, width + 2, ' ')
                 + style.line(
                         value instanceof Value.Scalar scalar
                                 ? scalar.written()

@@ -1,11 +1,13 @@
 package dev.rappel.cli.command;
 
+import com.google.common.base.Strings;
 import dev.rappel.engine.module.AnsibleModule;
 import dev.rappel.engine.module.DeclaredArgument;
 import dev.rappel.engine.module.DeclaredOutput;
 import dev.rappel.engine.module.ExclusiveArguments;
 import dev.rappel.engine.module.ModuleSpec;
 import dev.rappel.engine.registry.Plugin;
+import dev.rappel.engine.text.WordWrap;
 import dev.rappel.engine.value.TypeNames;
 import java.io.PrintWriter;
 import java.util.ArrayList;
@@ -36,8 +38,7 @@ final class ModulePage {
 
     void list(Map<String, ModuleSpec<?>> specs) {
         int longest = specs.keySet().stream().mapToInt(String::length).max().orElse(0);
-        specs.forEach((name, spec) ->
-                printWrapped(name + " ".repeat(longest - name.length() + 2), summary(spec.doc())));
+        specs.forEach((name, spec) -> printWrapped(Strings.padEnd(name, longest + 2, ' '), summary(spec.doc())));
     }
 
     void describe(ModuleSpec<?> spec) {
@@ -141,19 +142,8 @@ final class ModulePage {
         return end < 0 ? doc.strip() : doc.substring(0, end + 1);
     }
 
-    /** Prints a prefix followed by wrapped text with a hanging indent. */
     private void printWrapped(String prefix, String text) {
-        StringBuilder line = new StringBuilder(prefix);
-        boolean empty = true;
-        for (String word : WHITESPACE.split(text.strip(), -1)) {
-            if (!empty && line.length() + 1 + word.length() > width) {
-                out.println(line);
-                line = new StringBuilder(" ".repeat(prefix.length()));
-                empty = true;
-            }
-            line.append(empty ? "" : " ").append(word);
-            empty = false;
-        }
-        out.println(line);
+        WordWrap.hanging(prefix, List.of(WHITESPACE.split(text.strip(), -1)), width)
+                .forEach(out::println);
     }
 }

@@ -1,5 +1,6 @@
 package dev.rappel.cli.command;
 
+import com.google.common.base.Strings;
 import dev.rappel.cli.help.Examples;
 import dev.rappel.cli.session.PlaybookDescription;
 import dev.rappel.cli.session.ShippedFiles;
@@ -95,7 +96,7 @@ public final class PlaybooksCommand implements Callable<Integer> {
     private static void list(List<ShippedFiles.Item> items, PrintWriter out) throws IOException {
         int longest = items.stream().mapToInt(i -> i.name().length()).max().orElse(0);
         for (ShippedFiles.Item item : items) {
-            out.println("  " + item.name() + " ".repeat(longest - item.name().length() + 2) + item.summary());
+            out.println("  " + Strings.padEnd(item.name(), longest + 2, ' ') + item.summary());
         }
     }
 

@@ -1,5 +1,6 @@
 package dev.rappel.cli.help;
 
+import com.google.common.base.Strings;
 import dev.rappel.cli.terminal.OutputCapabilities;
 import dev.rappel.engine.report.OutputSanitizer;
 import dev.rappel.engine.secret.KnownSecrets;
@@ -75,7 +76,7 @@ public final class HelpText {
                 lines.add(INDENT + term);
                 term = "";
             }
-            wrap(INDENT + term + " ".repeat(termWidth - term.length()) + INDENT, item.text());
+            wrap(INDENT + Strings.padEnd(term, termWidth, ' ') + INDENT, item.text());
         }
     }
 

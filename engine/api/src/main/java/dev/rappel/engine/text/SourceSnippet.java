@@ -1,5 +1,6 @@
 package dev.rappel.engine.text;
 
+import com.google.common.base.Strings;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -112,7 +113,7 @@ record SourceSnippet(SourceText source, List<Mark> marks, int gutter, TerminalCa
     }
 
     private String frame(String number, String bar, String rest) {
-        String left = " ".repeat(gutter - number.length()) + number + " " + bar;
+        String left = Strings.padStart(number, gutter, ' ') + " " + bar;
         return (terminal.paint(TerminalCapabilities.TextStyle.FRAME, left) + (rest.isBlank() ? "" : " " + rest));
     }
 

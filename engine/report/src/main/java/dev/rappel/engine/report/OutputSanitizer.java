@@ -4,6 +4,7 @@ import dev.rappel.engine.module.Remedy;
 import dev.rappel.engine.secret.KnownSecrets;
 import dev.rappel.engine.secret.SecretMasker;
 import dev.rappel.engine.text.TerminalCapabilities;
+import dev.rappel.engine.text.WordWrap;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -73,16 +74,8 @@ public record OutputSanitizer(TerminalCapabilities terminal, KnownSecrets secret
      */
     public List<String> wrap(int margin, String prefix, String text) {
         int available = terminal.width() - margin - width(prefix);
-        List<String> lines = new ArrayList<>();
-        StringBuilder line = new StringBuilder();
-        for (String word : terminal.wraps() ? unbreakableParts(text, available) : List.of(text)) {
-            if (!line.isEmpty() && width(line + word.stripTrailing()) > available) {
-                lines.add(line.toString());
-                line.setLength(0);
-            }
-            line.append(word);
-        }
-        lines.add(line.toString());
+        List<String> words = terminal.wraps() ? unbreakableParts(text, available) : List.of(text);
+        List<String> lines = WordWrap.lines(words, available, OutputSanitizer::width);
         return withPrefix(prefix, lines);
     }
 

@@ -1,5 +1,6 @@
 package dev.rappel.modules.setup;
 
+import dev.rappel.engine.text.ConfigParserSyntax;
 import dev.rappel.engine.value.JsonValues;
 import dev.rappel.engine.value.Value;
 import dev.rappel.modules.ResultBuilder;
@@ -15,8 +16,6 @@ import java.util.regex.Pattern;
 /** The fact {@code local}: the JSON or INI that the files in facts.d contain or print. */
 final class LocalFacts {
     private static final String SECTION = "local ";
-    private static final Pattern HEADER = Pattern.compile("\\[(.+)].*");
-    private static final Pattern OPTION = Pattern.compile("([^=:]+?)\\s*[=:]\\s*(.*)");
 
     private LocalFacts() {}
 
@@ -40,25 +39,18 @@ final class LocalFacts {
         return facts.fields();
     }
 
-    /** Parses INI as Python does: names in lower case, indented continuation lines, and a DEFAULT section. */
+    /** Parses INI as Python does, with references and a DEFAULT section. */
     static Optional<Value> parseIni(String text) {
         Map<String, SequencedMap<String, String>> sections = new LinkedHashMap<>();
-        SequencedMap<String, String> options = null;
-        int optionIndent = 0;
-        for (String line :
-                text.lines().filter(line -> !line.matches("\\s*([#;].*)?")).toList()) {
-            int indent = line.length() - line.stripLeading().length();
-            Matcher header = HEADER.matcher(line.strip());
-            Matcher option = OPTION.matcher(line.strip());
-            if (options != null && !options.isEmpty() && indent > optionIndent) {
-                options.merge(options.lastEntry().getKey(), "\n" + line.strip(), String::concat);
-            } else if (header.matches()) {
-                options = sections.computeIfAbsent(header.group(1), _ -> new LinkedHashMap<>());
-            } else if (options != null && option.matches()) {
-                options.put(option.group(1).toLowerCase(Locale.ROOT), option.group(2));
-                optionIndent = indent;
-            } else {
-                return Optional.empty();
+        for (ConfigParserSyntax.Item item :
+                ConfigParserSyntax.parse(text.lines().toList())) {
+            switch (item) {
+                case ConfigParserSyntax.Section(String name) -> sections.putIfAbsent(name, new LinkedHashMap<>());
+                case ConfigParserSyntax.Option option ->
+                    Objects.requireNonNull(sections.get(option.section())).put(option.name(), option.value());
+                case ConfigParserSyntax.Invalid _ -> {
+                    return Optional.empty();
+                }
             }
         }
         Map<String, String> defaults = Objects.requireNonNullElse(sections.remove("DEFAULT"), Map.of());

@@ -1,6 +1,7 @@
 package dev.rappel.engine.inventory.config;
 
 import dev.rappel.engine.inventory.InventoryErrorCode;
+import dev.rappel.engine.text.ConfigParserSyntax;
 import dev.rappel.engine.text.Diagnostic;
 import dev.rappel.engine.text.DiagnosticCollector;
 import dev.rappel.engine.text.SourceSpan;
@@ -9,20 +10,18 @@ import dev.rappel.engine.text.SourceTextReader;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.Locale;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 
 /** The settings in an {@code ansible.cfg}, which has the syntax of Python's {@code configparser}. */
 final class AnsibleConfigFile {
     static final String NAME = "ansible.cfg";
 
-    private static final Pattern SECTION = Pattern.compile("\\[(.+)].*");
-    private static final Pattern SETTING = Pattern.compile("([^=:]*[^=:\\s])\\s*[=:]\\s*(.*)");
-    private static final Pattern COMMENT = Pattern.compile("^\\s*[#;].*|\\s;.*");
+    private static final Pattern INLINE_COMMENT = Pattern.compile("\\s;.*");
 
     /** @param span the setting's name */
     record Entry(String value, SourceSpan span) {}
@@ -39,44 +38,36 @@ final class AnsibleConfigFile {
     }
 
     private void parse(SourceText source, DiagnosticCollector problems) {
-        String section = "";
-        String key = "";
-        int keyIndent = 0;
-        for (int number = 1; number <= source.lineCount(); number++) {
-            String raw =
-                    COMMENT.matcher(source.lineText(number)).replaceFirst("").stripTrailing();
-            String line = raw.stripLeading();
-            if (line.isEmpty()) {
-                continue;
-            }
-            int indent = raw.length() - line.length();
-            int start = source.lineStart(number) + indent;
-            Matcher header = SECTION.matcher(line);
-            Matcher setting = SETTING.matcher(line);
-            Entry previous = entries.get(key);
-            if (previous != null && indent > keyIndent) {
-                entries.put(key, new Entry((previous.value() + "\n" + line).strip(), previous.span()));
-            } else if (header.matches()) {
-                section = header.group(1);
-                sections.add(section);
-                key = "";
-            } else if (setting.matches() && !section.isEmpty()) {
-                key = section + "." + setting.group(1).toLowerCase(Locale.ROOT);
-                keyIndent = indent;
-                SourceSpan name = source.span(start, start + setting.end(1));
-                if (entries.put(key, new Entry(setting.group(2), name)) != null) {
-                    problems.add(Diagnostic.error(
-                                    InventoryErrorCode.BAD_ANSIBLE_CONFIG, "`" + name.text() + "` is set twice", name)
-                            .help("remove one of the lines"));
+        List<String> lines = IntStream.rangeClosed(1, source.lineCount())
+                .mapToObj(number ->
+                        INLINE_COMMENT.matcher(source.lineText(number)).replaceFirst(""))
+                .toList();
+        for (ConfigParserSyntax.Item item : ConfigParserSyntax.parse(lines)) {
+            switch (item) {
+                case ConfigParserSyntax.Section(String name) -> sections.add(name);
+                case ConfigParserSyntax.Option(String section, String name, String value, int line, int column) -> {
+                    SourceSpan span = span(source, line, column, name.length());
+                    if (entries.put(section + "." + name, new Entry(value.strip(), span)) != null) {
+                        problems.add(Diagnostic.error(
+                                        InventoryErrorCode.BAD_ANSIBLE_CONFIG,
+                                        "`" + span.text() + "` is set twice",
+                                        span)
+                                .help("remove one of the lines"));
+                    }
                 }
-            } else {
-                problems.add(Diagnostic.error(
-                                InventoryErrorCode.BAD_ANSIBLE_CONFIG,
-                                "this line is not a setting in a section",
-                                source.span(start, start + line.length()))
-                        .help("write `NAME = VALUE` below a section such as `[defaults]`"));
+                case ConfigParserSyntax.Invalid(int line, int column, int length) ->
+                    problems.add(Diagnostic.error(
+                                    InventoryErrorCode.BAD_ANSIBLE_CONFIG,
+                                    "this line is not a setting in a section",
+                                    span(source, line, column, length))
+                            .help("write `NAME = VALUE` below a section such as `[defaults]`"));
             }
         }
+    }
+
+    private static SourceSpan span(SourceText source, int line, int column, int length) {
+        int start = source.lineStart(line + 1) + column;
+        return source.span(start, start + length);
     }
 
     /** Looks up {@code SECTION.NAME}. Every section inherits the settings of {@code [DEFAULT]}. */

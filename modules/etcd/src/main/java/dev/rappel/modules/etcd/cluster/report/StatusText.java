@@ -1,6 +1,8 @@
 package dev.rappel.modules.etcd.cluster.report;
 
+import com.google.common.base.Strings;
 import dev.rappel.engine.text.QuantityText;
+import dev.rappel.engine.text.WordWrap;
 import dev.rappel.engine.value.Value;
 import dev.rappel.engine.value.VersionNumber;
 import dev.rappel.modules.ResultBuilder;
@@ -13,6 +15,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** Renders a cluster's status for a terminal of 80 columns. */
 final class StatusText {
@@ -136,11 +139,9 @@ final class StatusText {
                 lines.add(cells.set(0, ""));
             }
             lines.add(IntStream.range(0, widths.length)
-                    .mapToObj(column -> {
-                        String padding =
-                                " ".repeat(widths[column] - cells.get(column).length());
-                        return column < FIRST_NUMBER ? cells.get(column) + padding : padding + cells.get(column);
-                    })
+                    .mapToObj(column -> column < FIRST_NUMBER
+                            ? Strings.padEnd(cells.get(column), widths[column], ' ')
+                            : Strings.padStart(cells.get(column), widths[column], ' '))
                     .collect(Collectors.joining(GAP)));
         }
         return lines;
@@ -182,25 +183,16 @@ final class StatusText {
         return time.toDays() > 0 ? time.toDays() + "d" : time.toHours() + "h";
     }
 
-    /** Wraps text with a hanging indent. An option stays on the line of the word before it and of its value. */
     private static List<String> wrap(String label, String text) {
+        if (text.isBlank()) {
+            return List.of();
+        }
         // A command on a line of its own is meant to be copied.
         List<String> parts = List.of(text.strip().split("\n(?=rappel )", -1));
-        List<String> lines = new ArrayList<>();
-        String line = "";
-        for (String word : parts.getFirst().split("(?<! -[a-z])\\s+(?!-[a-z] )", -1)) {
-            if (!line.isEmpty() && label.length() + line.length() + 1 + word.length() > WIDTH) {
-                lines.add(line);
-                line = "";
-            }
-            line = line.isEmpty() ? word : line + " " + word;
-        }
-        if (!line.isEmpty()) {
-            lines.add(line);
-        }
-        lines.addAll(parts.subList(1, parts.size()));
-        return IntStream.range(0, lines.size())
-                .mapToObj(i -> (i == 0 ? label : " ".repeat(label.length())) + lines.get(i))
+        List<String> words = List.of(parts.getFirst().split("(?<! -[a-z])\\s+(?!-[a-z] )", -1));
+        return Stream.concat(
+                        WordWrap.hanging(label, words, WIDTH).stream(),
+                        parts.stream().skip(1).map(command -> " ".repeat(label.length()) + command))
                 .toList();
     }
 }
