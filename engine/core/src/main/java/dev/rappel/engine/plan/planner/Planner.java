@@ -588,8 +588,8 @@ public final class Planner {
     /** Notes what an iteration may change, for the tasks after it and for the guards of its play. */
     private void record(PlannedStep step, PlannedCallResult call, HostIterations own) {
         PlannedOutcome outcome = call.outcome();
-        // Native tasks do not count: saved plans show the tasks after them as known, and must stay valid.
-        boolean hidesLaterTasks = outcome.isKnownLater() && step.isAnsible() && step.mayChangeHost(calls);
+
+        boolean hidesLaterTasks = outcome.isKnownLater() && step.mayChangeHost(calls);
         if (step.onPath() && (hidesLaterTasks || (own.fails && outcome instanceof PlannedOutcome.Later))) {
             own.actsOn(step.host()).add(new PrecedingAct(step.place(), UNKNOWN_CHANGE));
         }
