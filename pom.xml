@@ -214,6 +214,12 @@
       </dependency>
       <dependency>
         <groupId>dev.rappel</groupId>
+        <artifactId>rappel-modules-core</artifactId>
+        <version>${project.version}</version>
+        <type>test-jar</type>
+      </dependency>
+      <dependency>
+        <groupId>dev.rappel</groupId>
         <artifactId>rappel-modules-etcd</artifactId>
         <version>${project.version}</version>
       </dependency>

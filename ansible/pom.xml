@@ -21,6 +21,16 @@
       <artifactId>rappel-engine</artifactId>
     </dependency>
     <dependency>
+      <groupId>dev.rappel</groupId>
+      <artifactId>rappel-modules-core</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>dev.rappel</groupId>
+      <artifactId>rappel-modules-core</artifactId>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
       <groupId>com.code-intelligence</groupId>
       <artifactId>jazzer-junit</artifactId>
       <scope>test</scope>

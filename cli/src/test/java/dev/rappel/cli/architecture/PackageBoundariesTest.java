@@ -54,6 +54,15 @@ final class PackageBoundariesTest {
     static final ArchRule ansible_is_free_of_cycles =
             slices().matching("dev.rappel.ansible.(**)").should().beFreeOfCycles();
 
+    /** They share a Maven module with the language, which needs the planner. */
+    @ArchTest
+    static final ArchRule ansibles_modules_use_only_the_module_api = noClasses()
+            .that()
+            .resideInAPackage("dev.rappel.ansible.modules..")
+            .should()
+            .dependOnClassesThat()
+            .resideInAnyPackage("dev.rappel.engine.plan..", "dev.rappel.engine.run..", "dev.rappel.engine.ssh..");
+
     @ArchTest
     static final ArchRule cli = boundary("cli", "");
 

@@ -9,8 +9,8 @@ import java.util.stream.Stream;
  *
  * @param name an option of usermod or chage without its dashes, {@code locked}, or {@code member:GROUP}
  */
-record AttributeChange(String name, String before, String after) implements Effect {
-    static AttributeChange ofSwitch(String name, boolean after) {
+public record AttributeChange(String name, String before, String after) implements Effect {
+    public static AttributeChange ofSwitch(String name, boolean after) {
         return new AttributeChange(name, Boolean.toString(!after), Boolean.toString(after));
     }
 

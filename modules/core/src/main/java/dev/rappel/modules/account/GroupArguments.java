@@ -32,7 +32,7 @@ public record GroupArguments(
         gid.ifPresent(number -> checkNumber("gid", number));
     }
 
-    static void checkName(String argument, String name) {
+    public static void checkName(String argument, String name) {
         if (!NAME.matcher(name).matches()) {
             throw new IllegalArgumentException(
                     "`" + argument + "` must be a valid user or group name, not `" + name + "`");

@@ -40,7 +40,7 @@ public sealed class GroupModule implements Remover<GroupArguments, GroupModule.G
     public record Group(boolean root, Optional<Long> gid, String members, Optional<String> first) {}
 
     /** Records that a planned action creates or modifies a group, so that later tasks can assume the group exists. */
-    record GroupCreated(String name) implements Effect {}
+    public record GroupCreated(String name) implements Effect {}
 
     public static final ModuleSpec<GroupArguments> SPEC = ModuleSpec.of("group", GroupArguments.class, """
         Creates, changes or removes a local group. Changing the GID does not update \

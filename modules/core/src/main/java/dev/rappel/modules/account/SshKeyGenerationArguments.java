@@ -7,7 +7,7 @@ import java.util.Locale;
 import java.util.Optional;
 
 /** The arguments of {@code user} that control SSH key generation. */
-record SshKeyGenerationArguments(
+public record SshKeyGenerationArguments(
         @Doc("Whether to generate an SSH key without a passphrase for the user. An existing key is kept.")
         @DefaultValue("false")
         @ExampleValue("true")
@@ -26,7 +26,7 @@ record SshKeyGenerationArguments(
         @Doc("The comment of a new key. Default: the user name and host name.") @ExampleValue("deploy@example.com")
         Optional<String> sshKeyComment) {
 
-    SshKeyGenerationArguments {
+    public SshKeyGenerationArguments {
         sshKeyFile.ifPresent(file -> UserArguments.checkPath("ssh_key_file", file.startsWith("/") ? file : "/" + file));
         if (sshKeyBits.filter(bits -> bits < 1).isPresent()) {
             throw new IllegalArgumentException("`ssh_key_bits` must be positive");
@@ -34,11 +34,11 @@ record SshKeyGenerationArguments(
     }
 
     /** The key file as configured: absolute, or relative to the home directory. */
-    String file() {
+    public String file() {
         return sshKeyFile.orElse(".ssh/id_" + sshKeyType.word());
     }
 
-    String in(String home) {
+    public String in(String home) {
         return file().startsWith("/") ? file() : home + "/" + file();
     }
 

@@ -110,7 +110,7 @@ public record UserArguments(
     }
 
     /** Whether the password is also set for an existing user. */
-    boolean updatesPassword() {
+    public boolean updatesPassword() {
         return updatePassword.equals("always");
     }
 

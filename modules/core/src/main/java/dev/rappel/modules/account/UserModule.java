@@ -198,11 +198,11 @@ public final class UserModule implements Remover<UserArguments, UserModule.User>
      * @param home the skeleton and the umask of a new home directory; empty for the host's defaults
      * @param acts the acts that follow the others
      */
-    record Extras(List<String> options, List<String> home, List<Act> acts) {
+    public record Extras(List<String> options, List<String> home, List<Act> acts) {
         static final Extras NONE = new Extras(List.of(), List.of(), List.of());
     }
 
-    static Change<User> diff(User state, UserArguments args, Extras extras) {
+    public static Change<User> diff(User state, UserArguments args, Extras extras) {
         boolean wanted = args.state() == GroupArguments.State.PRESENT;
         List<Act> acts = wanted
                 ? present(state, args, extras)
@@ -224,7 +224,7 @@ public final class UserModule implements Remover<UserArguments, UserModule.User>
         return new Change.Some<>(acts, state, UNKNOWN_UNTIL_APPLIED);
     }
 
-    static List<String> removals(GroupArguments.State state, String name, boolean withHome) {
+    public static List<String> removals(GroupArguments.State state, String name, boolean withHome) {
         return state == GroupArguments.State.ABSENT
                 ? List.of("user " + name + (withHome ? " with its home directory" : ""))
                 : List.of();
@@ -245,7 +245,7 @@ public final class UserModule implements Remover<UserArguments, UserModule.User>
         return Act.quiet(kind, "user " + args.name(), what, steps.toArray(Step[]::new));
     }
 
-    static Step step(UserArguments args, String what, String... additional) {
+    public static Step step(UserArguments args, String what, String... additional) {
         return ScriptFactory.step(
                 SCRIPT,
                 Stream.concat(Stream.of(what, args.name()), Stream.of(additional))

@@ -23,14 +23,14 @@ public final class AssertModule implements ReadOnlyModule<AssertArguments, Asser
             judged = List.copyOf(judged);
         }
 
-        Optional<ModuleCall.Judged> firstFalse() {
+        public Optional<ModuleCall.Judged> firstFalse() {
             return judged.stream()
                     .filter(j -> j.truth().equals(Optional.of(false)))
                     .findFirst();
         }
 
         /** Returns a check for each condition that the plan cannot evaluate. */
-        List<Act> pendingChecks() {
+        public List<Act> pendingChecks() {
             return judged.stream()
                     .filter(j -> j.truth().isEmpty())
                     .map(j -> Act.quiet(Act.Kind.CHECK, j.text(), "known later"))

@@ -39,7 +39,7 @@ public record PauseArguments(
     }
 
     /** Whether to prompt the operator: true if there is a prompt or no duration. */
-    boolean isInteractive() {
+    public boolean isInteractive() {
         return prompt.isPresent() || time().isEmpty();
     }
 }

@@ -6,13 +6,13 @@ import dev.rappel.modules.file.path.BackupScripts;
 import dev.rappel.modules.file.path.PathUndo;
 
 /** The inspection of a parameter of the running kernel. */
-final class KernelParameter {
+public final class KernelParameter {
     private static final String INSPECT =
             BackupScripts.REPORT + ScriptFactory.text(KernelParameter.class, "inspect-parameter.sh");
 
     private KernelParameter() {}
 
-    static Step inspection(String name, String before, String after) {
+    public static Step inspection(String name, String before, String after) {
         return PathUndo.inspection(INSPECT, name, before, SysctlArguments.plain(after));
     }
 }

@@ -74,7 +74,7 @@ public record SysctlArguments(
     }
 
     /** Normalizes whitespace, so that a value can be compared with the kernel's output. */
-    static String plain(String value) {
+    public static String plain(String value) {
         return value.strip().replaceAll("\\s+", " ");
     }
 }

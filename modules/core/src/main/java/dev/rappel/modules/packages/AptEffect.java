@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Set;
 
 /** What a planned act does to apt's state, besides changing packages. */
-enum AptEffect implements Effect {
+public enum AptEffect implements Effect {
     /** The package lists are refreshed because the task asks for it. */
     LISTS_REFRESHED,
     /** The package lists are downloaded because the host has none. */

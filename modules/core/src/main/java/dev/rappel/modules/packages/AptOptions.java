@@ -62,7 +62,7 @@ public record AptOptions(
         @Doc("Has no effect: the host needs no Python.") @DefaultValue("true")
         boolean autoInstallModuleDeps) {
     /** The options of a task that sets none. */
-    static final AptOptions DEFAULTS = new AptOptions(
+    public static final AptOptions DEFAULTS = new AptOptions(
             0,
             5,
             12,
@@ -110,7 +110,7 @@ public record AptOptions(
     }
 
     /** Names what a task with these options removes if it finds it. */
-    List<String> removals(PackageSelection selection) {
+    public List<String> removals(PackageSelection selection) {
         List<String> removals = new ArrayList<>(selection.removals());
         if (clean || autoclean) {
             removals.add("downloaded packages");

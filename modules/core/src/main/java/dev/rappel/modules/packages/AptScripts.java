@@ -11,11 +11,11 @@ import java.util.SequencedMap;
 import java.util.stream.Stream;
 
 /** Builds the calls of {@code apt.sh}. */
-record AptScripts(ModuleCall<AptArguments> call) {
+public record AptScripts(ModuleCall<AptArguments> call) {
     private static final String SCRIPT = PackageTransaction.FUNCTIONS + ScriptFactory.text(AptScripts.class, "apt.sh");
 
     /** Returns an operation that needs none of the {@code apt} module's arguments. */
-    static Script operation(SequencedMap<String, Value> environment, Duration deadline, Value... parameters) {
+    public static Script operation(SequencedMap<String, Value> environment, Duration deadline, Value... parameters) {
         return new Script(SCRIPT, List.of(parameters), environment, deadline);
     }
 

@@ -48,7 +48,7 @@ public record PackageSelection(
     }
 
     /** Names the packages that the task removes if they are installed. */
-    List<String> removals() {
+    public List<String> removals() {
         List<String> removals = new ArrayList<>();
         if (state.matches("absent|removed")) {
             removals.addAll(PackageTransaction.describe(names()));
@@ -59,7 +59,7 @@ public record PackageSelection(
         return removals;
     }
 
-    List<String> names() {
+    public List<String> names() {
         return name.orElse(List.of());
     }
 }
