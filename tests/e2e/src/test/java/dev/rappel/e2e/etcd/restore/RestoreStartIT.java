@@ -101,7 +101,7 @@ final class RestoreStartIT {
                                 "etcd1",
                                 "mount -o bind,ro /var/lib/etcd /var/lib/etcd",
                                 "umount /var/lib/etcd",
-                                "/var/lib/etcd is not writable"),
+                                "/var/lib/etcd is read-only"),
                         new Obstacle(
                                 "etcd3",
                                 "nft 'add table inet closed; add chain inet closed in { type filter hook input priority 0; }; add rule inet closed in tcp dport 2380 drop'",
@@ -219,7 +219,16 @@ final class RestoreStartIT {
                 cluster.put("later");
                 var _ = Operator.exec(roll, "etcd1", "systemctl stop my-etcd || docker stop store; " + layout);
 
-                var _ = Operator.run(roll, 0, RESTORE, "-e", snapshot, "-e", "etcd_start_deadline=1m");
+                var _ = Operator.run(
+                        roll,
+                        0,
+                        RESTORE,
+                        "-e",
+                        snapshot,
+                        "-e",
+                        "etcd_start_deadline=1m",
+                        "--accept",
+                        "etcd-restore-newer-data");
 
                 cluster.assertServes(roll.hosts(), "saved");
             }

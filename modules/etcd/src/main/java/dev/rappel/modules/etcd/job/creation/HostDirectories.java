@@ -183,9 +183,11 @@ record HostDirectories(NewMemberSettings settings, PathFacts facts, KeywordLines
             return Optional.of(facts.resolved(directory) + " is temporary, or hidden by the unit's sandbox");
         }
         return fromRoot(directory).stream()
-                .filter(path -> !permits(path, "xst"))
+                .filter(path -> facts.isDanglingLink(path) || !permits(path, "xst"))
                 .findFirst()
-                .map(path -> "the user etcd cannot enter " + path);
+                .map(path -> facts.isDanglingLink(path)
+                        ? path + " is a dangling link"
+                        : "the user etcd cannot enter " + path);
     }
 
     private Optional<String> whyNotOwnable(String path) {

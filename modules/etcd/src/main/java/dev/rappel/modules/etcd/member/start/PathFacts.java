@@ -75,16 +75,21 @@ public record PathFacts(KeywordLines lines) {
 
     boolean isLink(String path) {
         String inParent = resolved(parent(path)).replaceFirst("/$", "") + path.substring(path.lastIndexOf('/'));
-        return exists(path) && !resolved(path).equals(inParent);
+        return isDanglingLink(path) || !resolved(path).equals(inParent);
     }
 
     boolean isMountPoint(String path) {
         return mount(path).map(Mount::target).equals(Optional.of(resolved(path)));
     }
 
+    public boolean isDanglingLink(String path) {
+        return permissions(path).filter(found -> found.mode().startsWith("l")).isPresent();
+    }
+
+    /** Passes over a dangling link, such as one to the state directory that systemd creates for a dynamic user. */
     String nearestExisting(String path) {
         return fromRoot(path).reversed().stream()
-                .filter(this::exists)
+                .filter(each -> exists(each) && !isDanglingLink(each))
                 .findFirst()
                 .orElse("/");
     }

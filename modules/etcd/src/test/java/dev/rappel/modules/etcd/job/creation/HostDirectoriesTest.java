@@ -73,6 +73,7 @@ final class HostDirectoriesTest {
                 WAL + "mount:/mnt/nvme/wal 999999999 rw /mnt/nvme/wal | mount point",
                 WAL + "real:/mnt/nvme/wal /srv/wal | symbolic link",
                 "readonly /opt | /opt is read-only",
+                "path l--------- root root /var/lib/etcd | dangling link",
                 "missing useradd | cannot be created without useradd",
                 "readonly /etc | user etcd cannot be created",
                 "mount:/opt 999 rw,noexec /opt | noexec",

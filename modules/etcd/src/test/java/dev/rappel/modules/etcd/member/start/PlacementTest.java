@@ -54,10 +54,12 @@ final class PlacementTest {
     }
 
     @Test
-    void a_dangling_link_is_no_directory() throws Exception {
-        Path link = Files.createSymbolicLink(root.resolve("data"), root.resolve("gone"));
+    void a_file_is_no_directory_but_systemd_may_create_the_target_of_a_link() throws Exception {
+        Path file = Files.createFile(root.resolve("file"));
+        Path link = Files.createSymbolicLink(root.resolve("data"), root.resolve("private/data"));
 
-        assertThat(obstacles(Placement.ofRestore(link + "/etcd", "", 1))).containsExactly(link + " is not a directory");
+        assertThat(obstacles(Placement.ofRestore(file + "/etcd", "", 1))).containsExactly(file + " is not a directory");
+        assertThat(obstacles(Placement.ofNewMember(link.toString(), "", 1))).isEmpty();
     }
 
     @Test
