@@ -5,8 +5,10 @@ import dev.rappel.engine.value.Doc;
 import dev.rappel.engine.value.ExampleValue;
 import dev.rappel.engine.value.FlattenedRecord;
 import dev.rappel.engine.value.MutuallyExclusive;
-import dev.rappel.modules.file.edit.BlockinfileArguments;
-import java.util.ArrayList;
+import dev.rappel.modules.file.edit.Anchor;
+import dev.rappel.modules.file.edit.BlockEdit;
+import dev.rappel.modules.file.edit.LineinfileArguments;
+import dev.rappel.modules.file.edit.TextLines;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
@@ -18,7 +20,7 @@ public record AnsibleBlockinfileArguments(
         @FlattenedRecord EditedFile file,
 
         @Doc("Whether the block should be present or absent.") @DefaultValue("present")
-        BlockinfileArguments.State state,
+        LineinfileArguments.State state,
 
         @Doc("The lines between the markers. If empty, the block is removed.") @DefaultValue("\"\"")
         String block,
@@ -58,7 +60,7 @@ public record AnsibleBlockinfileArguments(
     }
 
     private boolean isPresent() {
-        return state == BlockinfileArguments.State.PRESENT;
+        return state == LineinfileArguments.State.PRESENT;
     }
 
     @Override
@@ -67,71 +69,43 @@ public record AnsibleBlockinfileArguments(
     }
 
     private String markerLine(String mark) {
-        return ByteLines.bytes(marker.replace("{mark}", mark)) + "\n";
+        return ByteLines.bytes(marker.replace("{mark}", mark));
     }
 
     @Override
     public Outcome edit(Optional<String> content) throws BlockedException {
         ByteLines text = new ByteLines(content.orElse(""));
-        List<String> lines = text.list();
-        int begin = lines.lastIndexOf(markerLine(markerBegin));
-        int end = lines.lastIndexOf(markerLine(markerEnd));
-        int index = begin;
-        if (begin < 0 || end < 0) {
-            index = insertionIndex(lines);
-        } else if (begin <= end) {
-            lines.subList(begin, end + 1).clear();
-        } else {
+        boolean adds = isPresent() && !block.isEmpty();
+        BlockEdit edit = new BlockEdit(
+                markerLine(markerBegin),
+                markerLine(markerEnd),
+                adds ? List.of(ByteLines.bytes(block).replaceFirst("\n\\z", "")) : List.of(),
+                isPresent() && prependNewline,
+                isPresent() && appendNewline);
+        if (edit.hasReversedMarkers(text)) {
             throw new BlockedException(
                     file.path() + " has an opening marker after the last closing marker",
                     "remove the stray marker; the lines between the two would be deleted");
         }
-        if (index > 0) {
-            lines.set(index - 1, ByteLines.terminated(lines.get(index - 1)));
-        }
-        boolean adds = isPresent() && !block.isEmpty();
-        List<String> added = new ArrayList<>();
-        if (isPresent() && prependNewline && index > 0 && !lines.get(index - 1).equals("\n")) {
-            added.add("\n");
-        }
-        if (adds) {
-            added.addAll(List.of(
-                    markerLine(markerBegin), ByteLines.terminated(ByteLines.bytes(block)), markerLine(markerEnd)));
-        }
-        if (isPresent()
-                && appendNewline
-                && index < lines.size()
-                && !lines.get(index).equals("\n")) {
-            added.add("\n");
-        }
-        lines.addAll(index, added);
+        // Ansible terminates the preceding line even if it inserts nothing.
+        text.terminateBefore(edit.applyTo(text, this::insertionIndex));
         return new Outcome(text.text(), content.isEmpty() ? "File created" : adds ? "Block inserted" : "Block removed");
     }
 
-    private int insertionIndex(List<String> lines) {
-        Optional<String> anchor = insertafter
-                .filter(written -> !written.equals("EOF"))
-                .or(() -> insertbefore.filter(written -> !written.equals("BOF")));
-        if (anchor.isEmpty()) {
-            return insertbefore.isPresent() ? 0 : lines.size();
+    private int insertionIndex(TextLines lines) {
+        String regexp = insertafter.or(() -> insertbefore).orElse("");
+        if (!MULTILINE_FLAG.matcher(regexp).lookingAt()) {
+            return Anchor.of(insertafter, insertbefore, written -> ByteLines.pattern("insertafter", written))
+                    .index(lines);
         }
-        int offset = insertafter.isPresent() ? 1 : 0;
-        Pattern pattern = ByteLines.pattern("insertafter", anchor.get());
-        if (MULTILINE_FLAG.matcher(anchor.get()).lookingAt()) {
-            String text = String.join("", lines);
-            Matcher match = pattern.matcher(text);
-            if (!match.find()) {
-                return lines.size();
-            }
-            String preceding = text.substring(0, offset == 1 ? match.end() : match.start());
-            return Math.min(
-                    lines.size(), (int) preceding.chars().filter(c -> c == '\n').count() + offset);
+        // With `(?m)`, Ansible takes the first match in the whole text.
+        String text = lines.toString();
+        Matcher match = ByteLines.pattern("insertafter", regexp).matcher(text);
+        if (!match.find()) {
+            return lines.list().size();
         }
-        for (int i = lines.size() - 1; i >= 0; i--) {
-            if (pattern.matcher(lines.get(i)).find()) {
-                return i + offset;
-            }
-        }
-        return lines.size();
+        String preceding = text.substring(0, insertafter.isPresent() ? match.end() : match.start());
+        int matched = (int) preceding.chars().filter(c -> c == '\n').count();
+        return Math.min(lines.list().size(), insertafter.isPresent() ? matched + 1 : matched);
     }
 }

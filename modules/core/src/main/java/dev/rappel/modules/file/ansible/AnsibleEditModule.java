@@ -1,6 +1,5 @@
 package dev.rappel.modules.file.ansible;
 
-import dev.rappel.engine.module.Change;
 import dev.rappel.engine.module.ModuleCall;
 import dev.rappel.engine.module.ModuleSpec;
 import dev.rappel.engine.module.ObservationMethod;
@@ -162,11 +161,7 @@ public final class AnsibleEditModule<A extends Record & TextEdit> extends PathMo
         return switch (entry) {
             case PathEntry.Absent _ -> Optional.empty();
             case PathEntry.RegularFile file when file.text().isPresent() -> file.text();
-            case PathEntry.RegularFile file ->
-                throw new BlockedException(
-                        path.text() + " is " + PathQuery.whyNotEditable(file),
-                        "edit it with `command`, or replace the whole file with `copy`",
-                        Change.Lifted.BY_ACTS);
+            case PathEntry.RegularFile _ -> throw new BlockedException(PathQuery.notEditable(path.text(), entry));
             case PathEntry.Link _ ->
                 throw new BlockedException(path.text() + " is " + entry.noun(), "set `path` to the link's target");
             default ->

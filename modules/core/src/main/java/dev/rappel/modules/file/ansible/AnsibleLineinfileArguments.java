@@ -7,13 +7,14 @@ import dev.rappel.engine.value.ExampleValue;
 import dev.rappel.engine.value.FlattenedRecord;
 import dev.rappel.engine.value.MutuallyExclusive;
 import dev.rappel.engine.value.Value;
+import dev.rappel.modules.file.edit.Anchor;
+import dev.rappel.modules.file.edit.LineEdit;
 import dev.rappel.modules.file.edit.LineinfileArguments;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Predicate;
-import java.util.regex.Matcher;
+import java.util.function.Function;
+import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 
 /** Arguments of {@code ansible.builtin.lineinfile}. */
@@ -48,24 +49,14 @@ public record AnsibleLineinfileArguments(
         @Doc("Whether to create a missing file.") @DefaultValue("false")
         boolean create)
         implements TextEdit {
-    private static final String BOF = "BOF";
-    private static final String EOF = "EOF";
-    private static final Pattern TERMINATOR = Pattern.compile("[\r\n]+\\z");
-
     public AnsibleLineinfileArguments {
         Optional<Pattern> pattern = regexp.map(written -> ByteLines.pattern("regexp", written));
         insertafter.ifPresent(written -> ByteLines.pattern("insertafter", written));
         insertbefore.ifPresent(written -> ByteLines.pattern("insertbefore", written));
-        if (state == LineinfileArguments.State.PRESENT) {
-            String text = line.orElseThrow(() -> new IllegalArgumentException("`state: present` needs `line`"));
-            if (backrefs) {
-                new Substitution(
-                                pattern.orElseThrow(() -> new IllegalArgumentException("`backrefs` needs `regexp`")),
-                                text)
-                        .check("line");
-            }
-        } else if (line.isEmpty() && regexp.isEmpty() && searchString.isEmpty()) {
-            throw new IllegalArgumentException("`state: absent` needs `line`, `regexp` or `search_string`");
+        LineEdit.check(state, line, regexp.or(() -> searchString));
+        if (backrefs && state == LineinfileArguments.State.PRESENT) {
+            Pattern groups = pattern.orElseThrow(() -> new IllegalArgumentException("`backrefs` needs `regexp`"));
+            new Substitution(groups, line.orElseThrow()).check("line");
         }
     }
 
@@ -85,87 +76,35 @@ public record AnsibleLineinfileArguments(
             throw new BlockedException("Path " + file.path() + " does not exist", "`backrefs` needs an existing file");
         }
         ByteLines text = new ByteLines(content.orElse(""));
-        List<String> lines = text.list();
         Map<String, Value> fields = new LinkedHashMap<>(Map.of("backup", new Value.Text("")));
         String message;
         if (state == LineinfileArguments.State.ABSENT) {
-            int before = lines.size();
-            lines.removeIf(selector().map(Pattern::asPredicate).orElse(this::isWanted));
-            fields.put("found", new Value.Int(before - lines.size()));
-            message = (before - lines.size()) + " line(s) removed";
+            int found = request().removeFrom(text);
+            fields.put("found", new Value.Int(found));
+            message = found + " line(s) removed";
         } else {
-            message = ensurePresent(lines);
+            message = request().applyTo(text) ? "line replaced" : "line added";
         }
         return new Outcome(text.text(), message, fields, true);
     }
 
-    private Optional<Pattern> selector() {
-        return regexp.map(written -> ByteLines.pattern("regexp", written))
+    private LineEdit request() {
+        String wanted = ByteLines.bytes(line.orElse(""));
+        Optional<Pattern> selector = regexp.map(written -> ByteLines.pattern("regexp", written))
                 .or(() -> searchString.map(literal -> Pattern.compile(ByteLines.bytes(literal), Pattern.LITERAL)));
+        Optional<Function<MatchResult, String>> expansion =
+                backrefs ? selector.map(pattern -> new Substitution(pattern, wanted)::expand) : Optional.empty();
+        return new LineEdit(wanted, selector, expansion, anchor(), firstmatch);
     }
 
-    private String wanted() {
-        return ByteLines.bytes(line.orElse(""));
-    }
-
-    private boolean isWanted(String candidate) {
-        return TERMINATOR.matcher(candidate).replaceFirst("").equals(wanted());
-    }
-
-    private String ensurePresent(List<String> lines) {
-        Optional<Pattern> selector = selector();
-        for (int n = 0; selector.isPresent() && n < lines.size(); n++) {
-            int i = firstmatch ? n : lines.size() - 1 - n;
-            Matcher match = selector.get().matcher(lines.get(i));
-            if (match.find()) {
-                String expanded = backrefs ? new Substitution(selector.get(), wanted()).expand(match) : wanted();
-                lines.set(i, ByteLines.terminated(expanded));
-                return "line replaced";
-            }
+    /** Unlike {@code blockinfile}, this module ignores an empty expression and accepts {@code insertafter: BOF}. */
+    private Anchor anchor() {
+        if (insertafter.equals(Optional.of("BOF"))) {
+            return Anchor.START;
         }
-        Predicate<String> isAnchor = insertafter
-                .filter(written -> !written.equals(EOF))
-                .or(() -> insertbefore)
-                .filter(written -> !written.equals(BOF) && !written.isEmpty())
-                .map(written -> ByteLines.pattern("insertafter", written).asPredicate())
-                .orElse(_ -> false);
-        int existing = -1;
-        int anchor = -1;
-        for (int i = 0; i < lines.size() && !(firstmatch && anchor >= 0); i++) {
-            if (isWanted(lines.get(i))) {
-                existing = i;
-            } else if (isAnchor.test(lines.get(i))) {
-                anchor = i;
-            }
-        }
-        if (existing >= 0) {
-            lines.set(existing, ByteLines.terminated(wanted()));
-            return "line replaced";
-        }
-        if (!backrefs) {
-            insert(lines, anchor);
-        }
-        return "line added";
-    }
-
-    private void insert(List<String> lines, int anchor) {
-        int index;
-        if (insertafter.or(() -> insertbefore).filter(BOF::equals).isPresent()) {
-            index = 0;
-        } else if (anchor < 0) {
-            index = lines.size();
-        } else if (insertafter.isEmpty()) {
-            index = anchor;
-        } else {
-            index = anchor + 1;
-            if (index < lines.size() && isWanted(lines.get(index))) {
-                return;
-            }
-        }
-        // Ansible would join the new line to an anchor that ends the file without a newline.
-        if (index > 0) {
-            lines.set(index - 1, ByteLines.terminated(lines.get(index - 1)));
-        }
-        lines.add(index, wanted() + "\n");
+        return Anchor.of(
+                insertafter.filter(written -> !written.isEmpty()),
+                insertbefore.filter(written -> !written.isEmpty()),
+                written -> ByteLines.pattern("insertafter", written));
     }
 }

@@ -5,7 +5,6 @@ import dev.rappel.engine.value.Doc;
 import dev.rappel.engine.value.ExampleValue;
 import dev.rappel.engine.value.FlattenedRecord;
 import dev.rappel.engine.value.MutuallyExclusive;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
@@ -15,7 +14,7 @@ public record BlockinfileArguments(
         @FlattenedRecord EditedFileArguments file,
 
         @Doc("Whether the block should be present in the file or absent.") @DefaultValue("present")
-        State state,
+        LineinfileArguments.State state,
 
         @Doc("The lines between the markers. If empty, the block is removed.")
         @DefaultValue("\"\"")
@@ -66,15 +65,16 @@ public record BlockinfileArguments(
 
     @Override
     public boolean adds() {
-        return state == State.PRESENT && !block.isEmpty();
+        return state == LineinfileArguments.State.PRESENT && !block.isEmpty();
     }
 
-    private String begin() {
-        return marker.replace(MARK, markerBegin);
-    }
-
-    private String end() {
-        return marker.replace(MARK, markerEnd);
+    private BlockEdit request() {
+        return new BlockEdit(
+                marker.replace(MARK, markerBegin),
+                marker.replace(MARK, markerEnd),
+                adds() ? block.lines().toList() : List.of(),
+                adds() && prependNewline,
+                adds() && appendNewline);
     }
 
     /**
@@ -84,41 +84,19 @@ public record BlockinfileArguments(
     @Override
     public Optional<String> obstacle(String text) {
         TextLines lines = new TextLines(text);
-        int first = lines.last(begin());
-        int last = lines.last(end());
-        return (first < 0) == (last < 0) && first <= last
-                ? Optional.empty()
-                : Optional.of("has only one of the lines `%s` and `%s`, or has them in the wrong order"
-                        .formatted(begin(), end()));
+        BlockEdit edit = request();
+        boolean hasOneMarker = (lines.lastMarker(edit.begin()) < 0) != (lines.lastMarker(edit.end()) < 0);
+        if (hasOneMarker || edit.hasReversedMarkers(lines)) {
+            return Optional.of("has only one of the lines `%s` and `%s`, or has them in the wrong order"
+                    .formatted(edit.begin(), edit.end()));
+        }
+        return Optional.empty();
     }
 
     @Override
     public String edit(String text) {
         TextLines lines = new TextLines(text);
-        int place = lines.last(begin());
-        if (place >= 0) {
-            lines.remove(place, lines.last(end()) + 1);
-        } else {
-            place = lines.place(insertafter, insertbefore, false);
-        }
-        if (adds()) {
-            List<String> fresh = new ArrayList<>(List.of(begin()));
-            block.lines().forEach(fresh::add);
-            fresh.add(end());
-            if (prependNewline && place > 0 && !lines.get(place - 1).isEmpty()) {
-                fresh.addFirst("");
-            }
-            if (appendNewline && place < lines.count() && !lines.get(place).isEmpty()) {
-                fresh.add("");
-            }
-            lines.insert(place, fresh);
-        }
+        request().applyTo(lines, Anchor.ofNative(insertafter, insertbefore)::index);
         return lines.toString();
-    }
-
-    /** Whether the block should be present. */
-    public enum State {
-        PRESENT,
-        ABSENT
     }
 }

@@ -120,12 +120,7 @@ public final class EditModule<A extends Record & TextEditArguments> extends File
         }
         Optional<String> text = text(state);
         if (text.isEmpty()) {
-            return new Change.Blocked<>(
-                    state.at() instanceof PathEntry.RegularFile file
-                            ? path + " is " + PathQuery.whyNotEditable(file)
-                            : path + " is " + state.at().noun(),
-                    "edit it with `command`, or replace the whole file with `copy`",
-                    Change.Lifted.BY_ACTS);
+            return PathQuery.notEditable(path, state.at()).blocked();
         }
         Optional<String> obstacle = edit.obstacle(text.get());
         if (obstacle.isPresent()) {

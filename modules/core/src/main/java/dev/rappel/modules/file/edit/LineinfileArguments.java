@@ -6,12 +6,10 @@ import dev.rappel.engine.value.Doc;
 import dev.rappel.engine.value.ExampleValue;
 import dev.rappel.engine.value.FlattenedRecord;
 import dev.rappel.engine.value.MutuallyExclusive;
-import java.util.List;
 import java.util.Optional;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.IntStream;
 
 /** Arguments of {@code lineinfile}, with Ansible's names and semantics. */
 @MutuallyExclusive({"regexp", "search_string"})
@@ -56,13 +54,7 @@ public record LineinfileArguments(
     private static final Pattern REFERENCE = Pattern.compile("\\\\(?:[1-9][0-9]?|g<\\w+>|[\\\\nt])");
 
     public LineinfileArguments {
-        if (line.isEmpty()
-                && (state == State.PRESENT || regexp.or(() -> searchString).isEmpty())) {
-            throw new IllegalArgumentException(
-                    state == State.PRESENT
-                            ? "`state: present` needs `line`"
-                            : "`state: absent` needs `line`, `regexp` or `search_string`");
-        }
+        LineEdit.check(state, line, regexp.or(() -> searchString));
         if (line.filter(l -> l.strip().contains("\n")).isPresent()) {
             throw new IllegalArgumentException("`line` must be a single line; use `blockinfile` for several");
         }
@@ -92,39 +84,33 @@ public record LineinfileArguments(
     public String edit(String text) {
         TextLines lines = new TextLines(text);
         String own = line.orElse("").replaceFirst("\r?\n$", "");
-        Optional<Pattern> wanted = regexp.map(r -> PythonPattern.of("regexp", r, 0))
+        Optional<Pattern> selector = regexp.map(r -> PythonPattern.of("regexp", r, 0))
                 .or(() -> searchString.map(s -> Pattern.compile(s, Pattern.LITERAL)));
-        int[] found = IntStream.range(0, lines.count())
-                .filter(at -> wanted.map(w -> w.matcher(lines.whole(at)).find())
-                        .orElse(!adds() && lines.get(at).equals(own)))
-                .toArray();
-        if (state == State.ABSENT) {
-            for (int i = found.length - 1; i >= 0; i--) {
-                lines.remove(found[i], found[i] + 1);
-            }
-        } else if (found.length > 0) {
-            int at = firstmatch ? found[0] : found[found.length - 1];
-            lines.set(at, backrefs ? expand(own, wanted.orElseThrow(), lines.whole(at)) : own);
-        } else if (!backrefs) {
-            int place = lines.place(insertafter, insertbefore, firstmatch);
-            // As in Ansible, so that the same line can appear in each section of a file.
-            int seen = firstmatch && place > 0 ? Math.min(place + 1, lines.count()) : lines.count();
-            if (IntStream.range(0, seen).noneMatch(at -> lines.get(at).equals(own))) {
-                lines.insert(place, List.of(own));
-            }
+        Anchor anchor = Anchor.ofNative(insertafter, insertbefore);
+        // Unlike in Ansible, a line is not added at the start of a file that has it further down.
+        boolean insertsAtStart = adds() && firstmatch && anchor.index(lines, lines.find(anchor.matches(), true)) == 0;
+        LineEdit edit = new LineEdit(
+                own,
+                selector,
+                backrefs ? Optional.of(match -> expand(own, selector.orElseThrow(), match)) : Optional.empty(),
+                insertsAtStart ? Anchor.START : anchor,
+                firstmatch);
+        if (adds()) {
+            edit.applyTo(lines);
+        } else {
+            edit.removeFrom(lines);
         }
         return lines.toString();
     }
 
-    private static String expand(String line, Pattern pattern, String matched) {
-        MatchResult match = pattern.matcher(matched).results().findFirst().orElseThrow();
+    private static String expand(String line, Pattern pattern, MatchResult match) {
         return REFERENCE
                 .matcher(line)
                 .replaceAll(reference ->
                         Matcher.quoteReplacement(new Substitution(pattern, reference.group()).expand(match)));
     }
 
-    /** Whether the line should be present. */
+    /** Whether the line, block or option should be present. */
     public enum State {
         PRESENT,
         ABSENT

@@ -2,21 +2,26 @@ package dev.rappel.modules.file.edit;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
-import java.util.regex.Pattern;
+import java.util.function.Predicate;
 
-/** An editable list of lines that preserves each line's terminator. */
-final class TextLines {
-    private final List<String> lines = new ArrayList<>();
+/** An editable list of lines that preserves each line's terminator. A subclass changes how lines are compared. */
+public class TextLines {
+    private final List<String> lines;
     private final String end;
 
     TextLines(String text) {
-        end = text.contains("\r\n") ? "\r\n" : "\n";
-        for (int at = 0; at < text.length(); ) {
-            int next = text.indexOf('\n', at) + 1;
-            lines.add(text.substring(at, next > 0 ? next : text.length()));
-            at = next > 0 ? next : text.length();
-        }
+        this(text, text.contains("\r\n") ? "\r\n" : "\n");
+    }
+
+    /** @param end the terminator of new lines; if it is LF, a CR is part of its line */
+    protected TextLines(String text, String end) {
+        this.lines = new ArrayList<>(text.isEmpty() ? List.of() : List.of(text.split("(?<=\n)", 0)));
+        this.end = end;
+    }
+
+    /** Returns the lines with their terminators, to be modified in place. */
+    public List<String> list() {
+        return lines;
     }
 
     int count() {
@@ -26,18 +31,8 @@ final class TextLines {
     /** Returns a line without its terminator. */
     String get(int at) {
         String line = lines.get(at);
-        return line.endsWith("\r\n")
-                ? line.substring(0, line.length() - 2)
-                : line.endsWith("\n") ? line.substring(0, line.length() - 1) : line;
-    }
-
-    /** Returns the index of the last occurrence of the given line, or -1 if there is none. */
-    int last(String line) {
-        int at = lines.size() - 1;
-        while (at >= 0 && !get(at).equals(line)) {
-            at--;
-        }
-        return at;
+        String terminator = line.endsWith(end) ? end : "\n";
+        return line.endsWith(terminator) ? line.substring(0, line.length() - terminator.length()) : line;
     }
 
     /** Returns a line with its terminator normalized to LF, for regex matching. */
@@ -45,45 +40,51 @@ final class TextLines {
         return get(at) + (lines.get(at).endsWith("\n") ? "\n" : "");
     }
 
+    /** Whether the line at the index is the given one, apart from its terminator. */
+    protected boolean holds(int at, String line) {
+        return get(at).equals(line);
+    }
+
+    /** Returns the index of the last line that is this marker, or -1. */
+    protected int lastMarker(String marker) {
+        return find(line -> line.equals(marker) || line.equals(marker + "\n"), false);
+    }
+
+    /** Returns the index of the first or the last line whose {@link #whole} text passes the test, or -1. */
+    int find(Predicate<String> test, boolean first) {
+        for (int n = 0; n < count(); n++) {
+            int at = first ? n : count() - 1 - n;
+            if (test.test(whole(at))) {
+                return at;
+            }
+        }
+        return -1;
+    }
+
     /** Replaces a line. If the text is unchanged, the original line ending is preserved, even if it is missing. */
-    void set(int at, String line) {
-        if (!get(at).equals(line)) {
+    protected void set(int at, String line) {
+        if (!holds(at, line)) {
             lines.set(at, line + end);
         }
     }
 
     /** Inserts lines before the given index. */
     void insert(int at, List<String> newLines) {
-        if (at > 0 && !newLines.isEmpty() && !lines.get(at - 1).endsWith("\n")) {
-            lines.set(at - 1, lines.get(at - 1) + end);
+        if (!newLines.isEmpty()) {
+            terminateBefore(at);
         }
         lines.addAll(at, newLines.stream().map(line -> line + end).toList());
     }
 
-    void remove(int from, int to) {
-        lines.subList(from, to).clear();
+    /** Gives the line before the index a terminator if it has none. */
+    public void terminateBefore(int at) {
+        if (at > 0 && !lines.get(at - 1).endsWith("\n")) {
+            lines.set(at - 1, lines.get(at - 1) + end);
+        }
     }
 
-    /**
-     * Returns the index at which to insert, following Ansible's rules. The index is after or before the last matching
-     * line, or the first matching line if {@code first} is set. If no line matches, it is the end of the file.
-     */
-    int place(Optional<String> after, Optional<String> before, boolean first) {
-        String anchor = after.or(() -> before).orElse("EOF");
-        if (anchor.equals("BOF") || anchor.equals("EOF")) {
-            return anchor.equals("BOF") ? 0 : count();
-        }
-        Pattern pattern = PythonPattern.of("insertafter", anchor, 0);
-        int place = count();
-        for (int at = 0; at < count(); at++) {
-            if (pattern.matcher(whole(at)).find()) {
-                place = after.isPresent() ? at + 1 : at;
-                if (first) {
-                    break;
-                }
-            }
-        }
-        return place;
+    void remove(int from, int to) {
+        lines.subList(from, to).clear();
     }
 
     @Override

@@ -1,6 +1,7 @@
 package dev.rappel.modules.file.path;
 
 import dev.rappel.engine.host.HostFileDigest;
+import dev.rappel.engine.module.Change;
 import dev.rappel.engine.module.Script;
 import dev.rappel.engine.module.ScriptResult;
 import dev.rappel.engine.module.ShellResource;
@@ -389,8 +390,15 @@ public record PathQuery(
         }
     }
 
-    /** Says why a file that was queried for an edit has no text. */
-    public static String whyNotEditable(PathEntry.RegularFile file) {
-        return file.size() > EDIT_LIMIT ? "larger than " + QuantityText.size(EDIT_LIMIT) : "not UTF-8 text";
+    /** Explains why a file that was queried with {@link #EDIT_LIMIT} has no text. */
+    public static FileOwnership.Obstacle notEditable(String path, PathEntry entry) {
+        String why = entry.noun();
+        if (entry instanceof PathEntry.RegularFile file) {
+            why = file.size() > EDIT_LIMIT ? "larger than " + QuantityText.size(EDIT_LIMIT) : "not UTF-8 text";
+        }
+        return new FileOwnership.Obstacle(
+                path + " is " + why,
+                "edit it with `command`, or replace the whole file with `copy`",
+                Change.Lifted.BY_ACTS);
     }
 }
