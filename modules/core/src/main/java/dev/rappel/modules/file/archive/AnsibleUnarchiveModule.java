@@ -10,9 +10,7 @@ import dev.rappel.engine.module.ModuleSpec;
 import dev.rappel.engine.module.ObservationMethod;
 import dev.rappel.engine.module.Script;
 import dev.rappel.engine.module.ScriptResult;
-import dev.rappel.engine.module.Sha256;
 import dev.rappel.engine.module.Step;
-import dev.rappel.engine.module.StepRunner;
 import dev.rappel.engine.module.Undo;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.value.Value;
@@ -25,7 +23,6 @@ import dev.rappel.modules.file.path.FileEffect;
 import dev.rappel.modules.file.path.FileOwnership;
 import dev.rappel.modules.file.path.HostPath;
 import dev.rappel.modules.file.path.PathChangeSteps;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -137,23 +134,17 @@ public final class AnsibleUnarchiveModule
         ArchiveSelection selection = source.selection();
         ArchiveListing listing = source.listing();
         RequestedPermissions permissions = args.permissions();
-        List<String> parameters = List.of(
-                args.dest(),
-                permissions.owner().orElse(""),
-                permissions.group().orElse(""),
-                UnpackedOwnership.query(listing));
-        ScriptResult reply = host.run(selection
-                .script(IDENTITIES + ArchiveScripts.INSPECT, parameters, listing.names())
-                .withImpact(Script.Impact.NONE));
+        Script inspection =
+                selection.inspection(IDENTITIES, args.dest(), permissions.owner(), permissions.group(), listing);
+        ScriptResult reply = host.run(inspection.withImpact(Script.Impact.NONE));
         UnpackedState state = UnpackedState.read(listing, reply);
         ArchiveComparison comparison =
                 new ArchiveComparison(state, UnpackedState.byFirstWord(reply), permissions, selection.zip());
         if (state.directory().isEmpty() || !comparison.metadataMatches()) {
             return new Compared(args, source, comparison);
         }
-        Script sum = selection.script(ArchiveScripts.SUM, List.of(args.dest()), listing.files());
-        return new Compared(
-                args, source, comparison.with(state.comparedTo(host.run(sum.withImpact(Script.Impact.NONE)))));
+        ScriptResult sum = host.run(selection.sum(args.dest(), listing).withImpact(Script.Impact.NONE));
+        return new Compared(args, source, comparison.with(state.comparedTo(sum)));
     }
 
     @Override
@@ -212,83 +203,41 @@ public final class AnsibleUnarchiveModule
         if (obstacle.isPresent()) {
             return obstacle.get().blocked();
         }
-        boolean extracts = compared.needsExtraction();
-        List<String> changed =
-                extracts ? state.unpackedNames() : compared.comparison().wrongPermissions();
-        if (!extracts && changed.isEmpty()) {
+        Extraction extraction = extraction(compared);
+        RequestedPermissions permissions = args.permissions();
+        String mode = permissions.chmodArgument();
+        String remark = permissions.mode().map(written -> ", " + written).orElse("");
+        if (compared.comparison().changesDest()) {
+            remark += "\nalso changes the permissions of " + args.dest() + " itself";
+        }
+        Listed listed = new Listed(args.listFiles() ? compared.files() : new Value.Nothing());
+        if (compared.needsExtraction()) {
+            Optional<Step> transfer = compared.source().transfer(extraction.staged());
+            List<Step> steps = new ArrayList<>(transfer.stream().toList());
+            extraction.backUp().ifPresent(steps::add);
+            steps.add(extraction.extract(ArchiveScripts.UNTAR_WITH_DIRECTORIES));
+            transfer.ifPresent(_ -> steps.add(extraction.removeStaged()));
+            if (permissions.owner().or(permissions::group).or(permissions::mode).isPresent()) {
+                steps.add(extraction.setPermissions(
+                        mode, mode, compared.comparison().targets()));
+            }
+            return extraction.change(steps, remark, List.of(listed), new Extracted(compared.files()));
+        }
+        List<String> changed = compared.comparison().wrongPermissions();
+        if (changed.isEmpty()) {
             return new Change.None<>();
         }
-        if (extracts && !state.writable()) {
-            return new Change.Blocked<>(
-                    "the task's user has no write permission on " + args.dest(), "add `become: true` to the task");
-        }
-        RequestedPermissions permissions = args.permissions();
-        String description = extracts
-                ? state.describe(name) + ", "
-                        + state.ownership().describe(permissions.owner(), permissions.group(), args.extraOpts())
-                : "sets the permissions of %d entries from %s".formatted(changed.size(), name);
-        description += permissions.mode().map(mode -> ", " + mode).orElse("");
-        if (compared.comparison().changesDest()) {
-            description += "\nalso changes the permissions of " + args.dest() + " itself";
-        }
-        List<Step> steps = new ArrayList<>(extracts ? extraction(compared) : List.of());
-        String owner = permissions.owner().orElse("")
-                + permissions.group().map(group -> ":" + group).orElse("");
-        if (!owner.isEmpty() || permissions.mode().isPresent()) {
-            List<String> targets = extracts ? compared.comparison().targets() : changed;
-            steps.add(setPermissions(compared, owner, permissions.chmodArgument(), targets));
-        }
-        Act act = Act.quiet(Act.Kind.CHANGE, args.dest(), description, steps.toArray(Step[]::new))
-                .withEffects(List.of(
-                        new FileEffect.Unpacked(state.directory().orElseThrow(), Set.copyOf(changed)),
-                        new Listed(args.listFiles() ? compared.files() : new Value.Nothing())));
-        if (extracts) {
-            act = act.withAddedEffects(List.of(extractionUndo(compared).preparation()));
-        }
+        String description = "sets the permissions of %d entries from %s".formatted(changed.size(), name) + remark;
+        Act act = Act.quiet(Act.Kind.CHANGE, args.dest(), description, extraction.setPermissions(mode, mode, changed))
+                .withEffects(
+                        List.of(new FileEffect.Unpacked(state.directory().orElseThrow(), Set.copyOf(changed)), listed));
         return new Change.Some<>(List.of(act), new Extracted(compared.files()), Set.of());
-    }
-
-    private static List<Step> extraction(Compared compared) {
-        AnsibleUnarchiveArguments args = compared.args();
-        ArchiveSelection selection = compared.source().selection();
-        HostPath place = place(compared);
-        List<String> replaced = compared.comparison().state().replaced();
-        Optional<Step> transfer = compared.source().transfer(place);
-        List<Step> steps = new ArrayList<>(transfer.stream().toList());
-        if (!replaced.isEmpty()) {
-            steps.add(new Step.Run(selection.script(
-                    ExtractionUndo.BACK_UP, List.of(args.dest(), place.before().text()), replaced)));
-        }
-        steps.add(new Step.Run(selection.script(
-                selection.zip() ? ArchiveScripts.UNZIP : ArchiveScripts.UNTAR_WITH_DIRECTORIES,
-                List.of(args.dest(), transfer.isPresent() ? place.text() : args.src()),
-                selection.arguments())));
-        transfer.ifPresent(_ -> steps.add(PathChangeSteps.run(PathChangeSteps.REMOVE_STAGED, place.text())));
-        return steps;
-    }
-
-    private static Step setPermissions(Compared compared, String owner, String mode, List<String> names) {
-        return new Step.Run(compared.source()
-                .selection()
-                .script(ArchiveScripts.SET_PERMISSIONS, List.of(compared.args().dest(), owner, mode, mode), names));
-    }
-
-    /** Returns the temporary path of the archive. It is unique to the change. */
-    private static HostPath place(Compared compared) {
-        UnpackedState state = compared.comparison().state();
-        Map<String, UnpackedState.Present> replaced = new TreeMap<>(state.there());
-        replaced.keySet().retainAll(Set.copyOf(state.replaced()));
-        String change = compared.source().selection() + state.archive().sha256() + replaced;
-        return compared.args()
-                .directory()
-                .in(".rappel-archive-"
-                        + Sha256.of(change.getBytes(StandardCharsets.UTF_8)).substring(0, 12));
     }
 
     @Override
     public Value.MapValue act(HostAccess host, ModuleCall<AnsibleUnarchiveArguments> call, Act act)
             throws Failure, InterruptedException {
-        StepRunner.run(host, "the archive was not extracted to " + act.subject(), ExtractionUndo.steps(act));
+        Extraction.run(host, act, "the archive was not extracted to " + act.subject());
         ResultBuilder done = new ResultBuilder();
         act.effects(Listed.class).forEach(listed -> done.put("files", listed.files()));
         return done.fields();
@@ -309,35 +258,40 @@ public final class AnsibleUnarchiveModule
                         .isPresent())
                 .toList();
         List<Step> steps = new ArrayList<>(restorePermissions(compared, directories));
+        Extraction extraction = extraction(compared);
         steps.add(PathChangeSteps.run(
-                PathChangeSteps.REMOVE_STAGED, place(compared).stagingPath().text()));
-        return extractionUndo(compared).undo(steps);
+                PathChangeSteps.REMOVE_STAGED, extraction.staged().stagingPath().text()));
+        return extraction.undo(steps);
     }
 
-    private static ExtractionUndo extractionUndo(Compared compared) {
-        HostPath place = place(compared);
-        boolean onHost = compared.source().transfer(place).isEmpty();
-        return new ExtractionUndo(
-                compared.comparison().state(),
-                place,
-                Optional.of(compared.args().src()).filter(_ -> onHost),
-                compared.source().selection().deadline());
+    private static Extraction extraction(Compared compared) {
+        AnsibleUnarchiveArguments args = compared.args();
+        ArchiveSelection selection = compared.source().selection();
+        UnpackedState state = compared.comparison().state();
+        Map<String, UnpackedState.Present> replaced = new TreeMap<>(state.there());
+        replaced.keySet().retainAll(Set.copyOf(state.replaced()));
+        HostPath staged = Extraction.stagingPath(
+                args.directory(), selection + state.archive().sha256() + replaced);
+        Optional<String> source = args.isOnHost() ? Optional.of(args.src()) : Optional.empty();
+        RequestedPermissions permissions = args.permissions();
+        return new Extraction(selection, args.dest(), state, staged, source, permissions.owner(), permissions.group());
     }
 
     private static List<Step> restorePermissions(Compared compared, List<String> names) {
-        record Permissions(String owner, String mode) {}
-        Map<Permissions, List<String>> groups = new LinkedHashMap<>();
+        Map<List<String>, List<String>> namesByParameters = new LinkedHashMap<>();
         for (String name : names.reversed()) {
             UnpackedState.Present found = compared.comparison().find(name).orElseThrow();
-            Permissions old =
-                    new Permissions(found.uid() + ":" + found.gid(), PathChangeSteps.octal(found.mode() & 07777));
+            String mode = PathChangeSteps.octal(found.mode() & 07777);
             if (compared.comparison().mayChange(found)) {
-                groups.computeIfAbsent(old, _ -> new ArrayList<>()).add(name);
+                List<String> parameters = List.of(compared.args().dest(), found.uid() + ":" + found.gid(), mode, mode);
+                namesByParameters
+                        .computeIfAbsent(parameters, _ -> new ArrayList<>())
+                        .add(name);
             }
         }
-        return groups.entrySet().stream()
-                .map(group -> setPermissions(
-                        compared, group.getKey().owner(), group.getKey().mode(), group.getValue()))
+        Extraction extraction = extraction(compared);
+        return namesByParameters.entrySet().stream()
+                .map(group -> extraction.step(ArchiveScripts.SET_PERMISSIONS, group.getKey(), group.getValue()))
                 .toList();
     }
 

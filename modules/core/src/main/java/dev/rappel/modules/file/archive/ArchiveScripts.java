@@ -75,14 +75,14 @@ final class ArchiveScripts {
      * Extracts a tar archive. $1 directory, then tar's arguments, starting with the archive.
      * Existing directories keep their permissions, and symbolic links to directories are preserved.
      */
-    static final String UNTAR = ExtractionUndo.FUNCTIONS + """
+    static final String UNTAR = Extraction.FUNCTIONS + """
         directory=$1
         shift
         extract "$directory" tar --no-overwrite-dir --keep-directory-symlink -xpf "$@"
         """;
 
     /** Like {@link #UNTAR}, with tar's defaults: directories are updated too, and the umask applies except to root. */
-    static final String UNTAR_WITH_DIRECTORIES = ExtractionUndo.FUNCTIONS + """
+    static final String UNTAR_WITH_DIRECTORIES = Extraction.FUNCTIONS + """
         directory=$1
         shift
         umask "${rappel_umask:-022}"
@@ -90,7 +90,7 @@ final class ArchiveScripts {
         """;
 
     /** Like {@link #UNTAR}, for a zip archive. */
-    static final String UNZIP = NEEDS_UNZIP + ExtractionUndo.FUNCTIONS + """
+    static final String UNZIP = NEEDS_UNZIP + Extraction.FUNCTIONS + """
         directory=$1
         shift
         extract "$directory" env LC_ALL=C.UTF-8 unzip -oq "$@" >&2

@@ -6,6 +6,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
@@ -56,5 +57,17 @@ record ArchiveSelection(
     /** Returns the script that lists the archive at this path. */
     Script listing(String path) {
         return script(listingText(), List.of(path), arguments());
+    }
+
+    /** Returns the script whose output {@link UnpackedState#read} parses, with a prelude before it. */
+    Script inspection(
+            String prelude, String dest, Optional<String> owner, Optional<String> group, ArchiveListing listing) {
+        List<String> first = List.of(dest, owner.orElse(""), group.orElse(""), UnpackedOwnership.query(listing));
+        return script(prelude + ArchiveScripts.INSPECT, first, listing.names());
+    }
+
+    /** Returns the script that hashes the archive's files as they are in the destination. */
+    Script sum(String dest, ArchiveListing listing) {
+        return script(ArchiveScripts.SUM, List.of(dest), listing.files());
     }
 }

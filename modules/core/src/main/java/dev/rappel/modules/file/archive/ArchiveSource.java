@@ -6,7 +6,6 @@ import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.module.Script;
 import dev.rappel.engine.module.ScriptResult;
 import dev.rappel.engine.module.Step;
-import dev.rappel.engine.module.Upload;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.modules.ScriptFactory;
 import dev.rappel.modules.file.download.Download;
@@ -117,7 +116,7 @@ record ArchiveSource(
 
     /** Returns the step that brings the archive to a path on the host; empty if it is there already. */
     Optional<Step> transfer(HostPath place) {
-        return local.<Step>map(file -> new Step.Put(new Upload(file, place.text(), "600", Optional.empty(), true)))
+        return local.map(file -> Extraction.upload(file, place))
                 .or(() -> download.map(request -> request.storeAt(place)));
     }
 }

@@ -2,7 +2,6 @@ package dev.rappel.modules.file.archive;
 
 import dev.rappel.engine.module.ArgumentTextKind;
 import dev.rappel.engine.module.InterpretedAs;
-import dev.rappel.engine.module.Script;
 import dev.rappel.engine.value.DefaultValue;
 import dev.rappel.engine.value.Doc;
 import dev.rappel.engine.value.ExampleValue;
@@ -101,10 +100,5 @@ public record UnarchiveArguments(
 
     ArchiveSelection selection() {
         return new ArchiveSelection(archive(), isZip(), include, exclude, extraOpts, deadline);
-    }
-
-    /** Creates a script with the task's deadline and the given parameters. */
-    Script script(String text, List<String> first, List<String> additional) {
-        return selection().script(text, first, additional);
     }
 }

@@ -9,24 +9,19 @@ import dev.rappel.engine.module.ModuleCall;
 import dev.rappel.engine.module.ModuleSpec;
 import dev.rappel.engine.module.ObservationMethod;
 import dev.rappel.engine.module.ScriptResult;
-import dev.rappel.engine.module.Sha256;
 import dev.rappel.engine.module.Step;
-import dev.rappel.engine.module.StepRunner;
 import dev.rappel.engine.module.Undo;
-import dev.rappel.engine.module.Upload;
 import dev.rappel.engine.text.Failure;
+import dev.rappel.engine.value.FileMode;
 import dev.rappel.engine.value.Value;
 import dev.rappel.modules.Outputs;
 import dev.rappel.modules.ResultBuilder;
-import dev.rappel.modules.file.path.FileEffect;
 import dev.rappel.modules.file.path.FileOwnership;
 import dev.rappel.modules.file.path.HostPath;
 import dev.rappel.modules.file.path.PathChangeSteps;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
 
 /** Extracts an archive into a directory. */
@@ -80,25 +75,16 @@ public final class UnarchiveModule implements Module<UnarchiveArguments, Unpacke
             }
             archive = ArchiveListing.of(args.selection(), listed);
         }
-        List<String> directory = List.of(args.dest());
         UnpackedState seen = UnpackedState.read(
-                archive,
-                host.run(args.script(
-                        ArchiveScripts.INSPECT,
-                        List.of(
-                                args.dest(),
-                                args.owner().orElse(""),
-                                args.group().orElse(""),
-                                UnpackedOwnership.query(archive)),
-                        archive.names())));
+                archive, host.run(args.selection().inspection("", args.dest(), args.owner(), args.group(), archive)));
         return seen.directory().isPresent() && seen.metadataMatches(args)
-                ? seen.comparedTo(host.run(args.script(ArchiveScripts.SUM, directory, archive.files())))
+                ? seen.comparedTo(host.run(args.selection().sum(args.dest(), archive)))
                 : seen;
     }
 
     private static boolean exists(HostAccess host, UnarchiveArguments args, String path)
             throws Failure, InterruptedException {
-        return host.run(args.script(ArchiveScripts.EXISTS, List.of(path), List.of()))
+        return host.run(args.selection().script(ArchiveScripts.EXISTS, List.of(path), List.of()))
                 .ok();
     }
 
@@ -131,87 +117,38 @@ public final class UnarchiveModule implements Module<UnarchiveArguments, Unpacke
         if (state.same() && state.metadataMatches(args)) {
             return new Change.None<>();
         }
-        if (!state.writable()) {
-            return new Change.Blocked<>(
-                    "the task's user has no write permission on " + args.dest(), "add `become: true` to the task");
-        }
-        String description = state.describe(args.archive()) + ", "
-                + state.ownership().describe(args.owner(), args.group(), args.extraOpts());
-        return new Change.Some<>(
-                List.of(Act.quiet(
-                                Act.Kind.CHANGE,
-                                args.dest(),
-                                description,
-                                steps(state, call).toArray(Step[]::new))
-                        .withEffects(List.of(
-                                new FileEffect.Unpacked(
-                                        state.directory().orElseThrow(), Set.copyOf(state.unpackedNames())),
-                                extractionUndo(state, args).preparation()))),
-                state.unpacked(),
-                Set.of());
-    }
-
-    /**
-     * Returns the path to which the archive is uploaded, which is unique to the change.
-     */
-    private static HostPath place(UnpackedState before, UnarchiveArguments args) {
-        String change = args + before.archive().sha256() + new TreeMap<>(before.there());
-        return args.directory()
-                .in(".rappel-archive-"
-                        + Sha256.of(change.getBytes(StandardCharsets.UTF_8)).substring(0, 12));
-    }
-
-    private static List<Step> steps(UnpackedState state, ModuleCall<UnarchiveArguments> call) {
-        UnarchiveArguments args = call.args();
-        String dest = args.dest();
-        HostPath place = place(state, args);
-        List<Step> steps = new ArrayList<>();
-        if (!state.replaced().isEmpty()) {
-            steps.add(new Step.Run(args.script(
-                    ExtractionUndo.BACK_UP, List.of(dest, place.before().text()), state.replaced())));
-        }
-        sent(call)
-                .map(file -> new Upload(file, place.text(), "600", Optional.empty(), true))
-                .ifPresent(upload -> steps.add(new Step.Put(upload)));
-        steps.add(new Step.Run(args.script(
-                args.isZip() ? ArchiveScripts.UNZIP : ArchiveScripts.UNTAR,
-                List.of(dest, args.hostSrc().orElse(place.text())),
-                args.selection().arguments())));
+        Extraction extraction = extraction(state, args);
+        List<Step> steps = new ArrayList<>(extraction.backUp().stream().toList());
+        sent(call).ifPresent(file -> steps.add(Extraction.upload(file, extraction.staged())));
+        steps.add(extraction.extract(ArchiveScripts.UNTAR));
         if (args.overridesPermissions()) {
-            steps.add(new Step.Run(args.script(
-                    ArchiveScripts.SET_PERMISSIONS,
-                    List.of(
-                            dest,
-                            args.owner().orElse("")
-                                    + args.group().map(g -> ":" + g).orElse(""),
-                            args.mode()
-                                    .map(m -> PathChangeSteps.octal(m.bits()))
-                                    .orElse(""),
-                            args.mode()
-                                    .map(m -> m.bits() | (m.bits() & 0444) >> 2)
-                                    .map(PathChangeSteps::octal)
-                                    .orElse("")),
-                    state.unpackedNames())));
+            Optional<Integer> bits = args.mode().map(FileMode::bits);
+            String fileMode = bits.map(PathChangeSteps::octal).orElse("");
+            String directoryMode =
+                    bits.map(b -> PathChangeSteps.octal(b | (b & 0444) >> 2)).orElse("");
+            steps.add(extraction.setPermissions(fileMode, directoryMode, state.unpackedNames()));
         }
-        steps.add(PathChangeSteps.run(PathChangeSteps.REMOVE_STAGED, place.text()));
-        return steps;
+        steps.add(extraction.removeStaged());
+        return extraction.change(steps, "", List.of(), state.unpacked());
     }
 
     @Override
     public Value.MapValue act(HostAccess host, ModuleCall<UnarchiveArguments> call, Act act)
             throws Failure, InterruptedException {
-        StepRunner.run(host, act.subject() + " was not changed", ExtractionUndo.steps(act));
+        Extraction.run(host, act, act.subject() + " was not changed");
         return ModuleCall.nothing();
     }
 
     @Override
     public Undo undo(UnpackedState before, ModuleCall<UnarchiveArguments> call, Change.Some<UnpackedState> change) {
-        return extractionUndo(before, call.args()).undo(List.of());
+        return extraction(before, call.args()).undo(List.of());
     }
 
-    private static ExtractionUndo extractionUndo(UnpackedState before, UnarchiveArguments args) {
-        return new ExtractionUndo(
-                before, place(before, args), args.hostSrc(), args.selection().deadline());
+    private static Extraction extraction(UnpackedState before, UnarchiveArguments args) {
+        HostPath staged = Extraction.stagingPath(
+                args.directory(), args + before.archive().sha256() + new TreeMap<>(before.there()));
+        return new Extraction(
+                args.selection(), args.dest(), before, staged, args.hostSrc(), args.owner(), args.group());
     }
 
     @Override
