@@ -34,12 +34,10 @@ public final class CopyModule extends FilePlacementModule<CopyArguments> {
     public PathQuery query(ModuleCall<CopyArguments> call) {
         return source(call).isEmpty()
                 ? placement(call, Optional.empty()).query()
-                : new PathQuery(
+                : PathQuery.hashing(
                         call.args().at().path(),
                         false,
-                        Optional.of(PathQuery.Wanted.anything(0)),
-                        placement(call, Optional.empty()).ownership(),
-                        false);
+                        placement(call, Optional.empty()).ownership());
     }
 
     @Override
@@ -48,8 +46,7 @@ public final class CopyModule extends FilePlacementModule<CopyArguments> {
         if (source.isEmpty()) {
             return super.observe(call);
         }
-        PathQuery there =
-                new PathQuery(source.get(), true, Optional.of(PathQuery.Wanted.anything(0)), FileOwnership.ANY, false);
+        PathQuery there = PathQuery.hashing(source.get(), true, FileOwnership.ANY);
         PathQuery here = query(call);
         return new ObservationMethod.Direct<>(
                 host -> here.read(host.run(here.script())).from(there.read(host.run(there.script()))));
@@ -90,8 +87,7 @@ public final class CopyModule extends FilePlacementModule<CopyArguments> {
         Optional<HostPath> source = source(call);
         if (source.isPresent()) {
             String sha256 = there.filter(state -> state.place().isPresent())
-                    .flatMap(state ->
-                            state.at() instanceof PathEntry.RegularFile plain ? plain.sha256() : Optional.empty())
+                    .flatMap(state -> state.at().sha256())
                     .orElse("");
             return args.at().of(new HostContent(source.get(), args.at().path(), sha256));
         }

@@ -166,17 +166,18 @@ public record PathChangePlanner(HostPath path, FileArguments args) {
                     yield FileOwnership.unwritable(path, state).blocked();
                 }
                 PathEntry.Owned owned = args.ownership().fresh(state, DEFAULT_MODE);
-                Act act = Act.quiet(
-                                Act.Kind.CREATE,
-                                path.text(),
-                                "new directory, " + FileOwnership.describe(owned),
-                                PathChangeSteps.directory(path, owned))
-                        .withEffects(List.of(new FileEffect.DirectoryCreated(path, owned)));
-                yield some(act, state.at(new PathEntry.Directory(owned)));
+                yield some(createDirectory(path, owned), state.at(new PathEntry.Directory(owned)));
             }
             case PathEntry.Directory directory -> planOwnership(state, directory.owned());
             case PathEntry.RegularFile _, PathEntry.Link _, PathEntry.Other _ -> wrongKind(state);
         };
+    }
+
+    /** Returns the act that creates a directory and its missing parents. */
+    public static Act createDirectory(HostPath path, PathEntry.Owned owned) {
+        String description = "new directory, " + FileOwnership.describe(owned);
+        return Act.quiet(Act.Kind.CREATE, path.text(), description, PathChangeSteps.directory(path, owned))
+                .withEffects(List.of(new FileEffect.DirectoryCreated(path, owned)));
     }
 
     private Change<PathState> link(PathState state, String target) {

@@ -4,6 +4,7 @@ import dev.rappel.engine.value.DefaultValue;
 import dev.rappel.engine.value.Doc;
 import dev.rappel.engine.value.ExampleValue;
 import dev.rappel.modules.file.path.HostPath;
+import java.util.Locale;
 
 /** Arguments of {@code stat}. Names follow Ansible where the meaning is the same. */
 public record StatArguments(
@@ -31,6 +32,11 @@ public record StatArguments(
         SHA1,
         SHA224,
         SHA384,
-        SHA512
+        SHA512;
+
+        /** The coreutils command that computes the hash. */
+        public String command() {
+            return name().toLowerCase(Locale.ROOT) + "sum";
+        }
     }
 }

@@ -7,26 +7,24 @@ import dev.rappel.engine.module.ModuleCall;
 import dev.rappel.engine.module.ModuleSpec;
 import dev.rappel.engine.module.ObservationMethod;
 import dev.rappel.engine.module.Script;
-import dev.rappel.engine.module.Step;
-import dev.rappel.engine.module.Upload;
 import dev.rappel.engine.value.Value;
 import dev.rappel.engine.value.ValueType;
+import dev.rappel.modules.NameValueParser;
 import dev.rappel.modules.ReadOnlyModule;
 import dev.rappel.modules.ResultBuilder;
 import dev.rappel.modules.file.path.FileOwnership;
 import dev.rappel.modules.file.path.HostPath;
-import dev.rappel.modules.file.path.PathChangeSteps;
 import dev.rappel.modules.file.path.PathEntry;
 import dev.rappel.modules.file.path.PathPrediction;
 import dev.rappel.modules.file.path.PathQuery;
 import dev.rappel.modules.file.path.PathState;
 import dev.rappel.modules.file.path.PlannedAccount;
-import java.nio.charset.StandardCharsets;
+import dev.rappel.modules.file.path.StatFields;
 import java.util.ArrayList;
-import java.util.Base64;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.SequencedMap;
 
@@ -69,39 +67,23 @@ public final class StatModule implements ReadOnlyModule<StatArguments, StatModul
                             + "`. `checksum` is a SHA-256 unless `checksum_algorithm` is set, and `mtime` is"
                             + " in seconds since the epoch."));
 
-    private static final String SOURCE = "source=";
-    private static final String SUM = "sum=";
+    /** The fields after {@code exists} and {@code path}, in the order of the result. */
+    private static final List<String> ORDER =
+            List.of(("isreg isdir islnk isblk ischr isfifo issock mode uid gid pw_name gr_name mtime"
+                            + " readable writeable executable size checksum lnk_target lnk_source")
+                    .split(" ", -1));
 
-    /**
-     * Appended to a {@link PathQuery} script. Prints the mtime, the user's access, the type of a
-     * special file, the resolved target of a link, and the hash computed by the command $11, if
-     * given.
-     */
-    private static final String ATTRIBUTES_SCRIPT = """
-        shift 10
-        if s=$(stat $look -c %Y -- "$p" 2>/dev/null); then
-          for t in r w x b c p S; do [ ! "-$t" "$p" ] || s="$s $t"; done
-          if [ -z "$look" ] && [ -L "$p" ]; then s="$s source=$(readlink -nm -- "$p" | b64)"
-          elif [ -n "$1" ] && [ -f "$p" ] && h=$("$1" 2>/dev/null <"$p"); then s="$s sum=${h%% *}"; fi
-          echo "more $s"
-        fi
-        """;
+    /** Appended to a {@link PathQuery} script, which has resolved the path and reported any error. $11 is the checksum command. */
+    private static final String ATTRIBUTES_SCRIPT =
+            "set -- \"$p\" \"$look\" \"${11}\" 0 0\n(\n" + StatFields.SCRIPT + "\n) 2>/dev/null || :\n";
 
     /**
      * The state of a path.
      *
-     * @param attributes the tokens printed by {@link #ATTRIBUTES_SCRIPT}
+     * @param attributes the output of {@link StatFields#SCRIPT}
      * @param settled whether no earlier task in the plan can change the path
      */
-    record State(PathState path, List<String> attributes, boolean settled) {
-        /** Returns the remainder of the token that starts with the prefix. */
-        Optional<String> word(String prefix) {
-            return attributes.stream()
-                    .filter(word -> word.startsWith(prefix))
-                    .findFirst()
-                    .map(word -> word.substring(prefix.length()));
-        }
-    }
+    record State(PathState path, Map<String, String> attributes, boolean settled) {}
 
     @Override
     public ModuleSpec<StatArguments> spec() {
@@ -121,20 +103,10 @@ public final class StatModule implements ReadOnlyModule<StatArguments, StatModul
         Script script = query.script();
         List<Value> parameters = new ArrayList<>(script.parameters());
         parameters.add(new Value.Text(
-                args.getChecksum() && !isSha256
-                        ? args.checksumAlgorithm().name().toLowerCase(Locale.ROOT) + "sum"
-                        : ""));
+                args.getChecksum() && !isSha256 ? args.checksumAlgorithm().command() : ""));
         return new ObservationMethod.Scripted<>(
                 new Script(script.text() + ATTRIBUTES_SCRIPT, parameters, script.environment(), script.deadline()),
-                reply -> new State(
-                        query.read(reply),
-                        reply.out()
-                                .lines()
-                                .filter(line -> line.startsWith("more "))
-                                .flatMap(line ->
-                                        List.of(line.split(" ")).stream().skip(1))
-                                .toList(),
-                        true));
+                reply -> new State(query.read(reply), NameValueParser.pairs(reply), true));
     }
 
     @Override
@@ -156,9 +128,7 @@ public final class StatModule implements ReadOnlyModule<StatArguments, StatModul
     private static boolean mayDoAnything(Act act) {
         return act.kind().changes()
                 && act.effects().stream().allMatch(PlannedAccount.class::isInstance)
-                && act.steps().stream()
-                        .noneMatch(step -> step instanceof Step.Put(Upload file)
-                                && file.target().equals(act.subject()));
+                && !PathPrediction.uploadsSubject(act);
     }
 
     @Override
@@ -175,38 +145,20 @@ public final class StatModule implements ReadOnlyModule<StatArguments, StatModul
         ResultBuilder stat = new ResultBuilder()
                 .put("exists", !(at instanceof PathEntry.Absent))
                 .put("path", call.args().path());
-        at.permissions()
-                .ifPresent(owned -> stat.put("isreg", at instanceof PathEntry.RegularFile)
-                        .put("isdir", at instanceof PathEntry.Directory)
-                        .put("islnk", at instanceof PathEntry.Link)
-                        .put("isblk", isOther(state, "b"))
-                        .put("ischr", isOther(state, "c"))
-                        .put("isfifo", isOther(state, "p"))
-                        .put("issock", isOther(state, "S"))
-                        .put("mode", PathChangeSteps.octal(owned).substring(1))
-                        .put("uid", owned.uid())
-                        .put("gid", owned.gid())
-                        .put("pw_name", owned.user())
-                        .put("gr_name", owned.group())
-                        .put("mtime", Long.parseLong(state.attributes().getFirst()))
-                        .put("readable", state.attributes().contains("r"))
-                        .put("writeable", state.attributes().contains("w"))
-                        .put("executable", state.attributes().contains("x")));
-        if (at instanceof PathEntry.RegularFile plain) {
-            stat.put("size", plain.size());
-            plain.sha256().or(() -> state.word(SUM)).ifPresent(hash -> stat.put("checksum", hash));
-        }
-        if (at instanceof PathEntry.Link(var _, String target)) {
-            stat.put("lnk_target", target);
-            state.word(SOURCE)
-                    .map(Base64.getDecoder()::decode)
-                    .ifPresent(path -> stat.put("lnk_source", new String(path, StandardCharsets.UTF_8)));
-        }
+        at.permissions().ifPresent(owned -> {
+            Map<String, Value> all = StatFields.of(call.args().path(), state.attributes())
+                    .put("pw_name", owned.user())
+                    .put("gr_name", owned.group())
+                    .put("mtime", StatFields.mtime(state.attributes()))
+                    .fields()
+                    .fields();
+            // Unlike in Ansible, only a regular file has a size.
+            ORDER.stream()
+                    .filter(name -> !name.equals("size") || at instanceof PathEntry.RegularFile)
+                    .filter(all::containsKey)
+                    .forEach(name -> stat.put(name, Objects.requireNonNull(all.get(name))));
+            at.sha256().ifPresent(hash -> stat.put("checksum", hash));
+        });
         return new ResultBuilder().put("stat", stat.fields()).fields();
-    }
-
-    private static boolean isOther(State state, String test) {
-        return state.path().at() instanceof PathEntry.Other
-                && state.attributes().contains(test);
     }
 }

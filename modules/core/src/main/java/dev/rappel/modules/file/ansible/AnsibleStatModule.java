@@ -8,16 +8,18 @@ import dev.rappel.engine.module.ObservationMethod;
 import dev.rappel.engine.value.Value;
 import dev.rappel.modules.ReadOnlyModule;
 import dev.rappel.modules.ResultBuilder;
-import dev.rappel.modules.ScriptFactory;
 import dev.rappel.modules.file.path.ExpandedPath;
 import dev.rappel.modules.file.path.FileOwnership;
 import dev.rappel.modules.file.path.PathEntry;
 import dev.rappel.modules.file.path.PathPrediction;
 import dev.rappel.modules.file.path.PathQuery;
 import dev.rappel.modules.file.path.PathState;
+import dev.rappel.modules.file.path.StatFields;
 import java.util.List;
-import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Ansible's {@code stat}. A plan knows the result if earlier acts leave the path alone or remove it. It cannot know the
@@ -30,7 +32,29 @@ public final class AnsibleStatModule implements ReadOnlyModule<AnsibleStatArgume
               register: app
             """);
 
-    private static final String SCRIPT = ScriptFactory.text(AnsibleStatModule.class, "stat.sh");
+    /** Ansible's names for the letters of chattr(1). */
+    private static final Map<Character, String> ATTRIBUTES = Stream.of(
+                    "A noatime",
+                    "a append",
+                    "c compressed",
+                    "C nocow",
+                    "d nodump",
+                    "D dirsync",
+                    "e extents",
+                    "E encrypted",
+                    "h blocksize",
+                    "i immutable",
+                    "I indexed",
+                    "j journalled",
+                    "N inline",
+                    "s zero",
+                    "S synchronous",
+                    "t notail",
+                    "T blockroot",
+                    "u undelete",
+                    "X compressedraw",
+                    "Z compresseddirty")
+            .collect(Collectors.toUnmodifiableMap(entry -> entry.charAt(0), entry -> entry.substring(2)));
 
     /**
      * @param snapshot empty for the empty path, which never exists
@@ -57,15 +81,40 @@ public final class AnsibleStatModule implements ReadOnlyModule<AnsibleStatArgume
                     // Scripts do not run in the login directory.
                     path.text().startsWith("/") ? path.text() : path.resolved(),
                     args.follow() ? "-L" : "",
-                    args.getChecksum() ? args.checksumAlgorithm().name().toLowerCase(Locale.ROOT) + "sum" : "",
+                    args.getChecksum() ? args.checksumAlgorithm().command() : "",
                     args.getMime() ? "1" : "0",
                     args.getAttributes() ? "1" : "0");
-            return new PathSnapshot.Request(List.of(query), false, SCRIPT, parameters)
+            return new PathSnapshot.Request(List.of(query), false, StatFields.SCRIPT, parameters)
                     .observe(
                             args.deadline(),
-                            snapshot -> new State(
-                                    Optional.of(snapshot), Optional.of(StatFields.of(path.text(), snapshot, args))));
+                            snapshot ->
+                                    new State(Optional.of(snapshot), Optional.of(fields(path.text(), snapshot, args))));
         });
+    }
+
+    private static Value.MapValue fields(String path, PathSnapshot output, AnsibleStatArguments args) {
+        if (output.value("status").isEmpty()) {
+            return StatFields.MISSING;
+        }
+        ResultBuilder stat = StatFields.of(path, output.values());
+        if (args.getMime()) {
+            String[] mime = output.value("mime").orElse("").split("; charset=", -1);
+            stat.put("mimetype", mime.length == 2 ? mime[0] : "unknown")
+                    .put("charset", mime.length == 2 ? mime[1] : "unknown");
+        }
+        if (args.getAttributes()) {
+            String[] lsattr = output.value("lsattr").orElse("").strip().split("\\s+", -1);
+            String flags = lsattr.length < 2 ? "" : lsattr[1].replace("-", "");
+            stat.put("version", lsattr.length < 2 ? new Value.Nothing() : new Value.Text(lsattr[0]))
+                    .put("attr_flags", flags)
+                    .put(
+                            "attributes",
+                            flags.chars()
+                                    .mapToObj(flag -> ATTRIBUTES.getOrDefault((char) flag, ""))
+                                    .filter(name -> !name.isEmpty())
+                                    .toList());
+        }
+        return stat.fields();
     }
 
     @Override

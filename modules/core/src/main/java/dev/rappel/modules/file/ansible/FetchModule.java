@@ -50,7 +50,7 @@ public final class FetchModule implements LocalFileWriter<FetchArguments, FetchM
     record State(ExpandedPath source, PathState remote, Path local, Optional<Copy> copy, boolean predictable) {
         /** The SHA-256 of the source; empty unless it is a readable file. */
         Optional<String> sha256() {
-            return remote.at() instanceof PathEntry.RegularFile file ? file.sha256() : Optional.empty();
+            return remote.at().sha256();
         }
     }
 

@@ -24,8 +24,8 @@ record HostFileOperation(ExpandedPath source, FileTarget target) implements Copy
                 source, new FileTarget(args, dest, Optional.of(source.name()), PathQuery.Wanted.anything(0)));
     }
 
-    static PathQuery sourceQuery(HostPath path) {
-        return new PathQuery(path, true, Optional.of(PathQuery.Wanted.anything(0)), FileOwnership.ANY, false);
+    private PathQuery sourceQuery() {
+        return PathQuery.hashing(source.location(), true, FileOwnership.ANY);
     }
 
     /** Returns the content of a source file, which must be predictable. */
@@ -41,7 +41,7 @@ record HostFileOperation(ExpandedPath source, FileTarget target) implements Copy
     @Override
     public PathSnapshot.Request request() {
         List<PathQuery> queries = new ArrayList<>(target.queries());
-        queries.add(sourceQuery(source.location()));
+        queries.add(sourceQuery());
         return new PathSnapshot.Request(
                 queries,
                 target.args().options().backup(),
@@ -52,7 +52,7 @@ record HostFileOperation(ExpandedPath source, FileTarget target) implements Copy
     @Override
     public void plan(PathPlan plan) throws BlockedException {
         CopyDestination args = target.args();
-        PathQuery from = sourceQuery(source.location());
+        PathQuery from = sourceQuery();
         PathEntry entry = plan.state(from).at();
         if (!(entry instanceof PathEntry.RegularFile file)) {
             throw entry instanceof PathEntry.Directory

@@ -126,23 +126,15 @@ final class PathPlan {
                     resolve(permissions, initial.mode(initial.mode() | (inherits ? SETGID : 0)), true, state);
             addDirectories(directories, owned);
             inherits = NearestParent.isSetgid(owned);
-            initial = owned(
-                    state.own(initial.mode()),
-                    inherits ? owned.gid() : state.me().gid(),
-                    inherits ? owned.group() : state.me().group());
+            PathEntry.Owned own = state.own(initial.mode());
+            initial = inherits ? own.group(owned.gid(), owned.group()) : own;
         }
     }
 
     /** Adds the act that creates nested directories, which are given outermost first. */
     private void addDirectories(List<HostPath> directories, PathEntry.Owned owned) {
-        HostPath deepest = directories.getLast();
         add(
-                Act.quiet(
-                                Act.Kind.CREATE,
-                                deepest.text(),
-                                "new directory, " + FileOwnership.describe(owned),
-                                PathChangeSteps.directory(deepest, owned))
-                        .withEffects(List.of(new FileEffect.DirectoryCreated(deepest, owned)))
+                PathChangePlanner.createDirectory(directories.getLast(), owned)
                         .withDetails(Map.of("permissions", FileOwnership.summary(owned))),
                 PathUndo.ofDirectories(directories.reversed()));
     }
@@ -175,10 +167,6 @@ final class PathPlan {
         return state.created(mode & ~snapshot.umask());
     }
 
-    private static PathEntry.Owned owned(PathEntry.Owned base, long gid, String group) {
-        return new PathEntry.Owned(base.uid(), gid, base.user(), group, base.mode());
-    }
-
     /** Applies permissions, provided that the owner and group exist. */
     PathEntry.Owned resolve(Permissions permissions, PathEntry.Owned before, boolean directory, PathState state)
             throws BlockedException {
@@ -196,8 +184,7 @@ final class PathPlan {
 
     /** Whether the path is a regular file with this content. */
     boolean hasContent(PathQuery query, NewContent content) throws BlockedException {
-        return state(query).at() instanceof PathEntry.RegularFile file
-                && file.sha256().filter(content.sha256()::equals).isPresent();
+        return state(query).at().sha256().equals(Optional.of(content.sha256()));
     }
 
     /**

@@ -84,7 +84,7 @@ public final class AnsibleGetUrlModule implements Module<AnsibleGetUrlArguments,
         if (call.done().filter(done -> done.fields().containsKey("failed")).isPresent()) {
             return new ObservationMethod.Direct<>(host -> new State(inspectDone(host, call), Content.REFUSED));
         }
-        Optional<String> downloaded = doneText(call, "sha256");
+        Optional<String> downloaded = DownloadScripts.doneText(call, "sha256");
         if (downloaded.isPresent()) {
             return new ObservationMethod.Direct<>(
                     host -> compare(host, inspectDone(host, call), downloaded.get(), args.deadline()));
@@ -98,7 +98,9 @@ public final class AnsibleGetUrlModule implements Module<AnsibleGetUrlArguments,
     private static DownloadTarget inspectDone(HostAccess host, ModuleCall<AnsibleGetUrlArguments> call)
             throws Failure, InterruptedException {
         return DownloadTarget.inspect(
-                host, doneText(call, "dest").orElseThrow(), call.args().permissions());
+                host,
+                DownloadScripts.doneText(call, "dest").orElseThrow(),
+                call.args().permissions());
     }
 
     private static State inspect(HostAccess host, ModuleCall<AnsibleGetUrlArguments> call, HostPath dest)
@@ -168,13 +170,6 @@ public final class AnsibleGetUrlModule implements Module<AnsibleGetUrlArguments,
                 .lines()
                 .map(line -> line.split(" ", 2)[0])
                 .toList();
-    }
-
-    private static Optional<String> doneText(ModuleCall<?> call, String field) {
-        return call.done()
-                .map(done -> done.fields().get(field))
-                .map(value -> value instanceof Value.Secret hidden ? hidden.reveal() : value)
-                .map(value -> ((Value.Text) value).text());
     }
 
     @Override
@@ -289,7 +284,7 @@ public final class AnsibleGetUrlModule implements Module<AnsibleGetUrlArguments,
                 result.put("status_code", 200).put("msg", "OK (" + size + " bytes)");
         }
         state.digests().fields().forEach(result::put);
-        if (doneText(call, "sha256").isPresent()) {
+        if (DownloadScripts.doneText(call, "sha256").isPresent()) {
             result.put(
                     "checksum_dest",
                     ResultBuilder.field(call.done().orElseThrow(), "checksum_dest", new Value.Nothing()));

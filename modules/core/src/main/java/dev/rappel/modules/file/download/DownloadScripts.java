@@ -2,6 +2,7 @@ package dev.rappel.modules.file.download;
 
 import dev.rappel.engine.module.Act;
 import dev.rappel.engine.module.HostAccess;
+import dev.rappel.engine.module.ModuleCall;
 import dev.rappel.engine.module.Script;
 import dev.rappel.engine.module.ScriptResult;
 import dev.rappel.engine.module.Step;
@@ -174,5 +175,13 @@ final class DownloadScripts {
                 download.text("url", download.name())));
         parameters.addAll(download.request(checksum.url(), "checksum"));
         return parameters;
+    }
+
+    /** Returns a field that the task's act has returned. */
+    static Optional<String> doneText(ModuleCall<?> call, String field) {
+        return call.done()
+                .map(done -> done.fields().get(field))
+                .map(value -> value instanceof Value.Secret hidden ? hidden.reveal() : value)
+                .map(value -> ((Value.Text) value).text());
     }
 }

@@ -52,7 +52,7 @@ public record DownloadTarget(HostPath file, PathState state, int umask, Requeste
     }
 
     static PathQuery query(HostPath file, RequestedPermissions permissions) {
-        return new PathQuery(file, false, Optional.of(PathQuery.Wanted.anything(0)), permissions.accounts(), false);
+        return PathQuery.hashing(file, false, permissions.accounts());
     }
 
     static Script script(PathQuery query) {
@@ -84,7 +84,7 @@ public record DownloadTarget(HostPath file, PathState state, int umask, Requeste
     }
 
     Optional<String> sha256() {
-        return state.at() instanceof PathEntry.RegularFile plain ? plain.sha256() : Optional.empty();
+        return state.at().sha256();
     }
 
     /** Returns the change that gives the file this content and the task's permissions. */

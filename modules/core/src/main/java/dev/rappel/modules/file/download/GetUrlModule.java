@@ -14,7 +14,6 @@ import dev.rappel.modules.DelegatedCalls;
 import dev.rappel.modules.ResultBuilder;
 import dev.rappel.modules.file.FileSpecs;
 import dev.rappel.modules.file.path.FilePlacement;
-import dev.rappel.modules.file.path.PathEntry;
 import dev.rappel.modules.file.path.PathPrediction;
 import dev.rappel.modules.file.path.PathQuery;
 import dev.rappel.modules.file.path.PathState;
@@ -55,8 +54,7 @@ public final class GetUrlModule implements Module<GetUrlArguments, GetUrlModule.
     @Override
     public ObservationMethod<State> observe(ModuleCall<GetUrlArguments> call) {
         GetUrlArguments args = call.args();
-        PathQuery query =
-                new PathQuery(args.path(), false, Optional.of(PathQuery.Wanted.anything(0)), args.ownership(), false);
+        PathQuery query = PathQuery.hashing(args.path(), false, args.ownership());
         // After the download, the SHA-256 is known.
         Optional<DownloadChecksum> unknown =
                 args.sum().filter(sum -> sum.sha256().isEmpty() && call.done().isEmpty());
@@ -65,12 +63,10 @@ public final class GetUrlModule implements Module<GetUrlArguments, GetUrlModule.
                         .orElseGet(query::script),
                 reply -> {
                     PathState state = query.read(reply);
-                    return new State(state, DownloadScripts.isGenuine(reply.out()) ? sha256(state) : Optional.empty());
+                    return new State(
+                            state,
+                            DownloadScripts.isGenuine(reply.out()) ? state.at().sha256() : Optional.empty());
                 });
-    }
-
-    private static Optional<String> sha256(PathState state) {
-        return state.at() instanceof PathEntry.RegularFile plain ? plain.sha256() : Optional.empty();
     }
 
     @Override
@@ -103,10 +99,8 @@ public final class GetUrlModule implements Module<GetUrlArguments, GetUrlModule.
         boolean stays = args.checksum().isEmpty() && !args.force();
         String sha256 = args.sum()
                 .flatMap(DownloadChecksum::sha256)
-                .or(() -> call.done()
-                        .map(given -> given.fields().get("sha256"))
-                        .map(hash -> ((Value.Text) hash).written()))
-                .or(() -> stays ? sha256(state.path()) : state.genuine())
+                .or(() -> DownloadScripts.doneText(call, "sha256"))
+                .or(() -> stays ? state.path().at().sha256() : state.genuine())
                 .orElse("");
         return new FilePlacement(
                 args.path(),

@@ -208,8 +208,7 @@ public record FilePlacement(
     }
 
     private boolean isWanted(PathEntry entry) {
-        return entry instanceof PathEntry.RegularFile plain
-                && plain.sha256().filter(content.sha256()::equals).isPresent();
+        return entry.sha256().equals(Optional.of(content.sha256()));
     }
 
     /**

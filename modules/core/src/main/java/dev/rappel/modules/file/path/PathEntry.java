@@ -41,7 +41,7 @@ public sealed interface PathEntry {
             return new Owned(newUid, gid, newUser, group, mode);
         }
 
-        Owned group(long newGid, String newGroup) {
+        public Owned group(long newGid, String newGroup) {
             return new Owned(uid, newGid, user, newGroup, mode);
         }
 
@@ -85,6 +85,11 @@ public sealed interface PathEntry {
             case Link link -> Optional.of(link.owned);
             case Other other -> Optional.of(other.owned);
         };
+    }
+
+    /** The hash of a regular file, if it was queried. */
+    default Optional<String> sha256() {
+        return Optional.empty();
     }
 
     /** Returns a copy with different permissions. */

@@ -64,11 +64,14 @@ public final class PathPrediction {
 
     /** Whether an act may change paths that it does not name, as a command, a package or a service may. */
     public static boolean mayChangeAnyPath(Act act) {
-        return act.kind().changes()
-                && act.effects(FileEffect.class).findAny().isEmpty()
-                && act.steps().stream()
-                        .noneMatch(step -> step instanceof Step.Put(Upload file)
-                                && file.target().equals(act.subject()));
+        return act.kind().changes() && act.effects(FileEffect.class).findAny().isEmpty() && !uploadsSubject(act);
+    }
+
+    /** Whether an act uploads the file that is its subject. */
+    public static boolean uploadsSubject(Act act) {
+        return act.steps().stream()
+                .anyMatch(step ->
+                        step instanceof Step.Put(Upload file) && file.target().equals(act.subject()));
     }
 
     private void act(Act act) {

@@ -205,6 +205,11 @@ public record PathQuery(
         }
     }
 
+    /** Returns a query that also reports the hash of a file. */
+    public static PathQuery hashing(HostPath path, boolean follow, FileOwnership ownership) {
+        return new PathQuery(path, follow, Optional.of(Wanted.anything(0)), ownership, false);
+    }
+
     public Script script() {
         return Script.of(
                 TEXT,

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rappel.engine.module.Act;
 import dev.rappel.engine.value.Value;
+import dev.rappel.modules.file.path.StatFields;
 import dev.rappel.testkit.Rounds;
 import java.util.List;
 import java.util.Map;

@@ -2,8 +2,8 @@
 # Prints the attributes of path $1. $2 is -L to follow links, $3 the checksum command, and $4 and $5 are 1 to print the
 # MIME type and the file attributes.
 if ! status=$(stat ${2:+"$2"} -c '%f %u %g %s %i %d %h %b %o %t %T %.9X %.9Y %.9Z
-user=%U
-group=%G' -- "$1" 2>&1); then
+pw_name=%U
+gr_name=%G' -- "$1" 2>&1); then
   case $status in *': No such file or directory'*) exit 0 ;; esac
   printf '%s\n' "$status" >&2
   exit 1
