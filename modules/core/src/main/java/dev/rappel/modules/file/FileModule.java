@@ -10,8 +10,6 @@ import dev.rappel.engine.module.Undo;
 import dev.rappel.engine.value.Value;
 import dev.rappel.modules.ResultBuilder;
 import dev.rappel.modules.file.path.HostPath;
-import dev.rappel.modules.file.path.PathChangeSteps;
-import dev.rappel.modules.file.path.PathEntry;
 import dev.rappel.modules.file.path.PathPrediction;
 import dev.rappel.modules.file.path.PathQuery;
 import dev.rappel.modules.file.path.PathState;
@@ -85,19 +83,8 @@ public final class FileModule implements Remover<FileArguments, PathState> {
     public Value.MapValue result(PathState state, ModuleCall<FileArguments> call) {
         ResultBuilder fields = new ResultBuilder()
                 .put("path", path(call).text())
-                .put(
-                        "state",
-                        switch (state.at()) {
-                            case PathEntry.Absent _ -> "absent";
-                            case PathEntry.Directory _ -> "directory";
-                            case PathEntry.Link _ -> "link";
-                            case PathEntry.RegularFile _, PathEntry.Other _ -> "file";
-                        });
-        state.at().permissions().ifPresent(owned -> {
-            fields.put("owner", owned.user())
-                    .put("group", owned.group())
-                    .put("mode", PathChangeSteps.octal(owned).substring(1));
-        });
+                .put("state", state.at().state());
+        state.at().permissions().ifPresent(owned -> owned.addTo(fields));
         return fields.fields();
     }
 }

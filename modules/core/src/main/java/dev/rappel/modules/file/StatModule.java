@@ -24,7 +24,6 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.SequencedMap;
 
@@ -73,7 +72,7 @@ public final class StatModule implements ReadOnlyModule<StatArguments, StatModul
                             + " readable writeable executable size checksum lnk_target lnk_source")
                     .split(" ", -1));
 
-    /** Appended to a {@link PathQuery} script, which has resolved the path and reported any error. $11 is the checksum command. */
+    /** Follows a {@link PathQuery} script, which resolves the path and reports errors. $11 is the checksum command. */
     private static final String ATTRIBUTES_SCRIPT =
             "set -- \"$p\" \"$look\" \"${11}\" 0 0\n(\n" + StatFields.SCRIPT + "\n) 2>/dev/null || :\n";
 
@@ -152,11 +151,14 @@ public final class StatModule implements ReadOnlyModule<StatArguments, StatModul
                     .put("mtime", StatFields.mtime(state.attributes()))
                     .fields()
                     .fields();
-            // Unlike in Ansible, only a regular file has a size.
-            ORDER.stream()
-                    .filter(name -> !name.equals("size") || at instanceof PathEntry.RegularFile)
-                    .filter(all::containsKey)
-                    .forEach(name -> stat.put(name, Objects.requireNonNull(all.get(name))));
+            for (String name : ORDER) {
+                Value value = all.get(name);
+                // Unlike in Ansible, only a regular file has a size.
+                boolean isOmitted = name.equals("size") && !(at instanceof PathEntry.RegularFile);
+                if (value != null && !isOmitted) {
+                    stat.put(name, value);
+                }
+            }
             at.sha256().ifPresent(hash -> stat.put("checksum", hash));
         });
         return new ResultBuilder().put("stat", stat.fields()).fields();

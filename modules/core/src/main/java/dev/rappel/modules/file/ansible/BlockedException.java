@@ -9,9 +9,7 @@ import dev.rappel.modules.file.path.FileOwnership;
 final class BlockedException extends Exception {
     private static final long serialVersionUID = 1;
 
-    private final String why;
-    private final String help;
-    private final Change.Lifted lifted;
+    private final transient FileOwnership.Obstacle obstacle;
     private transient Value.MapValue result = ModuleCall.nothing();
 
     /** Creates a blocker that a command or a package installation could remove. */
@@ -19,15 +17,13 @@ final class BlockedException extends Exception {
         this(why, help, Change.Lifted.BY_PROGRAMS);
     }
 
-    BlockedException(FileOwnership.Obstacle obstacle) {
-        this(obstacle.why(), obstacle.help(), obstacle.lifted());
+    BlockedException(String why, String help, Change.Lifted lifted) {
+        this(new FileOwnership.Obstacle(why, help, lifted));
     }
 
-    BlockedException(String why, String help, Change.Lifted lifted) {
-        super(why, null, false, false);
-        this.why = why;
-        this.help = help;
-        this.lifted = lifted;
+    BlockedException(FileOwnership.Obstacle obstacle) {
+        super(obstacle.why(), null, false, false);
+        this.obstacle = obstacle;
     }
 
     /** Sets the result fields that the failed task still returns. */
@@ -41,6 +37,6 @@ final class BlockedException extends Exception {
     }
 
     <S> Change<S> change() {
-        return new Change.Blocked<>(why, help, lifted);
+        return obstacle.blocked();
     }
 }

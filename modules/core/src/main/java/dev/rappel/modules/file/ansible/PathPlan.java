@@ -380,13 +380,12 @@ final class PathPlan {
                         .put("owner", owned.user())
                         .put("group", owned.group())
                         .put("mode", "0%03o".formatted(owned.mode())));
+        result.put("state", entry.state());
         switch (entry) {
-            case PathEntry.RegularFile file -> result.put("state", "file").put("size", file.size());
-            case PathEntry.Link link ->
-                result.put("state", "link").put("size", link.target().getBytes(StandardCharsets.UTF_8).length);
-            case PathEntry.Directory _ -> result.put("state", "directory");
-            case PathEntry.Other _ -> result.put("state", "file").put("size", 0);
-            case PathEntry.Absent _ -> result.put("state", "absent");
+            case PathEntry.RegularFile file -> result.put("size", file.size());
+            case PathEntry.Link link -> result.put("size", link.target().getBytes(StandardCharsets.UTF_8).length);
+            case PathEntry.Other _ -> result.put("size", 0);
+            case PathEntry.Directory _, PathEntry.Absent _ -> {}
         }
     }
 }

@@ -41,14 +41,13 @@ record ArchiveComparison(
         boolean hasMode = permissions.mode().isPresent()
                 || entry.mode() < 0
                 || ((found.mode() ^ entry.mode()) & (zip ? 0777 : 07777)) == 0;
+        if (!found.hasShapeOf(entry)) {
+            return false;
+        }
         return switch (entry.type()) {
-            case 'd' -> found.isDirectory() && (hasMode || found.target().isPresent());
-            case 'l' -> found.target().equals(Optional.of(entry.target()));
+            case 'd' -> hasMode || found.target().isPresent();
             case '-' ->
-                found.isRegularFile()
-                        && found.size() == entry.size()
-                        && hasMode
-                        && (zip || (utc(found.changed()).equals(entry.modified()) && hasArchivedOwner(entry, found)));
+                hasMode && (zip || (utc(found.changed()).equals(entry.modified()) && hasArchivedOwner(entry, found)));
             default -> true;
         };
     }

@@ -75,8 +75,14 @@ record UnpackedState(
             long size,
             Optional<String> target,
             boolean isDirectory) {
-        boolean isRegularFile() {
-            return (mode & TYPE) == FILE;
+        /** Whether this has the entry's type, and its size or link target. */
+        boolean hasShapeOf(Entry entry) {
+            return switch (entry.type()) {
+                case 'd' -> isDirectory;
+                case 'l' -> target.equals(Optional.of(entry.target()));
+                case '-' -> (mode & TYPE) == FILE && size == entry.size();
+                default -> true;
+            };
         }
     }
 
@@ -213,14 +219,12 @@ record UnpackedState(
 
     private boolean matches(Entry entry, UnarchiveArguments args) {
         Present found = there.get(entry.name());
-        if (found == null) {
+        if (found == null || !found.hasShapeOf(entry)) {
             return false;
         }
         return switch (entry.type()) {
-            case 'd' -> found.isDirectory;
-            case 'l' -> found.target.equals(Optional.of(entry.target()));
-            case '-' ->
-                found.owned && found.isRegularFile() && found.size == entry.size() && hasMode(found, entry, args);
+            case 'd', 'l' -> true;
+            case '-' -> found.owned && hasMode(found, entry, args);
             default -> found.owned;
         };
     }
@@ -275,10 +279,7 @@ record UnpackedState(
             return Optional.of(FileOwnership.unpredictable(dest));
         }
         if (directory.isEmpty()) {
-            return Optional.of(new FileOwnership.Obstacle(
-                    "no such directory: " + dest.text(),
-                    "create it first: `file: {path: " + dest.text() + ", state: directory}`",
-                    Change.Lifted.BY_PROGRAMS));
+            return Optional.of(FileOwnership.noDirectory(dest));
         }
         Set<String> directories = archive.names().stream()
                 .flatMap(name -> ArchiveListing.ancestors(name).stream())

@@ -1,27 +1,22 @@
 package dev.rappel.modules.file.download;
 
 import dev.rappel.engine.module.Act;
-import dev.rappel.engine.module.Change;
 import dev.rappel.engine.module.HostAccess;
-import dev.rappel.engine.module.Module;
 import dev.rappel.engine.module.ModuleCall;
 import dev.rappel.engine.module.ModuleSpec;
 import dev.rappel.engine.module.ObservationMethod;
-import dev.rappel.engine.module.Undo;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.value.Value;
-import dev.rappel.modules.DelegatedCalls;
 import dev.rappel.modules.ResultBuilder;
 import dev.rappel.modules.file.FileSpecs;
 import dev.rappel.modules.file.path.FilePlacement;
-import dev.rappel.modules.file.path.PathPrediction;
+import dev.rappel.modules.file.path.FilePlacementModule;
 import dev.rappel.modules.file.path.PathQuery;
 import dev.rappel.modules.file.path.PathState;
-import java.util.List;
 import java.util.Optional;
 
 /** Downloads a file from a server to the host. */
-public final class GetUrlModule implements Module<GetUrlArguments, GetUrlModule.State> {
+public final class GetUrlModule extends FilePlacementModule<GetUrlArguments> {
     public static final ModuleSpec<GetUrlArguments> SPEC =
             ModuleSpec.of("get_url", GetUrlArguments.class, """
                 Downloads a file on the host with `curl` or `wget`, and moves it into place \
@@ -43,18 +38,15 @@ public final class GetUrlModule implements Module<GetUrlArguments, GetUrlModule.
         return SPEC;
     }
 
-    /**
-     * The state of the destination.
-     *
-     * @param genuine the SHA-256 of the existing file if it matches the checksum; empty if it does
-     *     not, or if the checksum file could not be downloaded
-     */
-    record State(PathState path, Optional<String> genuine) {}
+    @Override
+    public PathQuery query(ModuleCall<GetUrlArguments> call) {
+        return PathQuery.hashing(call.args().path(), false, call.args().ownership());
+    }
 
     @Override
-    public ObservationMethod<State> observe(ModuleCall<GetUrlArguments> call) {
+    public ObservationMethod<PathState> observe(ModuleCall<GetUrlArguments> call) {
         GetUrlArguments args = call.args();
-        PathQuery query = PathQuery.hashing(args.path(), false, args.ownership());
+        PathQuery query = query(call);
         // After the download, the SHA-256 is known.
         Optional<DownloadChecksum> unknown =
                 args.sum().filter(sum -> sum.sha256().isEmpty() && call.done().isEmpty());
@@ -63,44 +55,26 @@ public final class GetUrlModule implements Module<GetUrlArguments, GetUrlModule.
                         .orElseGet(query::script),
                 reply -> {
                     PathState state = query.read(reply);
-                    return new State(
-                            state,
-                            DownloadScripts.isGenuine(reply.out()) ? state.at().sha256() : Optional.empty());
+                    // A file that matches the checksum is the source of the desired hash, even if an earlier task
+                    // replaces it.
+                    return DownloadScripts.isGenuine(reply.out()) ? state.from(state) : state;
                 });
-    }
-
-    @Override
-    public State predict(State observed, ModuleCall<GetUrlArguments> call, List<Act> earlier) {
-        return new State(PathPrediction.of(observed.path(), call.args().path(), false, earlier), observed.genuine());
-    }
-
-    @Override
-    public Change<State> diff(State state, ModuleCall<GetUrlArguments> call) {
-        return DelegatedCalls.convert(
-                placement(state, call).diff(state.path()), then -> new State(then, state.genuine()));
-    }
-
-    @Override
-    public Undo undo(State before, ModuleCall<GetUrlArguments> call, Change.Some<State> change) {
-        return placement(before, call).undo(before.path());
-    }
-
-    @Override
-    public Value.MapValue result(State state, ModuleCall<GetUrlArguments> call) {
-        return placement(state, call).result(state.path());
     }
 
     /**
      * Returns the desired file. Its hash comes from the checksum, the download just completed, or
      * the existing file, in that order.
      */
-    private static FilePlacement placement(State state, ModuleCall<GetUrlArguments> call) {
+    @Override
+    public FilePlacement placement(PathState state, ModuleCall<GetUrlArguments> call) {
         GetUrlArguments args = call.args();
         boolean stays = args.checksum().isEmpty() && !args.force();
         String sha256 = args.sum()
                 .flatMap(DownloadChecksum::sha256)
                 .or(() -> DownloadScripts.doneText(call, "sha256"))
-                .or(() -> stays ? state.path().at().sha256() : state.genuine())
+                .or(() -> stays
+                        ? state.at().sha256()
+                        : state.source().flatMap(source -> source.at().sha256()))
                 .orElse("");
         return new FilePlacement(
                 args.path(),

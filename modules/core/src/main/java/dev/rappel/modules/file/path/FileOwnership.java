@@ -138,6 +138,12 @@ public record FileOwnership(
                 Change.Lifted.BY_ACTS);
     }
 
+    /** Returns the obstacle for a missing directory that the task does not create. */
+    public static Obstacle noDirectory(HostPath path) {
+        String help = "create it first: `file: {path: " + path.text() + ", state: directory}`";
+        return new Obstacle("no such directory: " + path.text(), help, Change.Lifted.BY_PROGRAMS);
+    }
+
     /** Explains why the task's user cannot create, replace or remove a path. */
     public static Obstacle unwritable(HostPath path, PathState state) {
         if (state.above().immutable().isPresent()) {

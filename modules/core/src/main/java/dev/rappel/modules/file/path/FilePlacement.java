@@ -153,19 +153,12 @@ public record FilePlacement(
             return Optional.of(FileOwnership.unpredictable(dest));
         }
         NearestParent above = state.above();
+        if (!above.isDirectory()) {
+            return Optional.of(new FileOwnership.Obstacle(
+                    above.path().text() + " is not a directory", "correct `dest`", Change.Lifted.BY_PROGRAMS));
+        }
         if (!state.hasParentDirectory()) {
-            return Optional.of(
-                    above.isDirectory()
-                            ? new FileOwnership.Obstacle(
-                                    "no such directory: " + dest.parent().text(),
-                                    "create it first: `file: {path: "
-                                            + dest.parent().text()
-                                            + ", state: directory}`",
-                                    Change.Lifted.BY_PROGRAMS)
-                            : new FileOwnership.Obstacle(
-                                    above.path().text() + " is not a directory",
-                                    "correct `dest`",
-                                    Change.Lifted.BY_PROGRAMS));
+            return Optional.of(FileOwnership.noDirectory(dest.parent()));
         }
         if (state.at() instanceof PathEntry.Directory || state.at() instanceof PathEntry.Other) {
             return Optional.of(new FileOwnership.Obstacle(
@@ -374,11 +367,7 @@ public record FilePlacement(
         if (size >= 0) {
             fields.put("size", size);
         }
-        state.at().permissions().ifPresent(owned -> {
-            fields.put("owner", owned.user())
-                    .put("group", owned.group())
-                    .put("mode", PathChangeSteps.octal(owned).substring(1));
-        });
+        state.at().permissions().ifPresent(owned -> owned.addTo(fields));
         return fields.fields();
     }
 

@@ -1,5 +1,7 @@
 package dev.rappel.modules.file.path;
 
+import dev.rappel.engine.value.FileMode;
+import dev.rappel.modules.ResultBuilder;
 import java.util.Optional;
 
 /** The file system entry at a path. */
@@ -59,6 +61,11 @@ public sealed interface PathEntry {
             return PlannedAccount.isPlaceholder(uid) || PlannedAccount.isPlaceholder(gid);
         }
 
+        /** Adds the fields {@code owner}, {@code group} and {@code mode} to a result. */
+        public void addTo(ResultBuilder result) {
+            result.put("owner", user).put("group", group).put("mode", FileMode.octal(mode));
+        }
+
         /** The owner in {@code chown}'s format. */
         public String ids() {
             return uid + ":" + gid;
@@ -73,6 +80,16 @@ public sealed interface PathEntry {
             case Directory _ -> "a directory";
             case Link(Owned _, String target) -> "a link to " + target;
             case Other _ -> "a special file";
+        };
+    }
+
+    /** The {@code state} field of a result. */
+    default String state() {
+        return switch (this) {
+            case Absent _ -> "absent";
+            case Directory _ -> "directory";
+            case Link _ -> "link";
+            case RegularFile _, Other _ -> "file";
         };
     }
 

@@ -18,7 +18,7 @@ import java.util.Optional;
  *     only for recursive queries
  * @param withinCut whether {@code within} is truncated
  * @param withinLater whether earlier tasks may add entries to the directory
- * @param source the state of the source path, for a copy within the host
+ * @param source the state of a file on the host that has the desired content, as for a copy within the host
  * @param stamp the inode number and modification time of the observed entry, as {@code INODE/SECONDS}, by which an undo
  *     recognizes it without knowing its content; empty if there is none
  */
