@@ -48,8 +48,9 @@ public final class GetUrlModule extends FilePlacementModule<GetUrlArguments> {
         GetUrlArguments args = call.args();
         PathQuery query = query(call);
         // After the download, the SHA-256 is known.
+        boolean downloaded = DownloadScripts.doneText(call, "sha256").isPresent();
         Optional<DownloadChecksum> unknown =
-                args.sum().filter(sum -> sum.sha256().isEmpty() && call.done().isEmpty());
+                args.sum().filter(sum -> sum.sha256().isEmpty() && !downloaded);
         return new ObservationMethod.Scripted<>(
                 unknown.map(sum -> DownloadScripts.check(query.script(), args.download(call.secret()), sum))
                         .orElseGet(query::script),

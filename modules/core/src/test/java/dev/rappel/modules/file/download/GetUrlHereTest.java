@@ -146,6 +146,15 @@ class GetUrlHereTest {
     }
 
     @Test
+    void sets_the_mode_of_a_file_that_matches_an_md5_checksum() throws Exception {
+        Path file = Files.writeString(directory.resolve("f"), "text");
+        Rounds.run(with("curl"), module, call("/", ", checksum: 'md5:1cb251ec0d568de6a929b520c4aed8d1', mode: '0600'"));
+        assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(file)))
+                .isEqualTo("rw-------");
+        assertThat(seen).isEmpty();
+    }
+
+    @Test
     void a_file_that_is_there_is_fetched_again_only_by_force() throws Exception {
         Path file = Files.writeString(directory.resolve("f"), "old\n");
         LocalHost host = with("curl");
