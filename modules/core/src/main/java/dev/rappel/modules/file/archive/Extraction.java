@@ -93,7 +93,7 @@ record Extraction(
                 : Optional.of(step(BACK_UP, List.of(dest, staged.before().text()), replaced));
     }
 
-    /** @param untar the script for a tar archive */
+    /** Returns the step that extracts a zip archive, or a tar archive with the given script. */
     Step extract(String untar) {
         return step(
                 selection.zip() ? ArchiveScripts.UNZIP : untar,

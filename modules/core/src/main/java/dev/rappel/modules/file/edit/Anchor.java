@@ -43,7 +43,7 @@ public record Anchor(Side side, Predicate<String> matches) {
         return index(lines, lines.find(matches, false));
     }
 
-    /** @param matched the index of the matching line, or -1 */
+    /** Returns the index at which to insert, given that of the matching line, or -1. */
     int index(TextLines lines, int matched) {
         if (side == Side.START) {
             return 0;

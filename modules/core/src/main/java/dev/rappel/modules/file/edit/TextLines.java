@@ -13,7 +13,7 @@ public class TextLines {
         this(text, text.contains("\r\n") ? "\r\n" : "\n");
     }
 
-    /** @param end the terminator of new lines; if it is LF, a CR is part of its line */
+    /** Splits a text whose new lines will get the terminator {@code end}. If that is LF, a CR is part of its line. */
     protected TextLines(String text, String end) {
         this.lines = new ArrayList<>(text.isEmpty() ? List.of() : List.of(text.split("(?<=\n)", 0)));
         this.end = end;

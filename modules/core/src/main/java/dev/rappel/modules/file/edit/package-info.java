@@ -1,4 +1,4 @@
-/** The {@code lineinfile} and {@code blockinfile} modules. */
+/** The edits of {@code lineinfile}, {@code blockinfile} and {@code replace}, and the native modules for them. */
 @NullMarked
 package dev.rappel.modules.file.edit;
 

@@ -41,7 +41,7 @@ public final class StatFields {
         return output.getOrDefault("status", "").split(" ", -1);
     }
 
-    /** @param output the {@code name=value} lines of {@link #SCRIPT}, for a path that exists */
+    /** Returns the fields of an existing path, given the {@code name=value} lines of {@link #SCRIPT}. */
     public static ResultBuilder of(String path, Map<String, String> output) {
         String[] status = status(output);
         int mode = Integer.parseInt(status[0], 16);
