@@ -68,6 +68,10 @@ public interface AnsibleCommand {
             }
             CommandDisruptions.checkDeclared(disrupts);
         }
+
+        boolean declaresInterruption() {
+            return CommandDisruptions.interrupted(disrupts).isPresent();
+        }
     }
 
     /** Where and whether the command runs. An empty path counts as absent. */
@@ -99,9 +103,12 @@ public interface AnsibleCommand {
             return !creates.isEmpty() || !removes.isEmpty();
         }
 
-        /** Resolves the path in {@code creates} or {@code removes} against {@code chdir}. */
-        String resolve(String path) {
-            return path.matches("(?s)[/~$].*") || chdir.isEmpty() ? path : chdir + "/" + path;
+        /** Resolves the path in {@code creates} or {@code removes} against {@code chdir}; empty if there is none. */
+        Optional<String> resolve(String path) {
+            if (path.isEmpty()) {
+                return Optional.empty();
+            }
+            return Optional.of(path.matches("(?s)[/~$].*") || chdir.isEmpty() ? path : chdir + "/" + path);
         }
     }
 

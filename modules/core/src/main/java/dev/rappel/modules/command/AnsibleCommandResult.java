@@ -5,6 +5,7 @@ import dev.rappel.engine.text.syntax.ShellWords;
 import dev.rappel.engine.value.Value;
 import dev.rappel.modules.PythonTimeFormat;
 import dev.rappel.modules.ResultBuilder;
+import dev.rappel.modules.command.CommandState.Need;
 import dev.rappel.modules.command.CommandState.Ran;
 import java.time.Duration;
 import java.time.Instant;
@@ -24,7 +25,7 @@ final class AnsibleCommandResult {
 
     private AnsibleCommandResult() {}
 
-    static Value.MapValue of(AnsibleCommandState state, ModuleCall<? extends AnsibleCommand> call) {
+    static Value.MapValue of(CommandState state, ModuleCall<? extends AnsibleCommand> call) {
         if (state.ran().isPresent()) {
             Ran ran = state.ran().get();
             return AnsibleCommandScript.whyNotStarted(ran)
@@ -32,13 +33,17 @@ final class AnsibleCommandResult {
                     .orElseGet(() -> finished(ran, call))
                     .fields();
         }
-        return state.isSkipped() ? skipped(state, "Did", call).fields() : ModuleCall.nothing();
+        // The state that a plan promises has no path to name.
+        return state.need() instanceof Need.No paths
+                        && paths.existing().or(paths::absent).isPresent()
+                ? skipped(paths, "Did", call).fields()
+                : ModuleCall.nothing();
     }
 
     /** Only {@code creates} and {@code removes} show whether a command would change anything. */
-    static Value.MapValue ofCheckMode(AnsibleCommandState state, ModuleCall<? extends AnsibleCommand> call) {
-        if (state.isSkipped()) {
-            return skipped(state, "Would", call).fields();
+    static Value.MapValue ofCheckMode(CommandState state, ModuleCall<? extends AnsibleCommand> call) {
+        if (state.need() instanceof Need.No paths) {
+            return skipped(paths, "Would", call).fields();
         }
         boolean conditional = call.args().context().isConditional();
         ResultBuilder result = call.args().style().usesPython()
@@ -100,13 +105,12 @@ final class AnsibleCommandResult {
                 .put("msg", "Error executing command.");
     }
 
-    private static ResultBuilder skipped(
-            AnsibleCommandState state, String verb, ModuleCall<? extends AnsibleCommand> call) {
-        String argument = state.existing().isPresent() ? "creates" : "removes";
-        String finding = state.existing().isPresent() ? " exists" : " does not exist";
+    private static ResultBuilder skipped(Need.No paths, String verb, ModuleCall<? extends AnsibleCommand> call) {
+        String argument = paths.existing().isPresent() ? "creates" : "removes";
+        String finding = paths.existing().isPresent() ? " exists" : " does not exist";
         String path = call.secret().contains(argument)
                 ? Value.Secret.MASK
-                : state.existing().or(state::absent).orElseThrow();
+                : paths.existing().or(paths::absent).orElseThrow();
         if (!call.args().style().usesPython()) {
             return new ResultBuilder()
                     .put("changed", false)

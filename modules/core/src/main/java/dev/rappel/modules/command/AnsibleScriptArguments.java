@@ -38,9 +38,9 @@ public record AnsibleScriptArguments(
         }
     }
 
-    /** The script's path on the control machine. */
-    String path() {
-        return src.orElseGet(() -> CommandLineSplitter.splitLikeAnsible(cmd).getFirst());
+    LocalScript.Source source() {
+        return new LocalScript.Source(
+                src.orElseGet(() -> CommandLineSplitter.splitLikeAnsible(cmd).getFirst()), content);
     }
 
     @Override

@@ -23,7 +23,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -34,7 +33,7 @@ import java.util.stream.Stream;
  * @param declared the value of {@code disrupts}, which replaces the guess for commands that name no unit
  */
 record CommandDisruptions(UserCommand command, String text, List<DisruptingCommand> found, Optional<String> declared) {
-    static final String WHOLE_HOST = "host";
+    private static final String WHOLE_HOST = "host";
 
     /** The value of {@code disrupts} for a command that interrupts nothing. */
     private static final String NONE = "none";
@@ -53,33 +52,18 @@ record CommandDisruptions(UserCommand command, String text, List<DisruptingComma
         }
     }
 
-    static CommandDisruptions of(CommandOrShellArguments arguments) {
-        CommandOptions options = arguments.options();
-        UserCommand command =
-                new UserCommand(arguments.commandLine(), options.stdin().orElse(""), "", Map.of());
-        return new CommandDisruptions(
-                command, String.join(" ", arguments.commandLine()), command.disruptingCommands(), options.disrupts());
-    }
-
-    static CommandDisruptions of(AnsibleCommand arguments, Optional<LocalScript> script) {
-        String input = arguments.streams().stdin();
-        UserCommand line = new UserCommand(
-                arguments.style() == AnsibleCommand.Style.COMMAND
-                        ? arguments.commandLine()
-                        : List.of("sh", "-c", arguments.text()),
-                input,
-                "",
-                Map.of());
+    static CommandDisruptions of(
+            UserCommand line, String text, Optional<LocalScript> script, Optional<String> declared) {
         List<DisruptingCommand> found = new ArrayList<>();
         script.ifPresent(file -> found.addAll(file.disruptingCommands()));
         found.addAll(line.disruptingCommands());
         return new CommandDisruptions(
                 script.filter(LocalScript::isForShell)
-                        .map(file -> new UserCommand(List.of("sh", "-c", file.text()), input, "", Map.of()))
+                        .map(file -> new UserCommand(List.of("sh", "-c", file.text()), line.input(), "", Map.of()))
                         .orElse(line),
-                script.map(LocalScript::text).orElse(arguments.text()),
+                script.map(LocalScript::text).orElse(text),
                 found,
-                arguments.safety().disrupts());
+                declared);
     }
 
     /** Returns these disruptions for a command that runs as a job, which nothing waits for. */
@@ -107,9 +91,13 @@ record CommandDisruptions(UserCommand command, String text, List<DisruptingComma
                 && arguments.getOrDefault("read_only", "false").matches("(?i)false|no|off");
     }
 
-    /** The unit that {@code disrupts} names. */
-    Optional<String> declaredUnit() {
-        return interrupted(declared).filter(name -> !name.equals(WHOLE_HOST)).map(UnitName::withType);
+    /** Returns the unit that {@code disrupts} names. */
+    static Optional<String> unit(Optional<String> disrupts) {
+        return interrupted(disrupts).filter(name -> !name.equals(WHOLE_HOST)).map(UnitName::withType);
+    }
+
+    private Optional<String> declaredUnit() {
+        return unit(declared);
     }
 
     /** The units that the text or {@code disrupts} names. */
@@ -170,9 +158,13 @@ record CommandDisruptions(UserCommand command, String text, List<DisruptingComma
         return effects;
     }
 
-    /** Returns the effects of a native command besides the interruption that it declares. All are inferred. */
+    /** Returns the effects of a native command. All are inferred, except for the interruption that it declares. */
     List<Effect> nativeEffects() {
-        List<Effect> effects = new ArrayList<>(inferred(_ -> true));
+        List<Effect> effects = new ArrayList<>();
+        if (interrupted(declared).isPresent()) {
+            effects.add(new Disruption(target(declaredUnit()), Disruption.Extent.UNKNOWN));
+        }
+        effects.addAll(inferred(_ -> true));
         if (onlyReloads()) {
             found.stream()
                     .flatMap(each -> each.unit().stream())
@@ -373,14 +365,5 @@ record CommandDisruptions(UserCommand command, String text, List<DisruptingComma
     /** Whether a background job may request a shutdown after the command has returned. */
     boolean rebootsLater() {
         return found.stream().anyMatch(each -> each.detached() && each.action() == Action.SHUTDOWN);
-    }
-
-    /** Returns the plan's line about the interruptions, preceded by a line break; empty if there are none. */
-    String describe() {
-        return targets().isEmpty()
-                ? ""
-                : targets().stream()
-                        .map(target -> target instanceof Disruption.Unit(String unit) ? unit : "the host")
-                        .collect(Collectors.joining(", ", "\nmay interrupt ", ""));
     }
 }

@@ -1,11 +1,9 @@
 package dev.rappel.modules.command;
 
-import dev.rappel.engine.module.Disruption;
 import dev.rappel.engine.value.DefaultValue;
 import dev.rappel.engine.value.Doc;
 import dev.rappel.engine.value.ExampleValue;
 import dev.rappel.modules.EnvironmentNames;
-import dev.rappel.modules.systemd.UnitName;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -105,20 +103,8 @@ public record CommandOptions(
         return creates.isPresent() || removes.isPresent() || unless.isPresent();
     }
 
-    /** The value of {@code disrupts}, unless it is {@code none}. */
-    Optional<String> interrupted() {
-        return CommandDisruptions.interrupted(disrupts);
-    }
-
-    boolean disruptsHost() {
-        return disrupts.equals(Optional.of(CommandDisruptions.WHOLE_HOST));
-    }
-
-    /** Returns the service or host interruption declared in {@code disrupts}, if any. */
-    Optional<Disruption> disruption() {
-        return interrupted()
-                .map(name -> new Disruption(
-                        disruptsHost() ? new Disruption.WholeHost() : new Disruption.Unit(UnitName.withType(name)),
-                        Disruption.Extent.UNKNOWN));
+    /** Resolves the path in {@code creates} or {@code removes} against {@code chdir}. */
+    String resolve(String path) {
+        return path.matches("(?s)~?/.*") || chdir.isEmpty() ? path : chdir.get() + "/" + path;
     }
 }

@@ -2,7 +2,7 @@ package dev.rappel.modules.command;
 
 import java.util.List;
 
-/** The arguments of a module that runs a user-supplied command. */
+/** The arguments of the native {@code command} and {@code shell}. */
 interface CommandOrShellArguments {
     /** The executable and its arguments. */
     List<String> commandLine();

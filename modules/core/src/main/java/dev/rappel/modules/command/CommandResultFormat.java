@@ -13,9 +13,13 @@ import java.util.SequencedMap;
 
 /** Converts a command's result to result fields and error messages. */
 final class CommandResultFormat {
+    /** The offset that a shell adds to the signal number to form the exit status of a killed command. */
+    static final int SIGNAL = 128;
+
     private static final int NOT_EXECUTABLE = 126;
     private static final int NOT_FOUND = 127;
-    private static final int SIGNAL = 128;
+
+    private static final int MAX_OUTPUT_LINES = 20;
 
     private CommandResultFormat() {}
 
@@ -83,8 +87,8 @@ final class CommandResultFormat {
     }
 
     static Failure failure(String command, Ran ran) {
-        List<String> errors = CommandOrShellModule.last(ran.err());
-        List<String> evidence = new ArrayList<>(CommandOrShellModule.last(ran.out()));
+        List<String> errors = last(ran.err());
+        List<String> evidence = new ArrayList<>(last(ran.out()));
         evidence.addAll(errors);
         Failure failure = Failure.of(Failure.Kind.FAILED, ended(command, ran))
                 .why(errors.isEmpty() ? "" : errors.getLast())
@@ -99,5 +103,11 @@ final class CommandResultFormat {
                                 + " or add `become: true`";
                     default -> "if this status is not an error, add it to `ok`";
                 });
+    }
+
+    /** Returns the last non-blank lines of a command's output. */
+    static List<String> last(String output) {
+        List<String> lines = output.lines().filter(l -> !l.isBlank()).toList();
+        return lines.subList(Math.max(0, lines.size() - MAX_OUTPUT_LINES), lines.size());
     }
 }

@@ -15,8 +15,6 @@ import java.time.temporal.ChronoUnit;
 
 /** Runs and times the script of a user's command. */
 final class CommandRunner {
-    /** The offset that a shell adds to the signal number to form the exit status of a killed command. */
-    private static final int SIGNAL_STATUS_BASE = 128;
 
     private CommandRunner() {}
 
@@ -50,7 +48,9 @@ final class CommandRunner {
             }
             throw failure;
         }
-        return reboot.await(detached && ran.status() == success) && ran.status() > SIGNAL_STATUS_BASE ? cutOff : ran;
+        return reboot.await(detached && ran.status() == success) && ran.status() > CommandResultFormat.SIGNAL
+                ? cutOff
+                : ran;
     }
 
     /** Waits for the reboot that the command has begun in an interrupted run. */

@@ -124,7 +124,7 @@ final class CommandScript {
             default ->
                 throw Failure.of(Failure.Kind.FAILED, "cannot determine whether the command is needed")
                         .why("unexpected output from the host (status " + reply.status() + ")")
-                        .evidence(CommandOrShellModule.last(reply.err()));
+                        .evidence(CommandResultFormat.last(reply.err()));
         };
     }
 }

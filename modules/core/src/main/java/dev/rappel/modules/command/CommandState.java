@@ -7,15 +7,36 @@ import java.util.Optional;
  *
  * @param need whether it needs to run
  * @param ran its result, once it has run
+ * @param script the local file that it runs, if that exists
  */
-public record CommandState(Need need, Optional<Ran> ran) {
+public record CommandState(Need need, Optional<Ran> ran, Optional<LocalScript> script) {
+    static final CommandState REBOOT_BEGUN =
+            new CommandState(new Need.RebootBegun(), Optional.empty(), Optional.empty());
+
+    CommandState with(Need other) {
+        return new CommandState(other, ran, script);
+    }
+
+    boolean lacksScript(CommandRequest request) {
+        return request.script().isPresent() && script.isEmpty();
+    }
+
     /** Whether a command needs to run. */
     sealed interface Need {
         /** The command must run, because no skip condition applies. */
         record Yes() implements Need {}
 
-        /** The command is skipped because of {@code creates}, {@code removes} or {@code unless}. */
-        record No() implements Need {}
+        /**
+         * The command is skipped because of {@code creates}, {@code removes} or {@code unless}.
+         *
+         * @param existing the path in {@code creates}, if it exists and the result names it
+         * @param absent likewise the path in {@code removes}, if it does not exist
+         */
+        record No(Optional<String> existing, Optional<String> absent) implements Need {
+            No() {
+                this(Optional.empty(), Optional.empty());
+            }
+        }
 
         /** An interrupted run has started the command, and the host has rebooted since or is about to. */
         record RebootBegun() implements Need {}

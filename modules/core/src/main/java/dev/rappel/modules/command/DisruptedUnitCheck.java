@@ -1,6 +1,5 @@
 package dev.rappel.modules.command;
 
-import dev.rappel.engine.module.Change;
 import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.module.Script;
 import dev.rappel.engine.text.Failure;
@@ -31,14 +30,6 @@ final class DisruptedUnitCheck {
             }
         }
         return true;
-    }
-
-    /** Blocks a command whose unit is missing everywhere. */
-    static <S> Change<S> blocked(String unit) {
-        return new Change.Blocked<>(
-                "`disrupts` names " + unit + ", but no host in the play has that unit, so no guard would apply",
-                "correct the name; if the command interrupts something that is not a unit, use `disrupts: host`",
-                Change.Lifted.BY_ACTS);
     }
 
     private static boolean isMissing(HostAccess host, String unit) throws Failure, InterruptedException {

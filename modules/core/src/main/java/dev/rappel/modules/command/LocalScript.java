@@ -12,22 +12,25 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
-/** The local file that Ansible's {@code script} runs on a host. */
+/** A local file that a task runs on a host. */
 record LocalScript(String name, String text) {
     private static final long MAX_BYTES = 4 * 1024 * 1024;
     private static final Pattern OTHER_INTERPRETER = Pattern.compile("#!(?!.*\\b(?:ba|da|a|k|z)?sh\\b)");
 
+    /** The path of a script on the control machine, and its text if the task supplies that. */
+    record Source(String path, Optional<String> content) {}
+
     /** Reads the script; empty if the file does not exist. */
-    static Optional<LocalScript> read(AnsibleScriptArguments args) throws Failure {
-        String name = args.path().substring(args.path().lastIndexOf('/') + 1);
-        if (args.content().isPresent()) {
-            return Optional.of(new LocalScript(name, args.content().get()));
+    static Optional<LocalScript> read(Source source) throws Failure {
+        String name = source.path().substring(source.path().lastIndexOf('/') + 1);
+        if (source.content().isPresent()) {
+            return Optional.of(new LocalScript(name, source.content().get()));
         }
-        Failure unsupported = Failure.of(Failure.Kind.INVALID, "cannot run " + args.path())
+        Failure unsupported = Failure.of(Failure.Kind.INVALID, "cannot run " + source.path())
                 .why("a script must be UTF-8 text of at most 4 MiB")
                 .help("install it with `copy`, and run it with `command`");
         try {
-            Path file = Path.of(args.path());
+            Path file = Path.of(source.path());
             if (Files.size(file) > MAX_BYTES) {
                 throw unsupported;
             }
@@ -41,7 +44,7 @@ record LocalScript(String name, String text) {
         } catch (CharacterCodingException e) {
             throw unsupported.cause(e);
         } catch (IOException | InvalidPathException e) {
-            throw Failure.of(Failure.Kind.FAILED, "cannot read the script " + args.path())
+            throw Failure.of(Failure.Kind.FAILED, "cannot read the script " + source.path())
                     .help("check that it is a file, and its permissions")
                     .cause(e);
         }

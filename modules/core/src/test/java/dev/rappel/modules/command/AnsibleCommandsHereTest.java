@@ -55,7 +55,7 @@ class AnsibleCommandsHereTest {
     private <A extends Record & AnsibleCommand> Act plan(ModuleSpec<A> spec, String yaml, String... secret)
             throws Exception {
         var change = Rounds.diff(host, new AnsibleCommandModule<>(spec), call(spec, yaml, secret));
-        return ((Change.Some<AnsibleCommandState>) change).acts().getFirst();
+        return ((Change.Some<CommandState>) change).acts().getFirst();
     }
 
     private static Value text(String text) {

@@ -82,11 +82,11 @@ final class LateInterruptionTest {
     }
 
     private static Act ansibleAct(String script, String disrupts) throws Exception {
-        Change<AnsibleCommandState> change = Rounds.diff(
+        Change<CommandState> change = Rounds.diff(
                 new UnitHost(),
                 new AnsibleCommandModule<>(AnsibleCommandModule.SHELL),
                 Arguments.call(AnsibleShellArguments.class, yaml(script, disrupts)));
-        return ((Change.Some<AnsibleCommandState>) change).acts().getFirst();
+        return ((Change.Some<CommandState>) change).acts().getFirst();
     }
 
     private static boolean isRefusedOnMember(Act act) {
