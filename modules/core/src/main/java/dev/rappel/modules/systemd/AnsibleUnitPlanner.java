@@ -43,7 +43,7 @@ final class AnsibleUnitPlanner {
         List<Act> acts = new ArrayList<>();
         // A reload that changes nothing is not journalled, so the record of a later act implies it.
         if (args.reloadsManager() && done.isEmpty()) {
-            acts.add(reloadManager());
+            acts.add(DaemonReload.act(unit, args.daemonReexec()));
         }
         actions.stream().map(this::act).forEach(acts::add);
         if (acts.isEmpty()) {
@@ -80,27 +80,18 @@ final class AnsibleUnitPlanner {
      * unit was only asked to stop or is started on demand.
      */
     private Optional<UnitAction> job() {
-        if (args.state().isEmpty() || isDone(UnitAction.START, UnitAction.RESTART, UnitAction.RELOAD)) {
+        boolean hasStopped = isDone(UnitAction.STOP) && (args.noBlock() || unit.onDemand());
+        if (hasStopped || isDone(UnitAction.START, UnitAction.RESTART, UnitAction.RELOAD)) {
             return Optional.empty();
         }
-        boolean running = state.isRunning();
-        return switch (args.state().get()) {
-            case STARTED -> running ? Optional.empty() : Optional.of(UnitAction.START);
-            case RESTARTED -> Optional.of(running || unit.startQueued() ? UnitAction.RESTART : UnitAction.START);
-            case RELOADED -> Optional.of(running ? UnitAction.RELOAD : UnitAction.START);
-            case STOPPED ->
-                !(unit.alive() || unit.startQueued())
-                                || (isDone(UnitAction.STOP) && (args.noBlock() || unit.onDemand()))
-                        ? Optional.empty()
-                        : Optional.of(UnitAction.STOP);
-        };
+        return args.state().flatMap(wanted -> UnitAction.toReach(wanted, unit, state.isRunning()));
     }
 
     /** Returns the error that systemctl is known to report. */
     private Optional<Change<AnsibleUnitState>> blocker(List<UnitAction> actions) {
         if (!state.exists() && (args.state().isPresent() || args.enabled().isPresent())) {
             // Roles search the message for these words.
-            return blocked(
+            return UnitBlockers.untilChanged(
                     "Could not find the requested service " + args.name().orElseThrow() + ": host",
                     "install the unit in an earlier task, or correct its name");
         }
@@ -109,7 +100,7 @@ final class AnsibleUnitPlanner {
                 && (actions.contains(UnitAction.START)
                         || actions.contains(UnitAction.RESTART)
                         || actions.contains(UnitAction.ENABLE))) {
-            return blocked(unit.unit() + " is masked", "set `masked: false` to allow it to run");
+            return UnitBlockers.masked(unit);
         }
         boolean filesPending = args.reloadsManager() || actions.stream().anyMatch(UnitAction::isAboutLinks);
         if (filesPending || state.isMasked()) {
@@ -119,44 +110,19 @@ final class AnsibleUnitPlanner {
                 && !unit.known()
                 && !unit.get("LoadState").equals("not-found")
                 && !unit.get("LoadError").isEmpty()) {
-            return blocked(
+            return UnitBlockers.untilChanged(
                     "Error loading unit file '" + args.name().orElseThrow() + "': " + unit.get("LoadError"),
                     "correct the unit; `systemd-analyze verify " + unit.unit() + "` shows the details");
         }
-        if (actions.contains(UnitAction.RELOAD)
-                && unit.get(UnitReload.CAN_RELOAD).equals("no")) {
-            return blocked(
-                    unit.unit() + " cannot be reloaded: it has no ExecReload",
-                    "use `state: restarted`, or add ExecReload to the unit");
-        }
-        return Optional.empty();
-    }
-
-    private static Optional<Change<AnsibleUnitState>> blocked(String why, String help) {
-        return Optional.of(new Change.Blocked<>(why, help, Change.Lifted.BY_ACTS));
-    }
-
-    /** The act is a change if it loads changed files, so that a rollback loads the restored ones. */
-    private Act reloadManager() {
-        List<Step> steps = new ArrayList<>();
-        if (args.daemonReexec()) {
-            steps.add(UnitChangePlanner.run("systemctl daemon-reexec"));
-        }
-        steps.add(DaemonReload.RELOAD);
-        return Act.quiet(
-                unit.needsDaemonReload() ? Act.Kind.CHANGE : Act.Kind.CHECK,
-                DaemonReload.SUBJECT,
-                args.daemonReexec() ? "daemon-reexec" : UnitAction.DAEMON_RELOAD.word(),
-                steps.toArray(Step[]::new));
+        return actions.contains(UnitAction.RELOAD)
+                ? UnitBlockers.ofReload(unit, Change.Lifted.BY_ACTS)
+                : Optional.empty();
     }
 
     private Act act(UnitAction action) {
         Act act;
         if (action.isAboutLinks()) {
-            Step step = UnitChangePlanner.run(
-                    UnitFileActions.CHANGE,
-                    ScriptFactory.values(Stream.of(unit.unit(), action.word(), args.force() ? "--force" : "")));
-            act = Act.quiet(Act.Kind.CHANGE, unit.unit(), action.word(), step).withEffects(List.of(action));
+            act = UnitChangePlanner.act(unit, action, UnitFileActions.CHANGE, args.force() ? "--force" : "");
         } else if (action == UnitAction.RELOAD) {
             act = UnitReload.act(unit, Optional.of(args.deadline()));
         } else {

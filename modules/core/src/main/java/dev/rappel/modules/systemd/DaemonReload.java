@@ -30,10 +30,11 @@ final class DaemonReload {
             "/etc/init.d",
             "/etc/containers/systemd");
 
-    static final String SUBJECT = "systemd";
+    private static final String SUBJECT = "systemd";
     private static final String NEEDED = "NeedDaemonReload";
     static final String QUERY = ScriptFactory.text(DaemonReload.class, "changed-unit-files.sh");
-    static final Step RELOAD = UnitChangePlanner.run(ScriptFactory.text(DaemonReload.class, "daemon-reload.sh"));
+    private static final Step RELOAD =
+            UnitChangePlanner.run(ScriptFactory.text(DaemonReload.class, "daemon-reload.sh"));
 
     static final Undo UNDO = new Undo.Steps(List.of(), List.of(RELOAD));
 
@@ -71,11 +72,14 @@ final class DaemonReload {
         if (!call.args().daemonReload() || call.done().isPresent()) {
             return new Change.None<>();
         }
-        Act act = Act.quiet(
-                state.needsDaemonReload() ? Act.Kind.CHANGE : Act.Kind.CHECK,
-                SUBJECT,
-                UnitAction.DAEMON_RELOAD.word(),
-                RELOAD);
-        return new Change.Some<>(List.of(act), state(false), Set.of());
+        return new Change.Some<>(List.of(act(state, false)), state(false), Set.of());
+    }
+
+    /** The act is a change if it loads changed files, so that a rollback loads the restored ones. */
+    static Act act(UnitState state, boolean reexecutes) {
+        Act.Kind kind = state.needsDaemonReload() ? Act.Kind.CHANGE : Act.Kind.CHECK;
+        return reexecutes
+                ? Act.quiet(kind, SUBJECT, "daemon-reexec", UnitChangePlanner.run("systemctl daemon-reexec"), RELOAD)
+                : Act.quiet(kind, SUBJECT, UnitAction.DAEMON_RELOAD.word(), RELOAD);
     }
 }

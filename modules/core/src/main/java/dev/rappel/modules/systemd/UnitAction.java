@@ -32,6 +32,16 @@ enum UnitAction implements Effect {
         return act.effects(UnitAction.class).findFirst();
     }
 
+    /** Returns the job that a task's {@code state} asks for. The languages differ in what counts as running. */
+    static Optional<UnitAction> toReach(SystemdArguments.State wanted, UnitState unit, boolean running) {
+        return switch (wanted) {
+            case STARTED -> running ? Optional.empty() : Optional.of(START);
+            case RESTARTED -> Optional.of(running || unit.startQueued() ? RESTART : START);
+            case RELOADED -> Optional.of(running ? RELOAD : START);
+            case STOPPED -> unit.alive() || unit.startQueued() ? Optional.of(STOP) : Optional.empty();
+        };
+    }
+
     /** Whether the action affects the process rather than the unit's files. */
     boolean isAboutProcess() {
         return this == START || this == RESTART || this == RELOAD || this == STOP;

@@ -17,9 +17,7 @@ final class UnitBlockers {
     static Optional<Change<UnitState>> ofDefinition(UnitState state, SystemdArguments args) {
         String load = state.get("LoadState");
         if (load.equals("masked")) {
-            return args.wantsRunning() && !args.masked().equals(Optional.of(false))
-                    ? untilChanged(state.unit() + " is masked", "set `masked: false` to allow it to run")
-                    : Optional.empty();
+            return args.wantsRunning() && !args.masked().equals(Optional.of(false)) ? masked(state) : Optional.empty();
         }
         boolean needed = args.wantsRunning() || enables(args) || !args.dropIns().isEmpty();
         if (needed && load.equals("bad-setting")) {
@@ -100,15 +98,22 @@ final class UnitBlockers {
             String by = state.get("TriggeredBy").replace(" ", " or ");
             return untilChanged(by + " has started " + state.unit() + " again", "stop " + by + " in an earlier task");
         }
-        if (job == UnitAction.RELOAD
-                && !loadsFiles
-                && state.get(UnitReload.CAN_RELOAD).equals("no")) {
-            return Optional.of(new Change.Blocked<>(
-                    state.unit() + " cannot be reloaded: it has no ExecReload",
-                    "use `state: restarted`, or add ExecReload to the unit",
-                    Change.Lifted.BY_PROGRAMS));
+        return job == UnitAction.RELOAD && !loadsFiles ? ofReload(state, Change.Lifted.BY_PROGRAMS) : Optional.empty();
+    }
+
+    /** Checks that the unit supports a reload. */
+    static <S> Optional<Change<S>> ofReload(UnitState state, Change.Lifted lifted) {
+        if (!state.get(UnitReload.CAN_RELOAD).equals("no")) {
+            return Optional.empty();
         }
-        return Optional.empty();
+        return Optional.of(new Change.Blocked<>(
+                state.unit() + " cannot be reloaded: it has no ExecReload",
+                "use `state: restarted`, or add ExecReload to the unit",
+                lifted));
+    }
+
+    static <S> Optional<Change<S>> masked(UnitState state) {
+        return untilChanged(state.unit() + " is masked", "set `masked: false` to allow it to run");
     }
 
     private static boolean enables(SystemdArguments args) {
@@ -122,7 +127,7 @@ final class UnitBlockers {
     }
 
     /** Returns a blocker that an earlier task may lift. */
-    private static Optional<Change<UnitState>> untilChanged(String why, String help) {
+    static <S> Optional<Change<S>> untilChanged(String why, String help) {
         return Optional.of(new Change.Blocked<>(why, help, Change.Lifted.BY_ACTS));
     }
 }

@@ -10,6 +10,7 @@ import dev.rappel.engine.module.ServiceStart;
 import dev.rappel.engine.module.Sha256;
 import dev.rappel.engine.module.Step;
 import dev.rappel.engine.value.Value;
+import dev.rappel.modules.ScriptFactory;
 import dev.rappel.modules.file.path.BackupScripts;
 import dev.rappel.modules.file.path.HostPath;
 import java.nio.charset.StandardCharsets;
@@ -24,6 +25,7 @@ import java.util.SequencedMap;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /** Plans the acts that bring a unit into the desired state. */
 final class UnitChangePlanner {
@@ -60,17 +62,17 @@ final class UnitChangePlanner {
                 .isPresent();
         List<Act> acts = new ArrayList<>();
         if (args.masked().equals(Optional.of(false)) && isMasked(state)) {
-            acts.add(file(state, UnitAction.UNMASK));
+            acts.add(act(state, UnitAction.UNMASK, UnitFileActions.CHANGE));
         }
         dropIns.forEach((name, text) -> acts.add(dropIn(state, call, name, text)));
         if (loadsFiles && !starts) {
-            acts.add(act(Act.Kind.CHANGE, state, UnitAction.DAEMON_RELOAD, UnitScripts.RELOAD));
+            acts.add(act(state, UnitAction.DAEMON_RELOAD, UnitScripts.RELOAD));
         }
-        enablement(state, args).ifPresent(action -> acts.add(file(state, action)));
+        enablement(state, args).ifPresent(action -> acts.add(act(state, action, UnitFileActions.CHANGE)));
         job.ifPresent(action -> acts.add(
                 action == UnitAction.RELOAD ? UnitReload.act(state, args.deadline()) : enqueue(state, action)));
         if (masks(state, args)) {
-            acts.add(file(state, UnitAction.MASK));
+            acts.add(act(state, UnitAction.MASK, UnitFileActions.CHANGE));
         }
         return acts.isEmpty()
                 ? new Change.None<>()
@@ -82,28 +84,20 @@ final class UnitChangePlanner {
     private static Optional<UnitAction> neededJob(
             UnitState state, ModuleCall<SystemdArguments> call, boolean editsDropIns) {
         SystemdArguments args = call.args();
-        if (needsRestart(state, call, editsDropIns)) {
+        if (args.state().isEmpty()) {
+            return Optional.empty();
+        }
+        boolean runs = state.active() || state.starting();
+        boolean isOutdated = editsDropIns ? runs || state.startQueued() : runs && state.differs();
+        if (args.wants(SystemdArguments.State.STARTED) && isOutdated) {
             return Optional.of(UnitAction.RESTART);
         }
-        if (args.wantsRunning() && !state.active() && !ran(state, call)) {
-            return Optional.of(UnitAction.START);
+        // A restart or reload happens once per run; afterwards the unit only has to be up.
+        if (args.wantsRunning() && (hasStarted(call) || UnitReload.isDone(call))) {
+            return UnitAction.toReach(SystemdArguments.State.STARTED, state, state.active() || ran(state, call));
         }
-        if (args.wants(SystemdArguments.State.RELOADED)
-                && state.active()
-                && !hasStarted(call)
-                && !UnitReload.isDone(call)) {
-            return Optional.of(UnitAction.RELOAD);
-        }
-        boolean stops = args.wants(SystemdArguments.State.STOPPED) && (state.alive() || state.startQueued());
-        return stops ? Optional.of(UnitAction.STOP) : Optional.empty();
-    }
-
-    private static boolean needsRestart(UnitState state, ModuleCall<SystemdArguments> call, boolean editsDropIns) {
-        boolean runs = state.active() || state.starting();
-        if (call.args().wants(SystemdArguments.State.STARTED)) {
-            return editsDropIns ? runs || state.startQueued() : runs && state.differs();
-        }
-        return forcesRestart(call) && (runs || state.startQueued());
+        // A start waits for a process that is starting, whereas a restart must replace it.
+        return UnitAction.toReach(args.state().get(), state, forcesRestart(call) ? runs : state.active());
     }
 
     private static boolean forcesRestart(ModuleCall<SystemdArguments> call) {
@@ -207,16 +201,10 @@ final class UnitChangePlanner {
                 .withEffects(state.get("private:" + name).isEmpty() ? List.of() : List.of(HiddenContent.PRIVATE_FILE));
     }
 
-    private static Act file(UnitState state, UnitAction verb) {
-        return act(Act.Kind.CHANGE, state, verb, UnitFileActions.CHANGE);
-    }
-
-    private static Act act(Act.Kind kind, UnitState state, UnitAction verb, String script) {
-        return Act.quiet(
-                        kind,
-                        state.unit(),
-                        verb.word(),
-                        run(script, new Value.Text(state.unit()), new Value.Text(verb.word())))
+    /** Returns an act that leaves the unit's process alone. */
+    static Act act(UnitState state, UnitAction verb, String script, String... options) {
+        Stream<String> parameters = Stream.concat(Stream.of(state.unit(), verb.word()), Stream.of(options));
+        return Act.quiet(Act.Kind.CHANGE, state.unit(), verb.word(), run(script, ScriptFactory.values(parameters)))
                 .withEffects(List.of(verb));
     }
 
