@@ -1,7 +1,6 @@
 package dev.rappel.modules.probe;
 
 import dev.rappel.engine.download.UrlParts;
-import dev.rappel.engine.module.Probe;
 import dev.rappel.engine.value.DefaultValue;
 import dev.rappel.engine.value.Doc;
 import dev.rappel.engine.value.ExampleValue;
@@ -94,7 +93,7 @@ public record AnsibleUriArguments(
 
         @Doc("Environment variables, of which the proxy settings are used.") @DefaultValue("{}")
         Map<String, String> environment)
-        implements Probe {
+        implements HttpCall {
 
     private static final Set<String> RESERVED_HEADERS = Set.of("transfer-encoding", "expect", "upgrade");
 
@@ -131,14 +130,9 @@ public record AnsibleUriArguments(
         EnvironmentNames.check(environment.keySet());
     }
 
-    /** Whether the method is safe (read-only) as defined by HTTP. */
-    boolean isReadOnly() {
-        return Set.of("GET", "HEAD", "OPTIONS").contains(method);
-    }
-
     boolean follows(String requestMethod, int status) {
         boolean safe = requestMethod.equals("GET") || requestMethod.equals("HEAD");
-        return Set.of(301, 302, 303, 307, 308).contains(status)
+        return REDIRECT_STATUSES.contains(status)
                 && switch (followRedirects) {
                     case ALL, YES -> true;
                     case NONE, NO -> false;

@@ -23,10 +23,8 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 
 /**
  * Sends an HTTP request as Ansible does. Even a GET is sent only in the run, and exactly once, because roles use it to
@@ -43,7 +41,6 @@ public final class AnsibleUriModule implements CommandLike<AnsibleUriArguments, 
     private static final int NO_RESPONSE = -1;
     private static final int NOT_MODIFIED = 304;
     private static final Pattern JSON_TYPE = Pattern.compile("(?i)[^/]+/([^;]*\\+)?(json|javascript)\\s*(;.*)?");
-    private static final Set<String> RESPONSE_FIELDS = Set.of("status", "content", "json", "url", "elapsed");
 
     /**
      * The state of the request.
@@ -111,19 +108,10 @@ public final class AnsibleUriModule implements CommandLike<AnsibleUriArguments, 
         }
         AnsibleUriArguments args = call.args();
         if (state.dest().isEmpty()) {
-            Act act = args.isReadOnly()
-                    ? Act.quiet(
-                            Act.Kind.CHECK,
-                            subject(call),
-                            "returns "
-                                    + args.statusCode().stream()
-                                            .map(String::valueOf)
-                                            .collect(Collectors.joining(" or ")))
-                    : Act.quiet(Act.Kind.CHANGE, subject(call), args.method());
-            return new Change.Some<>(List.of(act), state, RESPONSE_FIELDS);
+            return new Change.Some<>(List.of(args.act(subject(call))), state, HttpCall.RESPONSE_FIELDS);
         }
         return switch (state.dest().get().planStoring(args.method() + " " + subject(call))) {
-            case Change.Some<DownloadTarget> some -> new Change.Some<>(some.acts(), state, RESPONSE_FIELDS);
+            case Change.Some<DownloadTarget> some -> new Change.Some<>(some.acts(), state, HttpCall.RESPONSE_FIELDS);
             case Change.Blocked<DownloadTarget>(String why, String help, Change.Lifted lifted) ->
                 new Change.Blocked<>(why, help, lifted);
             case Change.None<DownloadTarget> _ -> throw new IllegalStateException("unknown content matches no file");
@@ -242,10 +230,8 @@ public final class AnsibleUriModule implements CommandLike<AnsibleUriArguments, 
 
     @Override
     public Undo undo(State before, ModuleCall<AnsibleUriArguments> call, Change.Some<State> change) {
-        if (!call.args().isReadOnly()) {
-            return new Undo.Impossible("the effects of a " + call.args().method() + " request are unknown");
-        }
-        return before.dest().map(DownloadTarget::undoStoring).orElseGet(Undo.Nothing::new);
+        boolean onlyStores = call.args().isReadOnly() && before.dest().isPresent();
+        return onlyStores ? before.dest().get().undoStoring() : call.args().undo();
     }
 
     @Override

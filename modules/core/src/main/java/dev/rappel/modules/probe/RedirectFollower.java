@@ -21,7 +21,6 @@ import java.util.Set;
 record RedirectFollower(HostHttpClient client, Duration timeout) {
     private static final int MAX_REDIRECTS = 5;
     private static final Set<String> SAFE_HEADERS = Set.of("accept", "accept-language", "user-agent");
-    private static final Set<Integer> REDIRECT_STATUSES = Set.of(301, 302, 303, 307, 308);
 
     /**
      * An HTTP request.
@@ -49,7 +48,7 @@ record RedirectFollower(HostHttpClient client, Duration timeout) {
                     target, new HostHttpClient.Request(request.method(), headers, request.body()), left(time));
             String location = answer.header("location").orElse("");
             if (!follows
-                    || !REDIRECT_STATUSES.contains(answer.status())
+                    || !HttpCall.REDIRECT_STATUSES.contains(answer.status())
                     || request.acceptedStatuses().contains(answer.status())
                     || location.isEmpty()) {
                 return new Answered(target, answer);
@@ -57,12 +56,7 @@ record RedirectFollower(HostHttpClient client, Duration timeout) {
             if (i == MAX_REDIRECTS) {
                 throw new IOException("too many redirects (limit " + MAX_REDIRECTS + ")");
             }
-            RequestTarget next;
-            try {
-                next = target.to(location);
-            } catch (IllegalArgumentException e) {
-                throw new IOException("redirected to an invalid HTTP URL", e);
-            }
+            RequestTarget next = resolve(target, location);
             if (target.tls() && !next.tls()) {
                 throw new IOException("refusing an insecure redirect from https to http");
             }
@@ -71,6 +65,14 @@ record RedirectFollower(HostHttpClient client, Duration timeout) {
                 headers.keySet().removeIf(h -> !SAFE_HEADERS.contains(h.toLowerCase(Locale.ROOT)));
             }
             target = next;
+        }
+    }
+
+    static RequestTarget resolve(RequestTarget target, String location) throws IOException {
+        try {
+            return target.to(location);
+        } catch (IllegalArgumentException e) {
+            throw new IOException("redirected to an invalid HTTP URL", e);
         }
     }
 

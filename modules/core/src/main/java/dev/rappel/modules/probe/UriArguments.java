@@ -2,7 +2,6 @@ package dev.rappel.modules.probe;
 
 import dev.rappel.engine.module.ArgumentTextKind;
 import dev.rappel.engine.module.InterpretedAs;
-import dev.rappel.engine.module.Probe;
 import dev.rappel.engine.value.DefaultValue;
 import dev.rappel.engine.value.Doc;
 import dev.rappel.engine.value.ExampleValue;
@@ -65,7 +64,7 @@ public record UriArguments(
         @Doc("Whether sending the request twice does no harm. If a kill cuts it off, it is then sent again unasked.")
         @DefaultValue("false")
         boolean repeatable)
-        implements Probe {
+        implements HttpCall {
 
     private static final String TOKEN = "[A-Za-z0-9!#$%&'*+.^_`|~-]+";
     private static final Set<String> RESERVED_HEADERS =
@@ -105,11 +104,6 @@ public record UriArguments(
         if (reserved.contains(name.toLowerCase(Locale.ROOT))) {
             throw new IllegalArgumentException("the header `" + name + "` is managed by Rappel: remove it");
         }
-    }
-
-    /** Whether the method is safe (read-only) as defined by HTTP. */
-    boolean isReadOnly() {
-        return method.equals("GET") || method.equals("HEAD") || method.equals("OPTIONS");
     }
 
     /** The format of a request's body. */

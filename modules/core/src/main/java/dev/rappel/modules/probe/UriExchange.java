@@ -81,11 +81,7 @@ final class UriExchange {
             if (location.isEmpty() || !args.follows(method, reply.status()) || redirects == MAX_REDIRECTS) {
                 return reply;
             }
-            try {
-                target = target.to(location.get().replace(" ", "%20"));
-            } catch (IllegalArgumentException e) {
-                throw new IOException("redirected to an invalid HTTP URL", e);
-            }
+            target = RedirectFollower.resolve(target, location.get().replace(" ", "%20"));
             args.unredirectedHeaders().forEach(headers::remove);
             if (reply.status() < 307) {
                 text = "";

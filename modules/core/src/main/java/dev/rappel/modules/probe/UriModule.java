@@ -21,7 +21,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.stream.Collectors;
 
 /**
  * Sends an HTTP request from the task's host. Read-only requests are sent during observation, so a
@@ -71,11 +70,8 @@ public final class UriModule implements CommandLike<UriArguments, UriResult> {
         if (args.statusCode().contains(state.status())) {
             return new Change.None<>();
         }
-        Act act = args.isReadOnly()
-                ? Act.quiet(Act.Kind.CHECK, subject(call), "returns " + wanted(args))
-                : Act.quiet(Act.Kind.CHANGE, subject(call), args.method());
         UriResult expected = new UriResult(args.statusCode().getFirst(), state.result(), Optional.empty(), List.of());
-        return new Change.Some<>(List.of(act), expected, Set.of("status", "content", "json", "url", "elapsed"));
+        return new Change.Some<>(List.of(args.act(subject(call))), expected, HttpCall.RESPONSE_FIELDS);
     }
 
     @Override
@@ -94,7 +90,7 @@ public final class UriModule implements CommandLike<UriArguments, UriResult> {
                         ? subject(call) + " did not respond"
                         : subject(call) + " returned " + response.status());
         throw failure.reason(timedOut ? CommandLike.Reason.CUT_OFF : Failure.Reason.UNKNOWN)
-                .why(response.error().orElse("expected " + wanted(call.args())))
+                .why(response.error().orElse("expected " + call.args().expectedStatuses()))
                 .help(
                         response.status() < 0
                                 ? "check that the service is running; use `until`, `retries` and `delay` to wait for it"
@@ -144,10 +140,6 @@ public final class UriModule implements CommandLike<UriArguments, UriResult> {
         return call.secret().contains("url") ? "an address" : call.args().url();
     }
 
-    private static String wanted(UriArguments args) {
-        return args.statusCode().stream().map(String::valueOf).collect(Collectors.joining(" or "));
-    }
-
     @Override
     public boolean isRepeatable(ModuleCall<UriArguments> call) {
         return call.args().repeatable();
@@ -155,9 +147,7 @@ public final class UriModule implements CommandLike<UriArguments, UriResult> {
 
     @Override
     public Undo undo(UriResult before, ModuleCall<UriArguments> call, Change.Some<UriResult> change) {
-        return call.args().isReadOnly()
-                ? new Undo.Nothing()
-                : new Undo.Impossible("the effects of a " + call.args().method() + " request are unknown");
+        return call.args().undo();
     }
 
     @Override
