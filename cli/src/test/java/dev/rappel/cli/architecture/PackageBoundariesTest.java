@@ -36,14 +36,10 @@ final class PackageBoundariesTest {
     @ArchTest
     static final ArchRule file = boundary(
             "modules.file",
-            "AnsibleCopyModule AnsibleEditModule AnsibleFileModule AnsibleGetUrlModule AnsibleStatModule"
-                    + " AnsibleTemplateModule AnsibleUnarchiveModule BackupScripts CopyModule"
-                    + " DownloadTarget EditModule"
-                    + " FetchModule FileEffect FileModule FileOwnership FilePlacement FileSpecs FindModule"
-                    + " GetUrlModule HostPath NearestParent NewContent PathChangeSteps PathEntry"
+            "BackupScripts CopyModule EditModule FetchModule FileEffect FileModule FileOwnership FilePlacement FileSpecs"
+                    + " FindModule GetUrlModule HostPath NearestParent NewContent PathChangeSteps PathEntry"
                     + " PathPrediction PathQuery PathState PathUndo PlannedAccount PlannedLink PythonPattern"
-                    + " RequestedPermissions SlurpModule StatModule TempfileModule TemplateModule UnarchiveModule"
-                    + " UploadedContent");
+                    + " SlurpModule StatModule TempfileModule TemplateModule UnarchiveModule UploadedContent");
 
     @ArchTest
     static final ArchRule jinja = boundary(
@@ -76,7 +72,8 @@ final class PackageBoundariesTest {
                         && !api.contains(outermost(type).getSimpleName()));
         return CompositeArchRule.of(noClasses()
                         .that()
-                        .resideOutsideOfPackage(root + "..")
+                        // Ansible's dialects of a module use its parts.
+                        .resideOutsideOfPackages(root + "..", "dev.rappel.ansible." + name + "..")
                         .should()
                         .dependOnClassesThat(internal)
                         .allowEmptyShould(true))

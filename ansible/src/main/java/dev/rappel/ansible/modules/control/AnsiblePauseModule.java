@@ -1,5 +1,6 @@
 package dev.rappel.ansible.modules.control;
 
+import dev.rappel.ansible.modules.PythonTimeFormat;
 import dev.rappel.engine.module.Act;
 import dev.rappel.engine.module.Change;
 import dev.rappel.engine.module.HostAccess;
@@ -13,7 +14,6 @@ import dev.rappel.engine.value.ExampleValue;
 import dev.rappel.engine.value.MutuallyExclusive;
 import dev.rappel.engine.value.Value;
 import dev.rappel.modules.Countdown;
-import dev.rappel.modules.PythonTimeFormat;
 import dev.rappel.modules.ReadOnlyModule;
 import dev.rappel.modules.ResultBuilder;
 import dev.rappel.modules.control.PauseArguments;

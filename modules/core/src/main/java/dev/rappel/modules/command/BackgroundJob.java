@@ -11,9 +11,9 @@ import java.util.List;
 import java.util.Optional;
 
 /** Starts the command of a task with {@code poll: 0}, for {@link AsyncStatusModule} to report on. */
-record BackgroundJob(Duration limit) {
+public record BackgroundJob(Duration limit) {
     /** The job of a command that {@code creates} or {@code removes} has skipped. */
-    static final String SKIPPED = "skipped";
+    public static final String SKIPPED = "skipped";
 
     private static final String SCRIPT = ScriptFactory.text(BackgroundJob.class, "start-job.sh");
     private static final long CHECK_INTERVAL_SECONDS = 5;
@@ -37,7 +37,7 @@ record BackgroundJob(Duration limit) {
     }
 
     /** @param start the outcome of the script of {@link #start}; empty if the command was not needed */
-    static Value.MapValue result(Optional<Ran> start) {
+    public static Value.MapValue result(Optional<Ran> start) {
         ResultBuilder result = new ResultBuilder();
         if (start.isPresent() && start.get().status() != 0) {
             return result.put("failed", true)

@@ -32,7 +32,8 @@ import java.util.stream.Stream;
  * @param found the commands recognized in the text
  * @param declared the value of {@code disrupts}, which replaces the guess for commands that name no unit
  */
-record CommandDisruptions(UserCommand command, String text, List<DisruptingCommand> found, Optional<String> declared) {
+public record CommandDisruptions(
+        UserCommand command, String text, List<DisruptingCommand> found, Optional<String> declared) {
     private static final String WHOLE_HOST = "host";
 
     /** The value of {@code disrupts} for a command that interrupts nothing. */
@@ -46,13 +47,13 @@ record CommandDisruptions(UserCommand command, String text, List<DisruptingComma
     /** Matches nginx's own way to reload, which roles often use instead of systemctl. */
     private static final Pattern NGINX_RELOAD = Pattern.compile("(?<![\\w.-])nginx +-s +reload\\b");
 
-    static void checkDeclared(Optional<String> disrupts) {
+    public static void checkDeclared(Optional<String> disrupts) {
         if (disrupts.filter(unit -> !UnitName.isValid(unit)).isPresent()) {
             throw new IllegalArgumentException("`disrupts` takes the name of one unit, `host` or `none`");
         }
     }
 
-    static CommandDisruptions of(
+    public static CommandDisruptions of(
             UserCommand line, String text, Optional<LocalScript> script, Optional<String> declared) {
         List<DisruptingCommand> found = new ArrayList<>();
         script.ifPresent(file -> found.addAll(file.disruptingCommands()));
@@ -67,7 +68,7 @@ record CommandDisruptions(UserCommand command, String text, List<DisruptingComma
     }
 
     /** Returns these disruptions for a command that runs as a job, which nothing waits for. */
-    CommandDisruptions asJob() {
+    public CommandDisruptions asJob() {
         return new CommandDisruptions(
                 command,
                 text,
@@ -76,7 +77,7 @@ record CommandDisruptions(UserCommand command, String text, List<DisruptingComma
     }
 
     /** Returns the value of {@code disrupts} if it declares an interruption. */
-    static Optional<String> interrupted(Optional<String> disrupts) {
+    public static Optional<String> interrupted(Optional<String> disrupts) {
         return disrupts.filter(name -> !name.equals(NONE));
     }
 
@@ -111,7 +112,7 @@ record CommandDisruptions(UserCommand command, String text, List<DisruptingComma
     }
 
     /** The targets that an Ansible command declares to interrupt, in order. */
-    List<Disruption.Target> targets() {
+    public List<Disruption.Target> targets() {
         Stream<Disruption.Target> recognized = found.stream()
                 .filter(each -> each.interrupts() && !addressesProcesses(each))
                 .filter(each ->
@@ -131,7 +132,7 @@ record CommandDisruptions(UserCommand command, String text, List<DisruptingComma
     }
 
     /** Returns the effects of an Ansible command. What it does to units and to the host counts as declared. */
-    List<Effect> ansibleEffects() {
+    public List<Effect> ansibleEffects() {
         boolean stopsOnly = stopsOnly();
         List<Effect> effects = new ArrayList<>();
         for (Disruption.Target target : targets()) {

@@ -39,30 +39,31 @@ public abstract class CommandModule<A extends Record>
     /** The result fields that are known only after the command has run. */
     private final Set<String> unknown;
 
-    CommandModule(ModuleSpec<A> spec, Set<String> unknown) {
+    protected CommandModule(ModuleSpec<A> spec, Set<String> unknown) {
         this.spec = spec;
         this.unknown = unknown;
     }
 
-    abstract CommandRequest request(ModuleCall<A> call);
+    protected abstract CommandRequest request(ModuleCall<A> call);
 
-    abstract CommandDisruptions disruptions(A args, Optional<LocalScript> script);
+    protected abstract CommandDisruptions disruptions(A args, Optional<LocalScript> script);
 
     /** Returns how to check whether the command is needed; empty if nothing is checked. */
-    abstract Optional<ObservationMethod.Scripted<Need>> conditionCheck(ModuleCall<A> call);
+    protected abstract Optional<ObservationMethod.Scripted<Need>> conditionCheck(ModuleCall<A> call);
 
     /** Combines an observation with whether each path will exist, which is empty if no earlier task affects it. */
-    abstract Need predictNeed(Need observed, A args, Optional<Boolean> creates, Optional<Boolean> removes);
+    protected abstract Need predictNeed(Need observed, A args, Optional<Boolean> creates, Optional<Boolean> removes);
 
-    abstract Script runScript(ModuleCall<A> call, Optional<LocalScript> script);
+    protected abstract Script runScript(ModuleCall<A> call, Optional<LocalScript> script);
 
     /** Returns what the act does to the path in {@code creates} or {@code removes}, if it is about one. */
-    abstract Optional<Act.Kind> pathKind(ModuleCall<A> call);
+    protected abstract Optional<Act.Kind> pathKind(ModuleCall<A> call);
 
-    abstract List<Effect> effects(A args, CommandDisruptions disruptions);
+    protected abstract List<Effect> effects(A args, CommandDisruptions disruptions);
 
     /** Runs the script, and waits for a reboot that its act may cause. */
-    abstract Ran run(HostAccess host, Script script, List<Effect> effects, CommandDisruptions disruptions, int success)
+    protected abstract Ran run(
+            HostAccess host, Script script, List<Effect> effects, CommandDisruptions disruptions, int success)
             throws Failure, InterruptedException;
 
     @Override
@@ -95,7 +96,7 @@ public abstract class CommandModule<A extends Record>
     }
 
     /** Whether the observation takes more than the {@link #conditionCheck}. */
-    boolean observesDirectly(ModuleCall<A> call) {
+    protected boolean observesDirectly(ModuleCall<A> call) {
         CommandRequest request = request(call);
         return request.readOnly()
                 || request.script().isPresent()
@@ -220,7 +221,7 @@ public abstract class CommandModule<A extends Record>
                 .orElse(request.secret() ? "a command" : program);
     }
 
-    static Optional<String> unlessSecret(ModuleCall<?> call, String argument, Optional<String> path) {
+    protected static Optional<String> unlessSecret(ModuleCall<?> call, String argument, Optional<String> path) {
         return call.secret().contains(argument) ? Optional.empty() : path;
     }
 

@@ -26,7 +26,7 @@ public final class CommandOrShellModule<A extends Record & CommandOrShellArgumen
     }
 
     @Override
-    CommandRequest request(ModuleCall<A> call) {
+    protected CommandRequest request(ModuleCall<A> call) {
         A args = call.args();
         CommandOptions options = args.options();
         return new CommandRequest(
@@ -44,7 +44,7 @@ public final class CommandOrShellModule<A extends Record & CommandOrShellArgumen
     }
 
     @Override
-    CommandDisruptions disruptions(A args, Optional<LocalScript> script) {
+    protected CommandDisruptions disruptions(A args, Optional<LocalScript> script) {
         List<String> line = args.commandLine();
         UserCommand command = new UserCommand(line, args.options().stdin().orElse(""), "", Map.of());
         return CommandDisruptions.of(
@@ -52,7 +52,7 @@ public final class CommandOrShellModule<A extends Record & CommandOrShellArgumen
     }
 
     @Override
-    Optional<ObservationMethod.Scripted<Need>> conditionCheck(ModuleCall<A> call) {
+    protected Optional<ObservationMethod.Scripted<Need>> conditionCheck(ModuleCall<A> call) {
         CommandOptions options = call.args().options();
         boolean unconditional = !options.conditional() && options.chdir().isEmpty();
         if (unconditional || request(call).readOnly()) {
@@ -62,12 +62,14 @@ public final class CommandOrShellModule<A extends Record & CommandOrShellArgumen
                 CommandScript.needed(call), reply -> CommandScript.read(options, reply)));
     }
 
-    /** The check stops at its first finding, so a path that an earlier task changes decides alone. */
+    /** The check stops at its first finding, so a skip that was observed may be due to the path that changes. */
     @Override
-    Need predictNeed(Need observed, A args, Optional<Boolean> creates, Optional<Boolean> removes) {
-        return removes.or(() -> creates.map(exists -> !exists))
-                .<Need>map(needed -> needed ? new Need.Yes() : new Need.No())
-                .orElse(observed);
+    protected Need predictNeed(Need observed, A args, Optional<Boolean> creates, Optional<Boolean> removes) {
+        if (creates.isEmpty() && removes.isEmpty()) {
+            return observed;
+        }
+        boolean isSkipped = creates.orElse(false) || !removes.orElse(true);
+        return isSkipped ? new Need.No() : new Need.Yes();
     }
 
     /** {@code unless} runs a user's command, which may depend on any state of the host. */
@@ -84,7 +86,7 @@ public final class CommandOrShellModule<A extends Record & CommandOrShellArgumen
     }
 
     @Override
-    Optional<Act.Kind> pathKind(ModuleCall<A> call) {
+    protected Optional<Act.Kind> pathKind(ModuleCall<A> call) {
         CommandOptions options = call.args().options();
         return options.creates()
                 .map(_ -> Act.Kind.CREATE)
@@ -118,17 +120,17 @@ public final class CommandOrShellModule<A extends Record & CommandOrShellArgumen
     }
 
     @Override
-    List<Effect> effects(A args, CommandDisruptions disruptions) {
+    protected List<Effect> effects(A args, CommandDisruptions disruptions) {
         return disruptions.nativeEffects();
     }
 
     @Override
-    Script runScript(ModuleCall<A> call, Optional<LocalScript> script) {
+    protected Script runScript(ModuleCall<A> call, Optional<LocalScript> script) {
         return CommandScript.run(call);
     }
 
     @Override
-    Ran run(HostAccess host, Script script, List<Effect> effects, CommandDisruptions disruptions, int success)
+    protected Ran run(HostAccess host, Script script, List<Effect> effects, CommandDisruptions disruptions, int success)
             throws Failure, InterruptedException {
         boolean mayRebootMember = effects.contains(new Disruption.MayReboot()) && host.interruptsMembers();
         Ran ran = mayRebootMember || disruptions.awaitsRebootAnywhere()

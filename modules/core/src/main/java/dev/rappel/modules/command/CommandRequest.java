@@ -17,7 +17,7 @@ import java.util.Optional;
  *     task says.
  * @param success the status to report if a reboot cuts the command off
  */
-record CommandRequest(
+public record CommandRequest(
         String program,
         String text,
         boolean secret,
@@ -37,7 +37,7 @@ record CommandRequest(
                 : text.strip().replace("\n", "⏎");
     }
 
-    Optional<LocalScript> readScript() throws Failure {
+    public Optional<LocalScript> readScript() throws Failure {
         return script.isPresent() ? LocalScript.read(script.get()) : Optional.empty();
     }
 }

@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.SequencedMap;
 
 /** Converts a command's result to result fields and error messages. */
-final class CommandResultFormat {
+public final class CommandResultFormat {
     /** The offset that a shell adds to the signal number to form the exit status of a killed command. */
     static final int SIGNAL = 128;
 
@@ -43,7 +43,7 @@ final class CommandResultFormat {
                 .fields();
     }
 
-    static Ran read(Value.MapValue given) {
+    public static Ran read(Value.MapValue given) {
         return new Ran(
                 given.fields().get("rc") instanceof Value.Int(long status, var _) ? (int) status : 0,
                 text(given, "stdout"),
@@ -76,7 +76,7 @@ final class CommandResultFormat {
     }
 
     /** Whether the status is that of SIGKILL or SIGTERM. These come from outside, unlike a crash or a broken pipe. */
-    static boolean wasKilled(int status) {
+    public static boolean wasKilled(int status) {
         return status == SIGNAL + 9 || status == SIGNAL + 15;
     }
 

@@ -14,12 +14,12 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 
 /** Runs and times the script of a user's command. */
-final class CommandRunner {
+public final class CommandRunner {
 
     private CommandRunner() {}
 
     /** Returns the command's status and its unmodified output. */
-    static Ran run(HostAccess host, Script script) throws Failure, InterruptedException {
+    public static Ran run(HostAccess host, Script script) throws Failure, InterruptedException {
         String start = now();
         Countdown time = Countdown.stopwatch(host);
         ScriptResult reply = host.runShowingOutput(script);
@@ -35,7 +35,7 @@ final class CommandRunner {
      * @param success the status to report if the shutdown kills the command, whose own status is then lost
      * @param detached whether the command leaves the reboot to a background job
      */
-    static Ran runAndAwaitReboot(HostAccess host, Script script, int success, boolean detached)
+    public static Ran runAndAwaitReboot(HostAccess host, Script script, int success, boolean detached)
             throws Failure, InterruptedException {
         PossibleReboot reboot = PossibleReboot.on(host, script.deadline());
         Ran cutOff = cutOff(success);

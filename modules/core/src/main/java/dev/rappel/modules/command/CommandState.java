@@ -22,7 +22,7 @@ public record CommandState(Need need, Optional<Ran> ran, Optional<LocalScript> s
     }
 
     /** Whether a command needs to run. */
-    sealed interface Need {
+    public sealed interface Need {
         /** The command must run, because no skip condition applies. */
         record Yes() implements Need {}
 
@@ -32,8 +32,8 @@ public record CommandState(Need need, Optional<Ran> ran, Optional<LocalScript> s
          * @param existing the path in {@code creates}, if it exists and the result names it
          * @param absent likewise the path in {@code removes}, if it does not exist
          */
-        record No(Optional<String> existing, Optional<String> absent) implements Need {
-            No() {
+        public record No(Optional<String> existing, Optional<String> absent) implements Need {
+            public No() {
                 this(Optional.empty(), Optional.empty());
             }
         }
@@ -55,5 +55,5 @@ public record CommandState(Need need, Optional<Ran> ran, Optional<LocalScript> s
      * @param start the start time in UTC, in ISO 8601 format
      * @param seconds the run time, including the round trip to the host
      */
-    record Ran(int status, String out, String err, String start, double seconds) {}
+    public record Ran(int status, String out, String err, String start, double seconds) {}
 }

@@ -13,12 +13,12 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /** A local file that a task runs on a host. */
-record LocalScript(String name, String text) {
+public record LocalScript(String name, String text) {
     private static final long MAX_BYTES = 4 * 1024 * 1024;
     private static final Pattern OTHER_INTERPRETER = Pattern.compile("#!(?!.*\\b(?:ba|da|a|k|z)?sh\\b)");
 
     /** The path of a script on the control machine, and its text if the task supplies that. */
-    record Source(String path, Optional<String> content) {}
+    public record Source(String path, Optional<String> content) {}
 
     /** Reads the script; empty if the file does not exist. */
     static Optional<LocalScript> read(Source source) throws Failure {

@@ -8,7 +8,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /** What the {@code uri} of both languages plans and undoes in the same way. */
-interface HttpCall extends Probe {
+public interface HttpCall extends Probe {
 
     /** The result fields that are known only after the request. */
     Set<String> RESPONSE_FIELDS = Set.of("status", "content", "json", "url", "elapsed");

@@ -18,7 +18,7 @@ import java.util.Set;
  *
  * @param timeout the total time limit, including redirects
  */
-record RedirectFollower(HostHttpClient client, Duration timeout) {
+public record RedirectFollower(HostHttpClient client, Duration timeout) {
     private static final int MAX_REDIRECTS = 5;
     private static final Set<String> SAFE_HEADERS = Set.of("accept", "accept-language", "user-agent");
 
@@ -27,7 +27,7 @@ record RedirectFollower(HostHttpClient client, Duration timeout) {
      *
      * @param acceptedStatuses the statuses that count as final, even if they are redirects
      */
-    record Request(String method, Map<String, String> headers, String body, Set<Integer> acceptedStatuses) {}
+    public record Request(String method, Map<String, String> headers, String body, Set<Integer> acceptedStatuses) {}
 
     /** A response and the URL it came from after redirects. */
     record Answered(RequestTarget target, HttpReply answer) {}
@@ -68,7 +68,7 @@ record RedirectFollower(HostHttpClient client, Duration timeout) {
         }
     }
 
-    static RequestTarget resolve(RequestTarget target, String location) throws IOException {
+    public static RequestTarget resolve(RequestTarget target, String location) throws IOException {
         try {
             return target.to(location);
         } catch (IllegalArgumentException e) {

@@ -97,7 +97,7 @@ public record UriArguments(
         }
     }
 
-    static void checkHeader(String name, String value, Set<String> reserved) {
+    public static void checkHeader(String name, String value, Set<String> reserved) {
         if (!name.matches(TOKEN) || !value.matches("[^\\x00-\\x08\\x0a-\\x1f]*")) {
             throw new IllegalArgumentException("`" + name + "` is not a valid header");
         }

@@ -16,10 +16,10 @@ import java.util.List;
 import java.util.Optional;
 
 /** Loads a task's certificates and key from local files on demand. */
-final class UriTls {
+public final class UriTls {
     private UriTls() {}
 
-    static TlsSettings of(ModuleCall<UriArguments> call) throws Failure {
+    public static TlsSettings of(ModuleCall<UriArguments> call) throws Failure {
         return of(
                 pem(call, "ca_path"),
                 pem(call, "client_cert"),
@@ -27,7 +27,7 @@ final class UriTls {
                 call.args().validateCerts());
     }
 
-    static TlsSettings of(
+    public static TlsSettings of(
             Optional<PemReader> trusted,
             Optional<PemReader> clientCert,
             Optional<PemReader> clientKey,

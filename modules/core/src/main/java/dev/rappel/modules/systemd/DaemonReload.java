@@ -17,9 +17,9 @@ import java.util.Set;
  * Handles a task that sets {@code daemon_reload} without naming a unit. Such a task acts on the systemd manager
  * itself.
  */
-final class DaemonReload {
+public final class DaemonReload {
     /** The paths that systemd and its standard generators read. */
-    static final List<String> SOURCES = List.of(
+    public static final List<String> SOURCES = List.of(
             "/etc/systemd",
             "/run/systemd/system",
             "/usr/local/lib/systemd",
@@ -32,11 +32,11 @@ final class DaemonReload {
 
     private static final String SUBJECT = "systemd";
     private static final String NEEDED = "NeedDaemonReload";
-    static final String QUERY = ScriptFactory.text(DaemonReload.class, "changed-unit-files.sh");
+    public static final String QUERY = ScriptFactory.text(DaemonReload.class, "changed-unit-files.sh");
     private static final Step RELOAD =
             UnitChangePlanner.run(ScriptFactory.text(DaemonReload.class, "daemon-reload.sh"));
 
-    static final Undo UNDO = new Undo.Steps(List.of(), List.of(RELOAD));
+    public static final Undo UNDO = new Undo.Steps(List.of(), List.of(RELOAD));
 
     private DaemonReload() {}
 
@@ -44,11 +44,11 @@ final class DaemonReload {
         return new ObservationMethod.Scripted<>(query(), DaemonReload::read);
     }
 
-    static Script query() {
+    public static Script query() {
         return ScriptFactory.reading(QUERY, SOURCES.toArray(String[]::new));
     }
 
-    static UnitState read(ScriptResult reply) {
+    public static UnitState read(ScriptResult reply) {
         return state(!reply.out().isBlank());
     }
 
@@ -56,7 +56,7 @@ final class DaemonReload {
         return new UnitState("", Map.of(NEEDED, needed ? "yes" : "no"), false, false, List.of(), Map.of(), false);
     }
 
-    static UnitState predict(UnitState observed, List<Act> earlier) {
+    public static UnitState predict(UnitState observed, List<Act> earlier) {
         boolean changed = earlier.stream()
                 .filter(act -> act.kind().changes())
                 .map(act -> act.subject() + "/")
@@ -76,7 +76,7 @@ final class DaemonReload {
     }
 
     /** The act is a change if it loads changed files, so that a rollback loads the restored ones. */
-    static Act act(UnitState state, boolean reexecutes) {
+    public static Act act(UnitState state, boolean reexecutes) {
         Act.Kind kind = state.needsDaemonReload() ? Act.Kind.CHANGE : Act.Kind.CHECK;
         return reexecutes
                 ? Act.quiet(kind, SUBJECT, "daemon-reexec", UnitChangePlanner.run("systemctl daemon-reexec"), RELOAD)

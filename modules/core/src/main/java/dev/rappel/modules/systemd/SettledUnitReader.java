@@ -17,7 +17,7 @@ import java.util.function.Function;
  * @param wanted the task's {@code state}; empty if nothing is waited for
  * @param deadline how long to wait for a unit
  */
-record SettledUnitReader<S>(
+public record SettledUnitReader<S>(
         ObservationMethod.Scripted<S> query,
         Function<S, UnitState> unitOf,
         Optional<SystemdArguments.State> wanted,
@@ -26,7 +26,7 @@ record SettledUnitReader<S>(
 
     private static final Duration POLL_INTERVAL = Duration.ofMillis(500);
 
-    ObservationMethod<S> observation() {
+    public ObservationMethod<S> observation() {
         return new ObservationMethod.Scripted<>(query.script(), this);
     }
 

@@ -16,7 +16,7 @@ import java.util.stream.Collectors;
  * Finds the other units that a unit's start commands stop or restart, as those of a maintenance job do. Only the command
  * lines are examined, so what a script does in turn stays unknown.
  */
-final class StartCommands {
+public final class StartCommands {
     /** The property with the start commands, as a shell script. */
     private static final String COMMANDS = "start_commands";
 
@@ -33,7 +33,7 @@ final class StartCommands {
     private StartCommands() {}
 
     /** Adds the commands in the output of {@code systemctl show}, which has a line for each. */
-    static UnitState withShown(UnitState state, String output) {
+    public static UnitState withShown(UnitState state, String output) {
         return state.with(COMMANDS, script(SHOWN, output));
     }
 

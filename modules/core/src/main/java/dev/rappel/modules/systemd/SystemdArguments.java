@@ -80,7 +80,7 @@ public record SystemdArguments(
     }
 
     /** Returns the arguments of a task that only names a unit. */
-    static SystemdArguments of(String unit) {
+    public static SystemdArguments of(String unit) {
         return new SystemdArguments(
                 Optional.of(unit),
                 Optional.empty(),

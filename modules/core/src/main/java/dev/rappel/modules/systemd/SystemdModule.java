@@ -67,7 +67,7 @@ public record SystemdModule(ModuleSpec<SystemdArguments> spec) implements UnitCo
     }
 
     /** Predicts a unit's state; {@code reads} lists further files that its process is started from. */
-    static UnitState predict(UnitState observed, List<String> reads, List<Act> earlier) {
+    public static UnitState predict(UnitState observed, List<String> reads, List<Act> earlier) {
         UnitState state = observed;
         for (Act act : earlier) {
             if (act.kind() == Act.Kind.CHECK) {

@@ -5,7 +5,7 @@ import dev.rappel.engine.module.Effect;
 import java.util.Optional;
 
 /** A {@code systemctl} action on a unit, or a daemon-reload that the unit requires. */
-enum UnitAction implements Effect {
+public enum UnitAction implements Effect {
     START("start"),
     RESTART("restart"),
     RELOAD("reload"),
@@ -23,17 +23,17 @@ enum UnitAction implements Effect {
     }
 
     /** The {@code systemctl} verb, which the plan also shows. */
-    String word() {
+    public String word() {
         return word;
     }
 
     /** Returns the {@code systemctl} action that the given {@code Act} performs, or empty if it writes a drop-in. */
-    static Optional<UnitAction> of(Act act) {
+    public static Optional<UnitAction> of(Act act) {
         return act.effects(UnitAction.class).findFirst();
     }
 
     /** Returns the job that a task's {@code state} asks for. The languages differ in what counts as running. */
-    static Optional<UnitAction> toReach(SystemdArguments.State wanted, UnitState unit, boolean running) {
+    public static Optional<UnitAction> toReach(SystemdArguments.State wanted, UnitState unit, boolean running) {
         return switch (wanted) {
             case STARTED -> running ? Optional.empty() : Optional.of(START);
             case RESTARTED -> Optional.of(running || unit.startQueued() ? RESTART : START);
@@ -43,12 +43,12 @@ enum UnitAction implements Effect {
     }
 
     /** Whether the action affects the process rather than the unit's files. */
-    boolean isAboutProcess() {
+    public boolean isAboutProcess() {
         return this == START || this == RESTART || this == RELOAD || this == STOP;
     }
 
     /** Whether the action creates or removes links to the unit file. */
-    boolean isAboutLinks() {
+    public boolean isAboutLinks() {
         return this == ENABLE || this == DISABLE || this == MASK || this == UNMASK;
     }
 }

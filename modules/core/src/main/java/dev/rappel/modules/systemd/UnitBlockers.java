@@ -5,7 +5,7 @@ import dev.rappel.engine.module.ModuleCall;
 import java.util.Optional;
 
 /** Finds why a unit cannot be brought into the desired state. Each method returns the first reason of its kind. */
-final class UnitBlockers {
+public final class UnitBlockers {
     private static final String ADMIN_UNIT_DIRECTORY = "/etc/systemd/system/";
 
     /** The key of the property that holds systemd's errors about the unit's files, separated by {@code |}. */
@@ -102,7 +102,7 @@ final class UnitBlockers {
     }
 
     /** Checks that the unit supports a reload. */
-    static <S> Optional<Change<S>> ofReload(UnitState state, Change.Lifted lifted) {
+    public static <S> Optional<Change<S>> ofReload(UnitState state, Change.Lifted lifted) {
         if (!state.get(UnitReload.CAN_RELOAD).equals("no")) {
             return Optional.empty();
         }
@@ -112,7 +112,7 @@ final class UnitBlockers {
                 lifted));
     }
 
-    static <S> Optional<Change<S>> masked(UnitState state) {
+    public static <S> Optional<Change<S>> masked(UnitState state) {
         return untilChanged(state.unit() + " is masked", "set `masked: false` to allow it to run");
     }
 
@@ -127,7 +127,7 @@ final class UnitBlockers {
     }
 
     /** Returns a blocker that an earlier task may lift. */
-    static <S> Optional<Change<S>> untilChanged(String why, String help) {
+    public static <S> Optional<Change<S>> untilChanged(String why, String help) {
         return Optional.of(new Change.Blocked<>(why, help, Change.Lifted.BY_ACTS));
     }
 }

@@ -28,7 +28,7 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /** Plans the acts that bring a unit into the desired state. */
-final class UnitChangePlanner {
+public final class UnitChangePlanner {
     private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
     /** The key of the property that holds the name of a socket unit's running service. */
@@ -147,7 +147,7 @@ final class UnitChangePlanner {
     }
 
     /** Whether the act starts, restarts, reloads or stops a unit. */
-    static boolean affectsProcess(Act act) {
+    public static boolean affectsProcess(Act act) {
         return UnitAction.of(act).filter(UnitAction::isAboutProcess).isPresent();
     }
 
@@ -202,7 +202,7 @@ final class UnitChangePlanner {
     }
 
     /** Returns an act that leaves the unit's process alone. */
-    static Act act(UnitState state, UnitAction verb, String script, String... options) {
+    public static Act act(UnitState state, UnitAction verb, String script, String... options) {
         Stream<String> parameters = Stream.concat(Stream.of(state.unit(), verb.word()), Stream.of(options));
         return Act.quiet(Act.Kind.CHANGE, state.unit(), verb.word(), run(script, ScriptFactory.values(parameters)))
                 .withEffects(List.of(verb));
@@ -214,7 +214,7 @@ final class UnitChangePlanner {
     }
 
     /** Returns the act that starts, restarts or stops the unit with the given step. */
-    static Act job(UnitState state, UnitAction verb, Step step) {
+    public static Act job(UnitState state, UnitAction verb, Step step) {
         Disruption.Unit unit = new Disruption.Unit(state.unit());
         PlannedUnitState after = new PlannedUnitState(state.id(), verb != UnitAction.STOP);
         if (verb == UnitAction.START) {

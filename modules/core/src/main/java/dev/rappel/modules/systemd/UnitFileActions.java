@@ -14,7 +14,7 @@ import java.util.List;
  * also change links of other units ({@code Also=}) and links that no unit declares ({@code
  * add-wants}, {@code link}). So the scripts record and restore the links themselves.
  */
-final class UnitFileActions {
+public final class UnitFileActions {
     private UnitFileActions() {}
 
     private static final String COMMON = BackupScripts.WRITING_FUNCTIONS + """
@@ -33,7 +33,7 @@ final class UnitFileActions {
      * Runs the action and records the changed links. $1 unit, $2 enable, disable, mask or unmask, $3 an
      * optional option of systemctl.
      */
-    static final String CHANGE = COMMON + """
+    public static final String CHANGE = COMMON + """
         umask 022
         allocate "$record"
         links > "$backup.new" && replace_files "$backup.new" "$backup" || exit

@@ -4,13 +4,13 @@ import java.util.Arrays;
 import java.util.stream.Stream;
 
 /** Recognizes unit files and drop-ins by path. Lists of unit names are space-separated. */
-final class UnitFileMatcher {
+public final class UnitFileMatcher {
     private static final String UNIT_DIRECTORY = "/systemd/system/";
 
     private UnitFileMatcher() {}
 
     /** Whether the path is the file of one of the units or of its template. */
-    static boolean isFile(String path, String units) {
+    public static boolean isFile(String path, String units) {
         return names(units).anyMatch(name -> path.endsWith(UNIT_DIRECTORY + name));
     }
 

@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** Reloads a running unit, and reloads it again once a rollback has restored its files. */
-final class UnitReload {
+public final class UnitReload {
     /** The systemd property that says whether a unit supports reloading. */
     static final String CAN_RELOAD = "CanReload";
 
@@ -31,7 +31,7 @@ final class UnitReload {
      * Returns the reload action. A reload counts as a disruption because it can kill the process. For example, etcd
      * exits on SIGHUP.
      */
-    static Act act(UnitState state, Optional<Duration> deadline) {
+    public static Act act(UnitState state, Optional<Duration> deadline) {
         return Act.quiet(Act.Kind.INTERRUPT, state.unit(), UnitAction.RELOAD.word(), step(state, deadline, "reload"))
                 .withAddedEffects(List.of(
                         UnitAction.RELOAD,

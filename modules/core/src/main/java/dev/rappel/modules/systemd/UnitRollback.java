@@ -17,7 +17,7 @@ import java.util.Optional;
  * Rolls back the changes to a unit. The unit's files are restored immediately, and its run state is restored after
  * all other files on the host.
  */
-final class UnitRollback {
+public final class UnitRollback {
     /**
      * The minimum time to wait for a unit to start during rollback. The value is generous because some services start
      * slowly and systemd enforces its own limit anyway.
@@ -26,7 +26,7 @@ final class UnitRollback {
 
     private UnitRollback() {}
 
-    static Undo of(UnitState before, ModuleCall<SystemdArguments> call, List<Act> acts) {
+    public static Undo of(UnitState before, ModuleCall<SystemdArguments> call, List<Act> acts) {
         Value unit = new Value.Text(before.unit());
         List<Undo.Steps> parts = new ArrayList<>();
         for (Act act : acts) {

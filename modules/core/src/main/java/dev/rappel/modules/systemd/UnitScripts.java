@@ -3,7 +3,7 @@ package dev.rappel.modules.systemd;
 import dev.rappel.engine.module.ShellResource;
 
 /** The scripts that change and watch units. Each operation takes one round trip. */
-final class UnitScripts {
+public final class UnitScripts {
     private UnitScripts() {}
 
     /**
@@ -39,7 +39,7 @@ final class UnitScripts {
     /**
      * Records the running dependents that stop with a unit, so that rollback can start them again.
      */
-    static final String DEPENDENTS = DependentUnits.SCRIPT + DependentUnits.LISTS + """
+    public static final String DEPENDENTS = DependentUnits.SCRIPT + DependentUnits.LISTS + """
         with=with/$u
         note_dependents() {
           forget_dependents "$with"

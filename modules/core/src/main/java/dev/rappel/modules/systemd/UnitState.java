@@ -40,7 +40,7 @@ public record UnitState(
         dropIns = Map.copyOf(dropIns);
     }
 
-    String get(String property) {
+    public String get(String property) {
         return properties.getOrDefault(property, "");
     }
 
@@ -84,7 +84,7 @@ public record UnitState(
         return Optional.ofNullable(properties.get("loops"));
     }
 
-    boolean active() {
+    public boolean active() {
         return List.of("active", "reloading", "refreshing").contains(get("ActiveState"));
     }
 
@@ -104,13 +104,13 @@ public record UnitState(
     }
 
     /** Returns the InvocationID if the unit is active and has a main PID. */
-    Optional<String> runningInvocation() {
+    public Optional<String> runningInvocation() {
         return Optional.of(get("InvocationID"))
                 .filter(_ -> active() && get("MainPID").matches("[1-9][0-9]*"));
     }
 
     /** Whether another unit, such as a socket or timer, starts this unit on demand. */
-    boolean onDemand() {
+    public boolean onDemand() {
         return !get("TriggeredBy").isEmpty();
     }
 
@@ -120,11 +120,11 @@ public record UnitState(
     }
 
     /** Whether systemd is starting or stopping the unit, or has queued a job for it. */
-    boolean underWay() {
+    public boolean underWay() {
         return underWay(properties);
     }
 
-    static boolean underWay(Map<String, String> properties) {
+    public static boolean underWay(Map<String, String> properties) {
         return List.of("activating", "deactivating", "reloading").contains(properties.getOrDefault("ActiveState", ""))
                 || hasJob(properties);
     }
@@ -143,7 +143,7 @@ public record UnitState(
         return properties.getOrDefault("Job", "").matches("[1-9][0-9]*");
     }
 
-    boolean known() {
+    public boolean known() {
         return get("LoadState").equals("loaded");
     }
 
@@ -161,7 +161,7 @@ public record UnitState(
         return List.of("yes", "triggered").contains(get("NeedDaemonReload"));
     }
 
-    UnitState with(String property, String value) {
+    public UnitState with(String property, String value) {
         Map<String, String> changed = new HashMap<>(properties);
         changed.put(property, value);
         return new UnitState(unit, changed, differs, hidden, files, dropIns, restarted);

@@ -5,7 +5,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /** The stop and start timeouts that systemd applies to a unit. */
-final class UnitTimeouts {
+public final class UnitTimeouts {
     /**
      * The timeout used when the unit specifies {@code infinity}. It is long because a database may replay its log for
      * hours.
@@ -18,12 +18,12 @@ final class UnitTimeouts {
     private UnitTimeouts() {}
 
     /** Returns the task's deadline if it has one, and otherwise the unit's timeouts. */
-    static Duration of(UnitState unit, Optional<Duration> deadline) {
+    public static Duration of(UnitState unit, Optional<Duration> deadline) {
         return deadline.orElseGet(() -> of(unit.properties()));
     }
 
     /** Returns the sum of the unit's stop and start timeouts. */
-    static Duration of(Map<String, String> properties) {
+    public static Duration of(Map<String, String> properties) {
         String any = properties.getOrDefault("TimeoutUSec", "");
         Duration stop = one(properties.getOrDefault("TimeoutStopUSec", any));
         Duration start = one(properties.getOrDefault("TimeoutStartUSec", any));

@@ -15,7 +15,7 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /** Polls a unit until it has started and stays up, or has stopped. */
-final class UnitWatch {
+public final class UnitWatch {
     private static final Duration POLL_TIMEOUT = Duration.ofMinutes(1);
 
     /** The word that starts the output of {@link UnitScripts#NOT_STARTED} if a required unit did not start. */
@@ -188,7 +188,8 @@ final class UnitWatch {
                 .orElse("systemd cannot execute the binary");
     }
 
-    static List<String> journal(HostAccess host, String unit, Duration elapsed) throws Failure, InterruptedException {
+    public static List<String> journal(HostAccess host, String unit, Duration elapsed)
+            throws Failure, InterruptedException {
         return lastLines(host, UnitScripts.JOURNAL, unit, elapsed);
     }
 

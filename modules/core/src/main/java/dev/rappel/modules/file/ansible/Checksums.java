@@ -14,8 +14,8 @@ import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 
 /** The SHA-1 and MD5 checksums that Ansible reports. No comparison of files relies on them. */
-record Checksums(String sha1, String md5) {
-    static Checksums of(FileContent content) throws IOException {
+public record Checksums(String sha1, String md5) {
+    public static Checksums of(FileContent content) throws IOException {
         try (InputStream in = open(content)) {
             MessageDigest sha1 = MessageDigest.getInstance("SHA-1");
             MessageDigest md5 = MessageDigest.getInstance("MD5");

@@ -38,12 +38,12 @@ public record CopyDestination(
         checksum = checksum.filter(text -> !text.isEmpty());
     }
 
-    Permissions directoryPermissions() {
+    public Permissions directoryPermissions() {
         return Permissions.of(directoryMode);
     }
 
     /** Returns the query for a file that is to have this content. */
-    PathQuery query(HostPath path, boolean followsLink, PathQuery.Wanted wanted) {
+    public PathQuery query(HostPath path, boolean followsLink, PathQuery.Wanted wanted) {
         // A file that is never replaced need not be readable.
         return attributes.query(path, followsLink, Optional.of(force ? wanted : PathQuery.Wanted.readable()));
     }

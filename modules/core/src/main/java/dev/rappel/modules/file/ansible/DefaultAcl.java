@@ -10,11 +10,11 @@ import java.util.OptionalInt;
  *
  * @param allowed the permission bits that a new entry can have; empty if the ACL cannot be read
  */
-record DefaultAcl(OptionalInt allowed) {
+public record DefaultAcl(OptionalInt allowed) {
     private static final String PREFIX = "default_acl ";
 
     /** Parses the output of default-acl.sh; empty if the directory has no default ACL. */
-    static Optional<DefaultAcl> find(String output) {
+    public static Optional<DefaultAcl> find(String output) {
         return output.lines()
                 .filter(line -> line.startsWith(PREFIX))
                 .findFirst()

@@ -54,29 +54,29 @@ public record FileAttributes(
     }
 
     /** Rejects {@code mode: preserve}, for modules that have no source file. */
-    void requireExplicitMode() {
+    public void requireExplicitMode() {
         var _ = permissions();
     }
 
-    Permissions permissions() {
+    public Permissions permissions() {
         return Permissions.of(mode);
     }
 
     /** Returns the permissions for a copy of a file with the given mode. */
-    Permissions permissions(int sourceMode) {
+    public Permissions permissions(int sourceMode) {
         return preservesMode() ? Permissions.of(sourceMode) : permissions();
     }
 
-    boolean preservesMode() {
+    public boolean preservesMode() {
         return mode.filter(PRESERVE::equals).isPresent();
     }
 
-    boolean setsSelinuxContext() {
+    public boolean setsSelinuxContext() {
         return Stream.of(seuser, serole, setype, selevel).anyMatch(Optional::isPresent);
     }
 
     /** Returns a query that also resolves the owner and group. */
-    PathQuery query(HostPath path, boolean follow, Optional<PathQuery.Wanted> wanted) {
+    public PathQuery query(HostPath path, boolean follow, Optional<PathQuery.Wanted> wanted) {
         return new PathQuery(path, follow, wanted, accounts(), false);
     }
 

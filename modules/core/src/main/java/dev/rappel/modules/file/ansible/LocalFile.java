@@ -13,19 +13,19 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /** Content from this machine, with the mode that {@code mode: preserve} refers to. */
-record LocalFile(FileContent content, int mode) {
-    static LocalFile read(Path file) throws IOException {
+public record LocalFile(FileContent content, int mode) {
+    public static LocalFile read(Path file) throws IOException {
         if (!Files.isRegularFile(file)) {
             throw new IOException(Files.exists(file) ? file + " is not a regular file" : "no such file: " + file);
         }
         return new LocalFile(new FileContent.Local(file, LocalFileDigest.of(file), Files.size(file)), modeOf(file));
     }
 
-    static int modeOf(Path file) throws IOException {
+    public static int modeOf(Path file) throws IOException {
         return (Integer) Files.getAttribute(file, "unix:mode") & 07777;
     }
 
-    static Failure unreadable(String source, IOException cause) {
+    public static Failure unreadable(String source, IOException cause) {
         return Failure.of(Failure.Kind.FAILED, "cannot read " + source)
                 .why(reason(cause))
                 .help("correct `src`, or create it in an earlier task");
@@ -35,7 +35,7 @@ record LocalFile(FileContent content, int mode) {
         return cause instanceof AccessDeniedException ? "permission denied" : String.valueOf(cause.getMessage());
     }
 
-    PathQuery.Wanted wanted() {
+    public PathQuery.Wanted wanted() {
         return new PathQuery.Wanted(content.sha256(), content.size(), PathQuery.TEXT_LIMIT);
     }
 
@@ -44,7 +44,7 @@ record LocalFile(FileContent content, int mode) {
      *
      * @return false if an existing file is skipped because of {@code force: false}
      */
-    boolean copyTo(PathPlan plan, PathQuery query, CopyDestination args) throws BlockedException {
+    public boolean copyTo(PathPlan plan, PathQuery query, CopyDestination args) throws BlockedException {
         PathState state = plan.state(query);
         if (!args.force() && !(state.at() instanceof PathEntry.Absent)) {
             return false;

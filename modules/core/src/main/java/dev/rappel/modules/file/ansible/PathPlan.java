@@ -38,9 +38,9 @@ import java.util.stream.Stream;
  * operations leave them, computes the exact permissions that Ansible would give them, and passes those to the planner
  * of a native module.
  */
-final class PathPlan {
+public final class PathPlan {
     /** Marks a field of the {@link #report} that is journalled but not registered. */
-    static final String INTERNAL_PREFIX = "_";
+    public static final String INTERNAL_PREFIX = "_";
 
     private static final String VALIDATE = ScriptFactory.text(PathPlan.class, "validate.sh");
     private static final String BACKUP = ScriptFactory.text(PathPlan.class, "backup.sh");
@@ -55,18 +55,18 @@ final class PathPlan {
     private final ResultBuilder result = new ResultBuilder();
     private final ResultBuilder report = new ResultBuilder();
 
-    PathPlan(PathSnapshot snapshot, FileAttributes attributes, ModuleCall<?> call) {
+    public PathPlan(PathSnapshot snapshot, FileAttributes attributes, ModuleCall<?> call) {
         this.snapshot = snapshot;
         this.attributes = attributes;
         this.call = call;
     }
 
-    PathSnapshot snapshot() {
+    public PathSnapshot snapshot() {
         return snapshot;
     }
 
     /** Returns the state of a path after the acts so far. */
-    PathState state(PathQuery query) throws BlockedException {
+    public PathState state(PathQuery query) throws BlockedException {
         PathState state = PathPrediction.of(snapshot.state(query), query.path(), query.follow(), acts);
         if (state.place().isEmpty()) {
             throw new BlockedException(FileOwnership.unpredictable(query.path()));
@@ -75,12 +75,12 @@ final class PathPlan {
     }
 
     /** Returns the canonical path. */
-    HostPath place(PathQuery query) throws BlockedException {
+    public HostPath place(PathQuery query) throws BlockedException {
         return state(query).place().orElseThrow();
     }
 
     /** Creates a directory and its missing parents, or sets the permissions of an existing one. */
-    void ensureDirectory(PathQuery query, Permissions permissions) throws BlockedException {
+    public void ensureDirectory(PathQuery query, Permissions permissions) throws BlockedException {
         PathState state = state(query);
         switch (state.at()) {
             case PathEntry.Absent _ -> createDirectories(query, place(query), permissions, true);
@@ -93,7 +93,7 @@ final class PathPlan {
     }
 
     /** Creates the missing parents of a path. */
-    void createParents(PathQuery query, Permissions permissions) throws BlockedException {
+    public void createParents(PathQuery query, Permissions permissions) throws BlockedException {
         if (state(query).at() instanceof PathEntry.Absent) {
             createDirectories(query, place(query).parent(), permissions, false);
         }
@@ -143,7 +143,7 @@ final class PathPlan {
      * Returns the permissions that {@code mkdir} or {@code touch} give a new entry, which follow a default ACL instead
      * of the umask. Ansible applies the umask itself to the files that it moves into place.
      */
-    PathEntry.Owned createdInPlace(PathQuery query, Permissions permissions, boolean directory)
+    public PathEntry.Owned createdInPlace(PathQuery query, Permissions permissions, boolean directory)
             throws BlockedException {
         PathState state = state(query);
         int mode = directory ? 0777 : 0666;
@@ -163,12 +163,12 @@ final class PathPlan {
     }
 
     /** Returns the permissions of a new entry with this mode, after the umask. */
-    PathEntry.Owned initial(PathState state, int mode) {
+    public PathEntry.Owned initial(PathState state, int mode) {
         return state.created(mode & ~snapshot.umask());
     }
 
     /** Applies permissions, provided that the owner and group exist. */
-    PathEntry.Owned resolve(Permissions permissions, PathEntry.Owned before, boolean directory, PathState state)
+    public PathEntry.Owned resolve(Permissions permissions, PathEntry.Owned before, boolean directory, PathState state)
             throws BlockedException {
         Optional<FileOwnership.Obstacle> unknown = attributes.accounts().obstacle(state);
         if (unknown.isPresent()) {
@@ -178,12 +178,12 @@ final class PathPlan {
     }
 
     /** Returns the permissions that a file has after its content is replaced, before the task's are applied. */
-    PathEntry.Owned inherited(PathState state) {
+    public PathEntry.Owned inherited(PathState state) {
         return state.rewritten(snapshot.umask());
     }
 
     /** Whether the path is a regular file with this content. */
-    boolean hasContent(PathQuery query, NewContent content) throws BlockedException {
+    public boolean hasContent(PathQuery query, NewContent content) throws BlockedException {
         return state(query).at().sha256().equals(Optional.of(content.sha256()));
     }
 
@@ -192,13 +192,14 @@ final class PathPlan {
      *
      * @param backupField the result field for the name of the backup
      */
-    void write(PathQuery query, NewContent content, PathEntry.Owned owned, WriteOptions options, String backupField)
+    public void write(
+            PathQuery query, NewContent content, PathEntry.Owned owned, WriteOptions options, String backupField)
             throws BlockedException {
         write(query, content, owned, options, backupField, AttributeSource.replaced(query.path(), state(query)));
     }
 
     /** Creates or replaces a file, which gets the extended attributes of the given source. */
-    void write(
+    public void write(
             PathQuery query,
             NewContent content,
             PathEntry.Owned owned,
@@ -249,7 +250,7 @@ final class PathPlan {
      *
      * @return whether they change
      */
-    boolean setPermissions(PathQuery query, Permissions permissions) throws BlockedException {
+    public boolean setPermissions(PathQuery query, Permissions permissions) throws BlockedException {
         PathState state = state(query);
         PathEntry.Owned before = state.at().permissions().orElseThrow();
         PathEntry.Owned owned = resolve(permissions, before, state.at() instanceof PathEntry.Directory, state);
@@ -259,7 +260,7 @@ final class PathPlan {
     }
 
     /** Creates a symbolic link, or replaces a link or a regular file with it. */
-    void link(PathQuery query, String target, Permissions permissions) throws BlockedException {
+    public void link(PathQuery query, String target, Permissions permissions) throws BlockedException {
         PathState state = state(query);
         PathEntry.Owned before =
                 state.at() instanceof PathEntry.Link link && link.target().equals(target)
@@ -269,7 +270,7 @@ final class PathPlan {
         var _ = apply(query, state.requesting(owned), PathChangePlanner.link(query.path(), target));
     }
 
-    void remove(PathQuery query) throws BlockedException {
+    public void remove(PathQuery query) throws BlockedException {
         if (query.path().depth() <= 1) {
             throw new BlockedException(
                     "refusing to remove the top-level path " + query.path().text(),
@@ -301,13 +302,13 @@ final class PathPlan {
         };
     }
 
-    void add(Act act, Undo undo) {
+    public void add(Act act, Undo undo) {
         acts.add(withSteps(act, act.steps().stream().map(this::withDeadline).toList()));
         undos.add(undo);
     }
 
     /** Appends a step to the latest act. */
-    void append(Step step) {
+    public void append(Step step) {
         Act act = acts.removeLast();
         acts.add(withSteps(
                 act,
@@ -334,11 +335,11 @@ final class PathPlan {
                 act.effects());
     }
 
-    List<Act> acts() {
+    public List<Act> acts() {
         return List.copyOf(acts);
     }
 
-    Undo undo() {
+    public Undo undo() {
         List<Undo.Steps> parts = new ArrayList<>();
         for (Undo undo : undos) {
             if (!(undo instanceof Undo.Steps part)) {
@@ -350,26 +351,26 @@ final class PathPlan {
     }
 
     /** The result fields that follow from the final state. */
-    ResultBuilder result() {
+    public ResultBuilder result() {
         return result;
     }
 
     /** The result fields that describe the change; they override those of {@link #result}. */
-    ResultBuilder report() {
+    public ResultBuilder report() {
         return report;
     }
 
     /** Declares a result field as known only after the change. */
-    void markUnknown(String field) {
+    public void markUnknown(String field) {
         unknownFields.add(field);
     }
 
-    Set<String> unknownFields() {
+    public Set<String> unknownFields() {
         return Set.copyOf(unknownFields);
     }
 
     /** Adds the type and permissions of a path to the result, if it exists. */
-    void describe(PathQuery query) throws BlockedException {
+    public void describe(PathQuery query) throws BlockedException {
         PathEntry entry = state(query).at();
         if (entry.permissions().filter(PathEntry.Owned::hasPlaceholderId).isPresent()) {
             unknownFields.addAll(List.of("uid", "gid"));

@@ -33,7 +33,7 @@ import java.util.stream.Stream;
  * @param values the {@code name=value} lines that the script printed after the states
  * @param earlier the planned acts that precede the task and are already applied to the states
  */
-record PathSnapshot(
+public record PathSnapshot(
         Map<PathQuery, PathState> states,
         Map<PathQuery, DefaultAcl> defaultAcls,
         Map<String, String> values,
@@ -50,16 +50,16 @@ record PathSnapshot(
      * @param needsSuffix whether {@link #backupPath} will be used
      * @param script an additional script that prints {@code name=value} lines
      */
-    record Request(List<PathQuery> queries, boolean needsSuffix, String script, List<String> parameters) {
-        Request {
+    public record Request(List<PathQuery> queries, boolean needsSuffix, String script, List<String> parameters) {
+        public Request {
             queries = queries.stream().distinct().toList();
         }
 
-        Request(List<PathQuery> queries, boolean needsSuffix) {
+        public Request(List<PathQuery> queries, boolean needsSuffix) {
             this(queries, needsSuffix, "", List.of());
         }
 
-        <S> ObservationMethod<S> observe(Duration deadline, Function<PathSnapshot, S> state) {
+        public <S> ObservationMethod<S> observe(Duration deadline, Function<PathSnapshot, S> state) {
             List<Value> all = new ArrayList<>();
             queries.forEach(query -> all.addAll(query.script().parameters()));
             all.addAll(List.of(ScriptFactory.values(Stream.of("--", needsSuffix ? "1" : "0"))));
@@ -99,24 +99,24 @@ record PathSnapshot(
     }
 
     /** Returns the predicted snapshot after the acts. */
-    PathSnapshot after(List<Act> acts) {
+    public PathSnapshot after(List<Act> acts) {
         Map<PathQuery, PathState> predicted = new HashMap<>(states);
         predicted.replaceAll((query, state) -> PathPrediction.withAccounts(state, query.path(), query.follow(), acts));
         return new PathSnapshot(predicted, defaultAcls, values, acts);
     }
 
-    PathState state(PathQuery query) {
+    public PathState state(PathQuery query) {
         return Objects.requireNonNull(states.get(query));
     }
 
     /** Whether an earlier act changes the path itself or something below it. */
-    boolean isTouched(HostPath path) {
+    public boolean isTouched(HostPath path) {
         return earlier.stream()
                 .anyMatch(act -> act.kind().changes() && (act.place() + "/").startsWith(path.text() + "/"));
     }
 
     /** Whether an earlier act may change what is in a directory. */
-    boolean mayChangeContents(HostPath directory) {
+    public boolean mayChangeContents(HostPath directory) {
         return PathPrediction.mayFill(directory, earlier)
                 || earlier.stream()
                         .anyMatch(act -> act.place().startsWith(directory.text() + "/")
@@ -126,7 +126,7 @@ record PathSnapshot(
                                         .anyMatch(modified -> modified.path().isIn(directory)));
     }
 
-    Optional<String> value(String name) {
+    public Optional<String> value(String name) {
         return Optional.ofNullable(values.get(name));
     }
 

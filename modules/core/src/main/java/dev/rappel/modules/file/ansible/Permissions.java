@@ -11,16 +11,16 @@ import java.util.Optional;
  */
 public record Permissions(boolean setsOwner, Optional<ModeExpression> mode) {
     /** Leaves an existing entry as it is, and gives a new one the host's defaults. */
-    static final Permissions DEFAULT = new Permissions(false, Optional.empty());
+    public static final Permissions DEFAULT = new Permissions(false, Optional.empty());
 
     /** Sets only the owner and group. */
-    static final Permissions OWNER = new Permissions(true, Optional.empty());
+    public static final Permissions OWNER = new Permissions(true, Optional.empty());
 
     public static Permissions of(Optional<String> mode) {
         return new Permissions(true, mode.map(ModeExpression::new));
     }
 
-    static Permissions of(int mode) {
+    public static Permissions of(int mode) {
         return new Permissions(true, Optional.of(ModeExpression.of(mode)));
     }
 

@@ -18,7 +18,7 @@ public record WriteOptions(
         @Doc("A command that validates the new file before it is moved into place; `%s` is its path.")
         @ExampleValue("/usr/sbin/sshd -t -f %s")
         Optional<String> validate) {
-    static final WriteOptions NONE = new WriteOptions(false, Optional.empty());
+    public static final WriteOptions NONE = new WriteOptions(false, Optional.empty());
 
     public WriteOptions {
         validate = validate.filter(command -> !command.isEmpty());

@@ -1,6 +1,6 @@
 /**
- * The file modules with Ansible's arguments, defaults and results. They decide what Ansible would do and leave the acts
- * and their rollback to the planners of the native modules.
+ * {@code fetch} and {@code tempfile}, which have Ansible's form in both languages, and what they share with Ansible's
+ * other file modules: a snapshot of some paths, and the permissions that Ansible would give a new file.
  */
 @NullMarked
 package dev.rappel.modules.file.ansible;

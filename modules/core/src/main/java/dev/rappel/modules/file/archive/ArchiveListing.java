@@ -25,7 +25,7 @@ import java.util.stream.Stream;
  * @param sha256 the hash of the concatenated contents of its files
  * @param owners the distinct owners of a tar's entries; none for a zip
  */
-record ArchiveListing(List<Entry> entries, List<Entry> members, String sha256, List<Owner> owners) {
+public record ArchiveListing(List<Entry> entries, List<Entry> members, String sha256, List<Owner> owners) {
     static final ArchiveListing EMPTY = new ArchiveListing(List.of(), List.of(), "", List.of());
 
     /**
@@ -45,8 +45,8 @@ record ArchiveListing(List<Entry> entries, List<Entry> members, String sha256, L
      * @param ids {@code uid/gid}; empty in a zip
      * @param modified the UTC time to the second, as in {@code 2020-01-31 23:59:59}; empty in a zip
      */
-    record Entry(char type, int mode, long size, String name, String target, String ids, String modified) {
-        Entry normalized() {
+    public record Entry(char type, int mode, long size, String name, String target, String ids, String modified) {
+        public Entry normalized() {
             return new Entry(type, mode, size, normalize(name), target, ids, modified);
         }
     }
@@ -64,7 +64,7 @@ record ArchiveListing(List<Entry> entries, List<Entry> members, String sha256, L
     private static final Map<List<String>, ArchiveListing> CACHE = new HashMap<>();
 
     /** Lists a local archive. The result is cached for all hosts. */
-    static ArchiveListing listLocal(ArchiveSelection selection, FileContent.Local archive)
+    public static ArchiveListing listLocal(ArchiveSelection selection, FileContent.Local archive)
             throws Failure, InterruptedException {
         List<String> key = new ArrayList<>(List.of(archive.sha256()));
         key.addAll(selection.arguments());
@@ -84,7 +84,7 @@ record ArchiveListing(List<Entry> entries, List<Entry> members, String sha256, L
     }
 
     /** Parses the result of {@link ArchiveSelection#listing}. */
-    static ArchiveListing of(ArchiveSelection selection, ScriptResult reply) throws Failure {
+    public static ArchiveListing of(ArchiveSelection selection, ScriptResult reply) throws Failure {
         ArchiveListing listing = read(selection.zip(), reply.out());
         if (!reply.ok() || listing.entries.isEmpty()) {
             throw Failure.of(Failure.Kind.FAILED, "cannot read the archive " + selection.name())

@@ -5,7 +5,7 @@ import dev.rappel.engine.module.ShellResource;
 /**
  * Scripts that inspect an archive's destination and extract the archive.
  */
-final class ArchiveScripts {
+public final class ArchiveScripts {
     private ArchiveScripts() {}
 
     private static final String NEEDS_UNZIP = """
@@ -17,7 +17,7 @@ final class ArchiveScripts {
      * printed C-quoted and unsanitized, including any leading {@code /} or {@code ..}. The pass
      * that hashes the content also lists one entry per owner, with owner names.
      */
-    static final String LIST_TAR = """
+    public static final String LIST_TAR = """
         exec 4>&1
         TZ=UTC0 tar --numeric-owner --full-time --quoting-style=c --show-transformed-names -Ptvf "$@" || exit
         { tar --quoting-style=c --show-transformed-names -xvvOf "$@" 2>&3 | sha256sum >&4; } 3>&1 |
@@ -82,7 +82,7 @@ final class ArchiveScripts {
         """;
 
     /** Like {@link #UNTAR}, with tar's defaults: directories are updated too, and the umask applies except to root. */
-    static final String UNTAR_WITH_DIRECTORIES = Extraction.FUNCTIONS + """
+    public static final String UNTAR_WITH_DIRECTORIES = Extraction.FUNCTIONS + """
         directory=$1
         shift
         umask "${rappel_umask:-022}"
@@ -100,7 +100,7 @@ final class ArchiveScripts {
      * Sets ownership and mode. $1 directory, $2 owner in chown's format or empty, $3 file mode or
      * empty, $4 directory mode, then names in the directory.
      */
-    static final String SET_PERMISSIONS = ShellResource.library("durable-trees.sh") + """
+    public static final String SET_PERMISSIONS = ShellResource.library("durable-trees.sh") + """
         cd -- "$1" || exit
         owner=$2 mode=$3 folders=$4
         shift 4

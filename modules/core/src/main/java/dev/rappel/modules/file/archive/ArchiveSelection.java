@@ -15,7 +15,7 @@ import java.util.stream.Stream;
  * @param name the archive's name, for display
  * @param extraOpts options for tar
  */
-record ArchiveSelection(
+public record ArchiveSelection(
         String name,
         boolean zip,
         List<String> include,
@@ -23,12 +23,12 @@ record ArchiveSelection(
         List<String> extraOpts,
         Duration deadline) {
 
-    static boolean isZipName(String name) {
+    public static boolean isZipName(String name) {
         return name.toLowerCase(Locale.ROOT).matches(".*\\.(zip|jar|war)");
     }
 
     /** The arguments for tar or unzip that follow the archive's name. */
-    List<String> arguments() {
+    public List<String> arguments() {
         List<String> arguments = new ArrayList<>(extraOpts);
         if (zip) {
             arguments.addAll(include);
@@ -50,24 +50,24 @@ record ArchiveSelection(
     }
 
     /** The text of the script that lists the archive; its parameters are the path and {@link #arguments}. */
-    String listingText() {
+    public String listingText() {
         return zip ? ArchiveScripts.LIST_ZIP : ArchiveScripts.LIST_TAR;
     }
 
     /** Returns the script that lists the archive at this path. */
-    Script listing(String path) {
+    public Script listing(String path) {
         return script(listingText(), List.of(path), arguments());
     }
 
     /** Returns the script whose output {@link UnpackedState#read} parses, with a prelude before it. */
-    Script inspection(
+    public Script inspection(
             String prelude, String dest, Optional<String> owner, Optional<String> group, ArchiveListing listing) {
         List<String> first = List.of(dest, owner.orElse(""), group.orElse(""), UnpackedOwnership.query(listing));
         return script(prelude + ArchiveScripts.INSPECT, first, listing.names());
     }
 
     /** Returns the script that hashes the archive's files as they are in the destination. */
-    Script sum(String dest, ArchiveListing listing) {
+    public Script sum(String dest, ArchiveListing listing) {
         return script(ArchiveScripts.SUM, List.of(dest), listing.files());
     }
 }

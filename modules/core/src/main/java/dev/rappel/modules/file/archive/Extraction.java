@@ -34,7 +34,7 @@ import java.util.stream.Stream;
  * @param staged the temporary path of the archive, whose name identifies the extraction
  * @param source the archive, if it is a file on the host
  */
-record Extraction(
+public record Extraction(
         ArchiveSelection selection,
         String dest,
         UnpackedState before,
@@ -67,13 +67,13 @@ record Extraction(
     }
 
     /** Returns the temporary path of the archive, given a text that is unique to the change. */
-    static HostPath stagingPath(HostPath directory, String change) {
+    public static HostPath stagingPath(HostPath directory, String change) {
         return directory.in(".rappel-archive-"
                 + Sha256.of(change.getBytes(StandardCharsets.UTF_8)).substring(0, 12));
     }
 
     /** Runs the steps of an act, after its preparation. */
-    static void run(HostAccess host, Act act, String failureMessage) throws Failure, InterruptedException {
+    public static void run(HostAccess host, Act act, String failureMessage) throws Failure, InterruptedException {
         Stream<Step> preparation = act.effects(Preparation.class).map(Preparation::step);
         StepRunner.run(
                 host,
@@ -81,12 +81,12 @@ record Extraction(
                 Stream.concat(preparation, act.steps().stream()).toList());
     }
 
-    static Step upload(FileContent.Local archive, HostPath staged) {
+    public static Step upload(FileContent.Local archive, HostPath staged) {
         return new Step.Put(new Upload(archive, staged.text(), "600", Optional.empty(), true));
     }
 
     /** Returns the step that backs up the entries to be overwritten, if there are any. */
-    Optional<Step> backUp() {
+    public Optional<Step> backUp() {
         List<String> replaced = before.replaced();
         return replaced.isEmpty()
                 ? Optional.empty()
@@ -94,19 +94,19 @@ record Extraction(
     }
 
     /** Returns the step that extracts a zip archive, or a tar archive with the given script. */
-    Step extract(String untar) {
+    public Step extract(String untar) {
         return step(
                 selection.zip() ? ArchiveScripts.UNZIP : untar,
                 List.of(dest, source.orElse(staged.text())),
                 selection.arguments());
     }
 
-    Step removeStaged() {
+    public Step removeStaged() {
         return PathChangeSteps.run(PathChangeSteps.REMOVE_STAGED, staged.text());
     }
 
     /** Returns the step that applies the task's owner and group, and these modes unless they are empty. */
-    Step setPermissions(String fileMode, String directoryMode, List<String> names) {
+    public Step setPermissions(String fileMode, String directoryMode, List<String> names) {
         String chown = owner.orElse("") + group.map(name -> ":" + name).orElse("");
         return step(ArchiveScripts.SET_PERMISSIONS, List.of(dest, chown, fileMode, directoryMode), names);
     }
@@ -116,7 +116,7 @@ record Extraction(
      *
      * @param remark appended to the description
      */
-    <S> Change<S> change(List<Step> steps, String remark, List<Effect> effects, S promised) {
+    public <S> Change<S> change(List<Step> steps, String remark, List<Effect> effects, S promised) {
         if (!before.writable()) {
             return new Change.Blocked<>(
                     "the task's user has no write permission on " + dest, "add `become: true` to the task");
@@ -132,7 +132,7 @@ record Extraction(
     }
 
     /** @param first the steps that run before the entries are reverted */
-    Undo undo(List<Step> first) {
+    public Undo undo(List<Step> first) {
         List<String> replaced = before.replaced();
         List<String> names = Stream.concat(replaced.stream(), before.fresh().reversed().stream())
                 .toList();
@@ -163,7 +163,7 @@ record Extraction(
         return before.directory().orElseThrow();
     }
 
-    Step step(String text, List<String> first, List<String> names) {
+    public Step step(String text, List<String> first, List<String> names) {
         return new Step.Run(selection.script(text, first, names));
     }
 }

@@ -33,7 +33,7 @@ import java.util.stream.Stream;
  * @param later whether the contents depend on earlier tasks in the plan
  * @param ownership the ownership that extracted files would have
  */
-record UnpackedState(
+public record UnpackedState(
         ArchiveListing archive,
         Optional<HostPath> directory,
         boolean writable,
@@ -53,7 +53,7 @@ record UnpackedState(
     private static final int FILE = 0100000;
     private static final int DIRECTORY = 0040000;
 
-    UnpackedState {
+    public UnpackedState {
         there = Map.copyOf(there);
     }
 
@@ -66,7 +66,7 @@ record UnpackedState(
      * @param target the target, if it is a link
      * @param isDirectory whether it is a directory or a link to one
      */
-    record Present(
+    public record Present(
             int mode,
             String uid,
             String gid,
@@ -76,7 +76,7 @@ record UnpackedState(
             Optional<String> target,
             boolean isDirectory) {
         /** Whether this has the entry's type, and its size or link target. */
-        boolean hasShapeOf(Entry entry) {
+        public boolean hasShapeOf(Entry entry) {
             return switch (entry.type()) {
                 case 'd' -> isDirectory;
                 case 'l' -> target.equals(Optional.of(entry.target()));
@@ -87,7 +87,7 @@ record UnpackedState(
     }
 
     /** Parses the output of {@link ArchiveScripts#INSPECT}. */
-    static UnpackedState read(ArchiveListing archive, ScriptResult reply) throws Failure {
+    public static UnpackedState read(ArchiveListing archive, ScriptResult reply) throws Failure {
         Map<String, String> output = byFirstWord(reply);
         if (output.containsKey("none")) {
             return new UnpackedState(
@@ -128,7 +128,7 @@ record UnpackedState(
     }
 
     /** Maps the first word of each line of output to the rest of the line. */
-    static Map<String, String> byFirstWord(ScriptResult reply) {
+    public static Map<String, String> byFirstWord(ScriptResult reply) {
         Map<String, String> output = new HashMap<>();
         for (String line : reply.out().lines().toList()) {
             String[] words = line.split(" ", 2);
@@ -155,13 +155,13 @@ record UnpackedState(
     }
 
     /** Returns this state updated with the output of {@link ArchiveScripts#SUM}. */
-    UnpackedState comparedTo(ScriptResult sum) {
+    public UnpackedState comparedTo(ScriptResult sum) {
         boolean equal = sum.ok() && sum.out().startsWith(archive.sha256());
         return new UnpackedState(archive, directory, writable, there, equal, later, ownership);
     }
 
     /** Predicts the state after earlier acts. If one creates the destination, all entries are new. */
-    UnpackedState after(List<Act> earlier, HostPath dest) {
+    public UnpackedState after(List<Act> earlier, HostPath dest) {
         List<FileEffect.DirectoryCreated> made = earlier.stream()
                 .flatMap(act -> act.effects(FileEffect.DirectoryCreated.class))
                 .filter(effect -> effect.path().isIn(dest))
@@ -187,7 +187,7 @@ record UnpackedState(
     }
 
     /** Whether an act changes or removes one of the paths. */
-    static boolean touches(Act act, Set<HostPath> paths) {
+    public static boolean touches(Act act, Set<HostPath> paths) {
         return act.kind().changes()
                 && (paths.stream()
                                 .anyMatch(path -> path.text().equals(act.place())
@@ -252,7 +252,7 @@ record UnpackedState(
     }
 
     /** The existing files and links that the archive replaces. */
-    List<String> replaced() {
+    public List<String> replaced() {
         return archive.entries().stream()
                 .filter(entry -> entry.type() != 'd' && there.containsKey(entry.name()))
                 .map(Entry::name)
@@ -267,7 +267,7 @@ record UnpackedState(
     }
 
     /** Returns the reason the archive cannot be extracted, if any. */
-    Optional<FileOwnership.Obstacle> obstacle(String archiveName, HostPath dest) {
+    public Optional<FileOwnership.Obstacle> obstacle(String archiveName, HostPath dest) {
         Optional<String> bad = archive.obstacle();
         if (bad.isPresent()) {
             return Optional.of(new FileOwnership.Obstacle(

@@ -9,7 +9,7 @@ import java.util.Optional;
  *
  * @param timeout the connect and idle timeout, in seconds
  */
-record ClientSettings(
+public record ClientSettings(
         Map<String, String> headers,
         Optional<UrlParts.Credentials> credentials,
         int timeout,
@@ -22,7 +22,7 @@ record ClientSettings(
      * @param preemptiveAuth whether credentials are sent before the server asks for them
      * @param decompress whether curl decodes a response that has a Content-Encoding
      */
-    record Options(
+    public record Options(
             boolean preemptiveAuth,
             boolean useProxy,
             boolean useNetrc,
@@ -32,14 +32,14 @@ record ClientSettings(
         static final Options NATIVE = new Options(true, true, false, false, Optional.empty(), Optional.empty());
         static final Options DEFAULT = new Options(false, true, true, true, Optional.empty(), Optional.empty());
 
-        Options {
+        public Options {
             if (!isLine(clientCert.orElse("") + clientKey.orElse(""))) {
                 throw new IllegalArgumentException("`client_cert` and `client_key` must be paths on the host");
             }
         }
     }
 
-    ClientSettings {
+    public ClientSettings {
         headers.forEach((name, value) -> {
             if (!name.matches("[A-Za-z0-9!#$%&'*+.^_`|~-]+") || !isLine(value)) {
                 throw new IllegalArgumentException("`" + name + "` is not a valid header");
@@ -48,7 +48,7 @@ record ClientSettings(
     }
 
     /** Whether a text can be a value in a config file. */
-    static boolean isLine(String text) {
+    public static boolean isLine(String text) {
         return text.matches("[^\\x00-\\x08\\x0a-\\x1f]*");
     }
 

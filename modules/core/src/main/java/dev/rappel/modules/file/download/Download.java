@@ -44,7 +44,7 @@ public record Download(
     }
 
     /** Python accepts proxy variables in upper case too; wget and, for http_proxy, curl do not. */
-    static Map<String, String> withLowercaseProxies(Map<String, String> environment) {
+    public static Map<String, String> withLowercaseProxies(Map<String, String> environment) {
         Map<String, String> all = new TreeMap<>(environment);
         environment.forEach((name, value) -> {
             if (name.matches("(HTTPS?|FTP|NO)_PROXY")) {
@@ -82,7 +82,7 @@ public record Download(
         return name(url);
     }
 
-    static String name(String url) {
+    public static String name(String url) {
         String path = url.replaceFirst("[?#].*", "").replaceFirst("^[^:]*://[^/]*", "");
         String name = path.substring(path.lastIndexOf('/') + 1);
         return name.isEmpty() ? "index.html" : name;

@@ -14,7 +14,7 @@ import java.util.regex.Pattern;
  * @param hash lowercase hex; empty if it is read from {@code url}
  * @param url the URL of a checksum file; empty if the hash is given directly
  */
-record DownloadChecksum(String algorithm, String hash, String url) {
+public record DownloadChecksum(String algorithm, String hash, String url) {
     private static final Pattern SYNTAX = Pattern.compile("(?i)(md5|sha(?:1|224|256|384|512)):(?:([0-9a-f]+)|(\\S+))");
 
     /** Parses {@code ALGORITHM:HASH} or {@code ALGORITHM:URL}; returns empty if invalid. */
@@ -32,7 +32,7 @@ record DownloadChecksum(String algorithm, String hash, String url) {
     }
 
     /** Parses a checksum as Ansible does, which also accepts file URLs and ignores separators in a hash. */
-    static DownloadChecksum parseLeniently(String written) {
+    public static DownloadChecksum parseLeniently(String written) {
         String[] parts = written.split(":", 2);
         String value = parts[parts.length - 1];
         if (parts[0].matches("md5|sha(1|224|256|384|512)") && value.matches("(?s)(https?|ftp|file):/.*")) {
@@ -53,7 +53,7 @@ record DownloadChecksum(String algorithm, String hash, String url) {
     }
 
     /** The SHA-256, if the task specifies it directly. */
-    Optional<String> sha256() {
+    public Optional<String> sha256() {
         return algorithm.equals("sha256") && !hash.isEmpty() ? Optional.of(hash) : Optional.empty();
     }
 }

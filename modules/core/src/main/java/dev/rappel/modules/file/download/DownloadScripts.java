@@ -17,12 +17,12 @@ import java.util.Optional;
 import java.util.Set;
 
 /** Scripts that download a file or verify an existing one. */
-final class DownloadScripts {
+public final class DownloadScripts {
     /** The exit statuses of wget and curl after an error response. */
     private static final Set<Integer> HTTP_ERROR_STATUSES = Set.of(8, 22);
 
     /** Why a download failed. */
-    enum Reason implements Failure.Reason {
+    public enum Reason implements Failure.Reason {
         HTTP_ERROR
     }
 
@@ -129,14 +129,14 @@ final class DownloadScripts {
         """;
 
     /** Extends a path query with a checksum test, whose result is the last line of output. */
-    static Script check(Script query, Download download, DownloadChecksum checksum) {
+    public static Script check(Script query, Download download, DownloadChecksum checksum) {
         List<Value> parameters = new ArrayList<>(query.parameters());
         parameters.addAll(checksumParameters(download, checksum));
         return new Script(query.text() + FUNCTIONS + CHECK, parameters, download.variables(), query.deadline());
     }
 
     /** Whether the output of {@link #check} reports a matching checksum. */
-    static boolean isGenuine(String printed) {
+    public static boolean isGenuine(String printed) {
         return printed.lines().anyMatch("genuine"::equals);
     }
 
@@ -153,7 +153,7 @@ final class DownloadScripts {
     }
 
     /** Runs the steps of an act, and returns the SHA-256 of the file if one was downloaded. */
-    static Optional<String> run(HostAccess host, Act act) throws Failure, InterruptedException {
+    public static Optional<String> run(HostAccess host, Act act) throws Failure, InterruptedException {
         Optional<String> sha256 = Optional.empty();
         for (Step step : act.steps()) {
             ScriptResult result = StepRunner.run(host, step);
@@ -178,7 +178,7 @@ final class DownloadScripts {
     }
 
     /** Returns a field that the task's act has returned. */
-    static Optional<String> doneText(ModuleCall<?> call, String field) {
+    public static Optional<String> doneText(ModuleCall<?> call, String field) {
         return call.done()
                 .map(done -> done.fields().get(field))
                 .map(value -> value instanceof Value.Secret hidden ? hidden.reveal() : value)

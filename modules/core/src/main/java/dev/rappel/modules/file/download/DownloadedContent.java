@@ -10,7 +10,7 @@ import java.util.Optional;
  * Content that the host downloads. Its hash comes from the task, or is known only after the
  * download.
  */
-record DownloadedContent(Download download, String sha256) implements FetchedContent {
+public record DownloadedContent(Download download, String sha256) implements FetchedContent {
     @Override
     public String describe() {
         return "from " + download.describe();

@@ -22,27 +22,27 @@ import java.util.Objects;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs modules on a temporary directory, which {@code @} stands for in arguments. */
-abstract class FileModulesFixture {
+public abstract class FileModulesFixture {
     @TempDir
-    Path directory;
+    public Path directory;
 
     @TempDir
-    Path state;
+    public Path state;
 
-    LocalHost host() {
+    protected LocalHost host() {
         return new LocalHost(state);
     }
 
-    <A extends Record> ModuleCall<A> call(Module<A, ?> module, String yaml) {
+    protected <A extends Record> ModuleCall<A> call(Module<A, ?> module, String yaml) {
         return Arguments.call(module.spec().record(), "{" + yaml.replace("@", directory.toString()) + "}");
     }
 
-    <A extends Record, S> Rounds.Round<S> run(Module<A, S> module, String yaml) throws Exception {
+    protected <A extends Record, S> Rounds.Round<S> run(Module<A, S> module, String yaml) throws Exception {
         return Rounds.run(host(), module, call(module, yaml));
     }
 
     /** Checks that the plan predicts the result and that a rollback restores everything; then runs the task again. */
-    <A extends Record, S> Value.MapValue apply(Module<A, S> module, String yaml) throws Exception {
+    protected <A extends Record, S> Value.MapValue apply(Module<A, S> module, String yaml) throws Exception {
         String before = listing();
         Change<S> change = plan(module, yaml, List.of());
         Rounds.Round<S> round = run(module, yaml);
@@ -60,7 +60,8 @@ abstract class FileModulesFixture {
     }
 
     /** Checks that a task which is interrupted after any of its steps and then run again leaves the same files. */
-    <A extends Record, S> void assertResumable(Module<A, S> module, String yaml, String setUp) throws Exception {
+    protected <A extends Record, S> void assertResumable(Module<A, S> module, String yaml, String setUp)
+            throws Exception {
         sh(setUp);
         List<Step> steps = run(module, yaml).acts().stream()
                 .flatMap(act -> act.steps().stream())
@@ -76,25 +77,27 @@ abstract class FileModulesFixture {
         }
     }
 
-    <A extends Record, S> Change<S> plan(Module<A, S> module, String yaml, List<Act> earlier) throws Exception {
+    protected <A extends Record, S> Change<S> plan(Module<A, S> module, String yaml, List<Act> earlier)
+            throws Exception {
         ModuleCall<A> call = call(module, yaml);
         return module.diff(module.predict(Rounds.observe(host(), module, call), call, earlier), call);
     }
 
-    <A extends Record, S> List<Act> acts(Module<A, S> module, String yaml, List<Act> earlier) throws Exception {
+    protected <A extends Record, S> List<Act> acts(Module<A, S> module, String yaml, List<Act> earlier)
+            throws Exception {
         return ((Change.Some<S>) plan(module, yaml, earlier)).acts();
     }
 
-    <A extends Record, S> String blocker(Module<A, S> module, String yaml) throws Exception {
+    protected <A extends Record, S> String blocker(Module<A, S> module, String yaml) throws Exception {
         return ((Change.Blocked<S>) plan(module, yaml, List.of())).why();
     }
 
-    <A extends Record, S> Value.MapValue blockedResult(Module<A, S> module, String yaml) throws Exception {
+    protected <A extends Record, S> Value.MapValue blockedResult(Module<A, S> module, String yaml) throws Exception {
         ModuleCall<A> call = call(module, yaml);
         return module.blockedResult(Rounds.observe(host(), module, call), call);
     }
 
-    String sh(String script) throws InterruptedException {
+    protected String sh(String script) throws InterruptedException {
         ScriptResult reply = host().run(Script.of(
                 "umask 022; cd \"$1\" || exit\n" + script,
                 Duration.ofMinutes(1),
@@ -104,15 +107,15 @@ abstract class FileModulesFixture {
     }
 
     /** Returns the name, type and mode of each entry below a directory. */
-    String modes(String top) throws InterruptedException {
+    protected String modes(String top) throws InterruptedException {
         return sh("cd " + top + " && find . -mindepth 1 -printf '%P:%y%m\\n' | sort | xargs");
     }
 
-    String listing() throws InterruptedException {
+    protected String listing() throws InterruptedException {
         return sh("find . -printf '%P %y %m %U:%G %l\\n' | sort; find . -type f -exec cksum {} + | sort");
     }
 
-    static String text(Value.MapValue result, String field) {
+    protected static String text(Value.MapValue result, String field) {
         return ((Value.Scalar) Objects.requireNonNull(result.fields().get(field))).written();
     }
 }
