@@ -43,6 +43,6 @@ public record ShellArguments(
 
     @Override
     public String text() {
-        return cmd.strip().replace("\n", "⏎");
+        return cmd.strip();
     }
 }

@@ -1,4 +1,4 @@
-package dev.rappel.modules.command;
+package dev.rappel.ansible.modules.command;
 
 import dev.rappel.engine.module.FreeForm;
 import dev.rappel.engine.value.DefaultValue;
