@@ -68,7 +68,7 @@ public final class FleetJsonView implements FleetView {
         ArrayNode all = line.putArray("results");
         results.forEach(result -> all.addObject()
                 .put("host", result.host())
-                .<ObjectNode>set("message", values.text(result.message()))
+                .set("message", values.text(result.message()))
                 .set("result", values.write(result.result())));
         output.line(line);
     }

@@ -13,8 +13,10 @@ final class ProductSources {
 
     static List<Path> all() throws IOException {
         List<Path> modules = new ArrayList<>(List.of(Path.of("../../ansible"), Path.of("../../cli")));
-        try (Stream<Path> more = Stream.concat(Files.list(Path.of("..")), Files.list(Path.of("../../modules")))) {
-            more.filter(module -> Files.isDirectory(module.resolve("src/main"))).forEach(modules::add);
+        for (String parent : List.of("..", "../../modules")) {
+            try (Stream<Path> more = Files.list(Path.of(parent))) {
+                more.filter(module -> Files.isDirectory(module.resolve("src/main"))).forEach(modules::add);
+            }
         }
         List<Path> sources = new ArrayList<>();
         for (Path module : modules) {

@@ -62,7 +62,7 @@ final class SealedFields {
                 value.isObject()
                         ? Codec.JSON
                                 .objectNode()
-                                .<ObjectNode>set("before", MASK)
+                                .set("before", MASK)
                                 .set("after", MASK)
                         : value;
             case "details" -> parent.has(PrivateContentJson.FIELD) ? flagsOf(value) : value;
