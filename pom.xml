@@ -328,7 +328,12 @@
       </dependency>
       <dependency>
         <groupId>dev.cel</groupId>
-        <artifactId>cel</artifactId>
+        <artifactId>compiler</artifactId>
+        <version>${cel.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.cel</groupId>
+        <artifactId>runtime</artifactId>
         <version>${cel.version}</version>
       </dependency>
       <dependency>

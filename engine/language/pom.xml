@@ -27,7 +27,11 @@
     </dependency>
     <dependency>
       <groupId>dev.cel</groupId>
-      <artifactId>cel</artifactId>
+      <artifactId>compiler</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>dev.cel</groupId>
+      <artifactId>runtime</artifactId>
     </dependency>
     <dependency>
       <groupId>dev.rappel</groupId>

@@ -15,7 +15,8 @@ final class ProductSources {
         List<Path> modules = new ArrayList<>(List.of(Path.of("../../ansible"), Path.of("../../cli")));
         for (String parent : List.of("..", "../../modules")) {
             try (Stream<Path> more = Files.list(Path.of(parent))) {
-                more.filter(module -> Files.isDirectory(module.resolve("src/main"))).forEach(modules::add);
+                more.filter(module -> Files.isDirectory(module.resolve("src/main")))
+                        .forEach(modules::add);
             }
         }
         List<Path> sources = new ArrayList<>();

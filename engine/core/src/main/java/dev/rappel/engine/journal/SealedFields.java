@@ -59,12 +59,7 @@ final class SealedFields {
             case "text" -> isPrinted(parent) ? value : MASK;
             // Whatever its act's mark: one that a resume copies from an earlier format has none.
             case "difference" ->
-                value.isObject()
-                        ? Codec.JSON
-                                .objectNode()
-                                .set("before", MASK)
-                                .set("after", MASK)
-                        : value;
+                value.isObject() ? Codec.JSON.objectNode().set("before", MASK).set("after", MASK) : value;
             case "details" -> parent.has(PrivateContentJson.FIELD) ? flagsOf(value) : value;
             default -> value;
         };

@@ -108,7 +108,7 @@ final class JoinPlanIT {
 
         assertBlocked(
                 roll,
-                "systemd-run --unit other systemd-socket-activate -l 2380 true",
+                "systemd-run --unit other systemd-socket-activate --accept -l 2380 true",
                 "port 2380, where systemd-socket- is already listening",
                 "systemctl stop other");
         assertBlocked(
