@@ -16,6 +16,7 @@ import dev.rappel.engine.module.OnlyModule;
 import dev.rappel.engine.module.Script;
 import dev.rappel.engine.module.ServiceClient;
 import dev.rappel.engine.module.ServiceIdentity;
+import dev.rappel.engine.module.ServiceReplacement;
 import dev.rappel.engine.module.ServiceStart;
 import dev.rappel.engine.module.Step;
 import dev.rappel.engine.module.StepRunner;
@@ -37,6 +38,8 @@ import java.util.Set;
 
 /** A module whose act cannot be observed as done, like a command or a forced restart. */
 final class ActionModule implements Module<ActionModule.Arguments, Boolean> {
+    private static final Disruption OUTAGE = new Disruption(new Disruption.WholeHost(), Disruption.Extent.OUTAGE);
+
     /** Reads the identity of a service from the key {@code cluster}. */
     public record Client(@DefaultValue("db") String service) implements ServiceClient {
         @Override
@@ -99,7 +102,8 @@ final class ActionModule implements Module<ActionModule.Arguments, Boolean> {
         List<Effect> effects = switch (args.kind()) {
             case "role" -> List.of(Approval.FOLLOWS_ROLE);
             case "revive" -> List.of(new ServiceStart(new Disruption.Unit(args.key())));
-            case "outage", "restore" -> List.of(new Disruption(new Disruption.WholeHost(), Disruption.Extent.OUTAGE));
+            case "outage" -> List.of(OUTAGE);
+            case "restore" -> List.of(OUTAGE, new ServiceReplacement());
             case "stop" -> List.of(new Disruption(new Disruption.Unit(args.key()), Disruption.Extent.LASTING));
             default -> List.of();
         };

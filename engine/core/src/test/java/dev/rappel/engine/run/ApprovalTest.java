@@ -356,6 +356,22 @@ final class ApprovalTest {
         assertThat(run.isOvertakenBy(restore())).isFalse();
     }
 
+    @Test
+    void a_restore_of_an_earlier_release_is_recognized_by_its_outage() throws Exception {
+        putSite("north", "10.0.0.");
+        assertThat(trial.run(roll(COMMAND)).failure()).isEmpty();
+        RecordedRun run = RecordedRun.read(trial.journal).orElseThrow();
+        var _ = restore();
+        String unmarked = Files.readString(trial.journal).replace("replaces_service", "unknown");
+
+        Files.writeString(trial.journal, unmarked);
+        assertThat(run.isOvertakenBy(RecordedRun.read(trial.journal).orElseThrow()))
+                .isFalse();
+        Files.writeString(trial.journal, unmarked.replaceFirst("\"format\":\\d+", "\"format\":4"));
+        assertThat(run.isOvertakenBy(RecordedRun.read(trial.journal).orElseThrow()))
+                .isTrue();
+    }
+
     /** Returns a restore under another name than that of the trial's other runs. */
     private RecordedRun restore() throws Exception {
         Files.delete(trial.journal);

@@ -26,6 +26,7 @@ final class PlayReviews {
     private final GuardReview guards;
     private final List<PlayReview> afterGuards;
     private final ClientForecaster clients;
+    private final PrematureChecks prematureChecks = new PrematureChecks();
 
     PlayReviews(
             CallResolver calls,
@@ -50,7 +51,7 @@ final class PlayReviews {
         PlayReview.PlannedPlay withMembers = play.with(guarded.interrupted());
         PlayPlan reviewed = apply(afterGuards, guarded.plan(), withMembers);
         clients.collect(reviewed, withMembers);
-        return new PrematureChecks().review(reviewed, withMembers);
+        return prematureChecks.review(reviewed, withMembers);
     }
 
     private static PlayPlan apply(List<PlayReview> reviews, PlayPlan plan, PlayReview.PlannedPlay play)

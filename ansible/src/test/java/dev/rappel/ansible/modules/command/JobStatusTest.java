@@ -1,4 +1,4 @@
-package dev.rappel.modules.command;
+package dev.rappel.ansible.modules.command;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -28,7 +28,8 @@ final class JobStatusTest {
         "jold, touch -t 200001010000 ., lost"
     })
     void a_job_has_ended_only_on_evidence(String job, String setUp, String state, @TempDir Path home) throws Exception {
-        String script = "exec 9>out 8>err; " + setUp + "\n" + ShellResource.text(BackgroundJob.class, "job-status.sh");
+        String script =
+                "exec 9>out 8>err; " + setUp + "\n" + ShellResource.text(AsyncStatusModule.class, "job-status.sh");
 
         LocalCommand.Result result = LocalCommand.of(List.of("sh", "-c", script, "sh", job))
                 .in(Files.createDirectories(home.resolve(".rappel-async").resolve(job)))
