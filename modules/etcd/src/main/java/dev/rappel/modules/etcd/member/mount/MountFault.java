@@ -23,6 +23,11 @@ public record MountFault(Kind kind, Path point, String directory) {
         return kind != Kind.MEMORY && kind != Kind.REQUIRED;
     }
 
+    /** Whether the directory is beneath a file system that is normally mounted. */
+    public boolean isUncovered() {
+        return kind == Kind.HIDDEN_BY_ENTRY || kind == Kind.HIDDEN_BY_UNIT;
+    }
+
     public HostProblem problem() {
         String lost = "after a reboot the member would start without its data in " + directory + ": ";
         String override = "; if the data is mounted at boot in another way, set etcd_assume_mounted=true";
