@@ -46,12 +46,17 @@ final class JournalMigration {
         return withEndState(format < FIRST_WITH_LEDGER ? InferredEvents.addedTo(events) : events);
     }
 
-    /** A restore showed only as an outage with a change. An outage that only restarts is none. */
+    /** A restore showed only as an outage with a change. A run that had only stopped the member had replaced nothing. */
     private static void markRestore(JsonNode acts) {
-        if (acts.valueStream().anyMatch(act -> act.path("kind").asString("").equals("change"))) {
-            acts.valueStream()
-                    .filter(act -> act.path("outage").booleanValue(false))
-                    .forEach(act -> ((ObjectNode) act).put("replaces_service", true));
+        boolean hasOutage = false;
+        boolean hasChange = false;
+        for (JsonNode act : acts) {
+            hasOutage |= act.path("outage").booleanValue(false);
+            hasChange |= act.path("kind").asString("").equals("change");
+            if (hasOutage && hasChange) {
+                ((ObjectNode) act).put("replaces_service", true);
+                return;
+            }
         }
     }
 
