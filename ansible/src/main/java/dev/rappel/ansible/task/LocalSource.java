@@ -51,7 +51,7 @@ public final class LocalSource {
     static Evaluable path(Evaluable name, String subdirectory, Evaluable isRemote) {
         return name.thenRevealed(with(isRemote, (given, remote, scope) -> {
             if (!isTrue(remote) && given instanceof Value.Text(String text) && isFileName(text)) {
-                return locate(text, subdirectory, searchPath(scope));
+                return locate(text, subdirectory, scope);
             }
             return new Binding.Known(given);
         }));
@@ -61,8 +61,9 @@ public final class LocalSource {
         return !text.isEmpty() && !text.contains("://");
     }
 
-    private static Binding locate(String name, String subdirectory, List<Path> searchPath) {
+    private static Binding locate(String name, String subdirectory, HostScope scope) {
         try {
+            List<Path> searchPath = searchPath(scope);
             Path file = Lookups.findFile(searchPath, subdirectory, name)
                     .orElseGet(() -> searchPath.getFirst().resolve(subdirectory).resolve(name));
             String absolute = file.toAbsolutePath().normalize().toString();
