@@ -59,7 +59,7 @@ public record PathFacts(KeywordLines lines) {
 
     /** Returns the file system that has the path, or would have it. */
     public Optional<Mount> mount(String path) {
-        return lines.first("mount:" + nearestExisting(path))
+        return lines.first("mount:" + createdIn(path))
                 .map(line -> line.split(" ", 3))
                 .map(fields -> new Mount(
                         fields[0].matches("[0-9]{1,18}") ? Long.parseLong(fields[0]) : Long.MAX_VALUE,
@@ -86,8 +86,18 @@ public record PathFacts(KeywordLines lines) {
         return permissions(path).filter(found -> found.mode().startsWith("l")).isPresent();
     }
 
-    /** Passes over a dangling link, such as one to the state directory that systemd creates for a dynamic user. */
-    String nearestExisting(String path) {
+    /**
+     * Returns the path if it exists, or else where it would be created. A dangling link is followed, because a restore
+     * creates its target, as systemd does for a dynamic user.
+     */
+    String createdIn(String path) {
+        return fromRoot(path).stream()
+                .flatMap(each -> lines.first("toward:" + each).stream())
+                .findFirst()
+                .orElseGet(() -> nearestExisting(path));
+    }
+
+    private String nearestExisting(String path) {
         return fromRoot(path).reversed().stream()
                 .filter(each -> exists(each) && !isDanglingLink(each))
                 .findFirst()

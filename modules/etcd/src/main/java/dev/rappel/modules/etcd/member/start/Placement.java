@@ -75,7 +75,7 @@ public record Placement(String data, String wal, long dataBytes, long walBytes, 
 
     /** Returns why root could not create a directory, or write that many bytes into it. */
     public static Optional<HostProblem> whyUnwritable(PathFacts facts, String directory, long bytes) {
-        String existing = facts.nearestExisting(directory);
+        String existing = facts.createdIn(directory);
         if (facts.permissions(existing)
                 .filter(found -> !found.mode().startsWith("d"))
                 .isPresent()) {
@@ -102,7 +102,10 @@ public record Placement(String data, String wal, long dataBytes, long walBytes, 
                             .formatted(wal, facts.isLink(wal) ? "symbolic link" : "mount point"),
                     "mount or link the disk at the parent of " + wal + ", or set wal-dir to a subdirectory"));
         }
-        List<String> entries = facts.entries(wal);
+        // A member that was killed leaves the segment that it has preallocated.
+        List<String> entries = facts.entries(wal).stream()
+                .filter(name -> !name.matches("\\d+\\.tmp"))
+                .toList();
         // Each job has its own rule for an earlier member's WAL.
         boolean hasWal = entries.stream().anyMatch(name -> name.endsWith(".wal"));
         if (entries.isEmpty() || hasWal) {

@@ -4,6 +4,7 @@
 #   path:PATH   MODE OWNER GROUP       MODE as ls prints it, with links followed
 #   real:PATH   TARGET                 with links resolved
 #   mount:PATH  BYTES OPTIONS TARGET   the free space, options and mount point of its file system
+#   toward:PATH ANCESTOR               for a dangling link, the part of its target that exists
 #   readonly    PATH                   not even root can write there
 #   entry:PATH  NAME
 need ls readlink findmnt
@@ -40,5 +41,9 @@ for path; do
     describe "$path"
   elif [ -L "$path" ]; then
     say "path:$path" "l--------- root root"
+    target=$(readlink -m -- "$path") || exit
+    while [ ! -e "${target:-/}" ]; do target=${target%/*}; done
+    say "toward:$path" "${target:-/}"
+    describe "${target:-/}"
   fi
 done

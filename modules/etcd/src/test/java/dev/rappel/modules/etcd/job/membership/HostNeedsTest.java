@@ -1,5 +1,6 @@
 package dev.rappel.modules.etcd.job.membership;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -7,6 +8,7 @@ import dev.rappel.modules.etcd.format.config.ConfigSources;
 import dev.rappel.modules.etcd.format.config.UnitSandbox;
 import dev.rappel.modules.etcd.format.config.UnitSettings;
 import dev.rappel.testkit.LocalHost;
+import dev.rappel.testkit.Rounds;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -48,6 +50,22 @@ final class HostNeedsTest {
                         "/proc is a mount point",
                         "requires /missing/prepare,",
                         "requires /missing/backups,");
+    }
+
+    @Test
+    void a_host_can_join_again_once_its_data_is_set_aside() throws Exception {
+        Path wal = Files.createDirectories(root.resolve("wal/member.before-1")).getParent();
+        for (String name : List.of("1.wal", "0.tmp", "1.wal.broken", "member.before-1/2.wal")) {
+            Files.writeString(wal.resolve(name), name);
+        }
+        Path data = Files.createDirectories(root.resolve("data/member")).getParent();
+        DataDirectories directories = new DataDirectories(data.toString(), wal.toString());
+
+        Rounds.take(new LocalHost(), directories.moveAside());
+
+        needs.addStorage(directories, 1);
+        assertThatCode(() -> needs.check(new LocalHost())).doesNotThrowAnyException();
+        assertThat(data).isDirectoryRecursivelyContaining("glob:**/member.removed-*/wal/member.before-1/2.wal");
     }
 
     private void addUnit(String lines) {

@@ -48,6 +48,7 @@ final class PlacementTest {
     @Test
     void a_new_member_must_not_delete_other_files() throws Exception {
         Path notes = Files.createFile(Files.createDirectory(root.resolve("wal")).resolve("notes"));
+        var _ = Files.createFile(root.resolve("wal/0.tmp"));
 
         assertThat(obstacles(Placement.ofNewMember(root + "/data", root + "/wal", 1)))
                 .containsExactly("etcd would delete " + notes + ", with all else in its WAL directory");
@@ -60,6 +61,9 @@ final class PlacementTest {
 
         assertThat(obstacles(Placement.ofRestore(file + "/etcd", "", 1))).containsExactly(file + " is not a directory");
         assertThat(obstacles(Placement.ofNewMember(link.toString(), "", 1))).isEmpty();
+        Path blocked = Files.createSymbolicLink(root.resolve("blocked"), file.resolve("etcd"));
+        assertThat(obstacles(Placement.ofRestore(blocked.toString(), "", 1)))
+                .containsExactly(file + " is not a directory");
     }
 
     @Test
