@@ -4,6 +4,7 @@ import dev.rappel.engine.event.Event;
 import dev.rappel.engine.ledger.BatchFailure;
 import dev.rappel.engine.ledger.Entry;
 import dev.rappel.engine.ledger.Place;
+import dev.rappel.engine.run.approval.ApprovalRefusal;
 import dev.rappel.engine.run.control.RunControl;
 import dev.rappel.engine.run.rollback.HostFailure;
 import dev.rappel.engine.run.state.RunLog;
@@ -150,6 +151,23 @@ record BatchRunner(
         }
         List<HostFailure> failed = report(services.findFailedMembers(playbook.hosts()));
         return failed.isEmpty() ? report(recorder.loadedFiles(control).findOverwritten()) : failed;
+    }
+
+    /** A later play of a roll needs a restart that is not in the plan if a member's file has been put back. */
+    Ending withOverwrittenFiles(Ending ending) throws InterruptedException {
+        Predicate<HostFailure> isUnplanned = host -> host.failure().is(ApprovalRefusal.Reason.NOT_IN_PLAN);
+        if (!(ending instanceof Ending.Failed(int task, List<HostFailure> hosts))
+                || hosts.stream().noneMatch(isUnplanned)) {
+            return ending;
+        }
+        Map<String, Failure> causes = recorder.loadedFiles(control).findOverwritten();
+        return new Ending.Failed(
+                task,
+                hosts.stream()
+                        .map(host -> isUnplanned.test(host)
+                                ? host.dueTo(causes.getOrDefault(host.host(), host.failure()))
+                                : host)
+                        .toList());
     }
 
     /** A lost host is not known to be up, but a playbook with {@code ignore_unreachable} expects to lose hosts. */

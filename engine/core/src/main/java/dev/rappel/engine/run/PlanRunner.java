@@ -394,7 +394,7 @@ public final class PlanRunner {
                 Ending ending = playRunner.run(number);
                 ending = ending.goesOn() ? Ending.at(Place.REMOVED, edits.afterPlay(number)) : ending;
                 if (!ending.goesOn()) {
-                    return ending;
+                    return batches.withOverwrittenFiles(ending);
                 }
                 playbook.leave(number);
             }

@@ -81,6 +81,11 @@ public record HostFailure(String host, Failure failure, Optional<Failure> stuck,
         return first.host() + (omitted == 0 ? "" : " and " + omitted + (omitted == 1 ? " other" : " others"));
     }
 
+    /** Returns this failure with its deeper cause in place of what the task has reported. */
+    public HostFailure dueTo(Failure cause) {
+        return new HostFailure(host, cause, stuck, putBack);
+    }
+
     private boolean isUnreachable() {
         return !putBack && failure.kind() == Failure.Kind.UNREACHABLE;
     }

@@ -90,8 +90,10 @@ final class OwnUnitsIT {
         assertThat(health.out() + health.err()).containsAnyOf("snap/db", "failed to open database");
     }
 
-    @Test
-    void a_roll_names_a_file_that_was_put_back_and_its_resume_repairs_it(TestSite site) throws Exception {
+    @ParameterizedTest
+    @ValueSource(strings = {"", "- {hosts: etcd, become: true, strategy: {serial: 1}, tasks: [etcd.start: {}]}"})
+    void a_roll_names_a_file_that_was_put_back_and_its_resume_repairs_it(String secondPass, TestSite site)
+            throws Exception {
         TestRoll roll = site.cluster(ClusterSpec.of(3, TestSite.OLD).style(ConfigStyle.ENV));
         roll.lead("etcd3");
         Path playbook = roll.written("option.yml", """
@@ -101,7 +103,7 @@ final class OwnUnitsIT {
               tasks:
                 - lineinfile: {path: /etc/etcd.env, line: ETCD_LOG_LEVEL=warn}
                 - etcd.start:
-            """);
+            """ + secondPass);
 
         FutureTask<LocalCommand.Result> run = roll.begin(playbook);
         roll.until(run, () -> roll.rolled(0).contains("etcd1"));
