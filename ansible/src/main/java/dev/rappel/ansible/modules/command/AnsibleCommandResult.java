@@ -1,6 +1,6 @@
 package dev.rappel.ansible.modules.command;
 
-import dev.rappel.ansible.modules.PythonTimeFormat;
+import dev.rappel.ansible.modules.time.PythonTimeFormat;
 import dev.rappel.engine.module.ModuleCall;
 import dev.rappel.engine.text.syntax.ShellWords;
 import dev.rappel.engine.value.Value;

@@ -1,6 +1,6 @@
 package dev.rappel.ansible.modules.control;
 
-import dev.rappel.ansible.modules.PythonTimeFormat;
+import dev.rappel.ansible.modules.time.PythonTimeFormat;
 import dev.rappel.engine.module.Act;
 import dev.rappel.engine.module.Change;
 import dev.rappel.engine.module.HostAccess;

@@ -1,4 +1,4 @@
-package dev.rappel.ansible.modules;
+package dev.rappel.ansible.modules.time;
 
 import java.time.Duration;
 import java.time.Instant;
