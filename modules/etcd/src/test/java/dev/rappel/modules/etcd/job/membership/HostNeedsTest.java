@@ -54,11 +54,13 @@ final class HostNeedsTest {
 
     @Test
     void a_host_can_join_again_once_its_data_is_set_aside() throws Exception {
-        Path wal = Files.createDirectories(root.resolve("wal/member.before-1")).getParent();
+        Path wal = root.resolve("wal");
+        Files.createDirectories(wal.resolve("member.before-1"));
         for (String name : List.of("1.wal", "0.tmp", "1.wal.broken", "member.before-1/2.wal")) {
             Files.writeString(wal.resolve(name), name);
         }
-        Path data = Files.createDirectories(root.resolve("data/member")).getParent();
+        Path data = root.resolve("data");
+        Files.createDirectories(data.resolve("member"));
         DataDirectories directories = new DataDirectories(data.toString(), wal.toString());
 
         Rounds.take(new LocalHost(), directories.moveAside());
