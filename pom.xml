@@ -728,7 +728,6 @@
         <!-- Separate output, because the compiler would take the classes of an ordinary build for checked. -->
         <build.output>target/lint</build.output>
         <errorprone.checks>-Xep:MissingSummary:OFF</errorprone.checks>
-        <spotless.check.skip>true</spotless.check.skip>
       </properties>
     </profile>
     <profile>

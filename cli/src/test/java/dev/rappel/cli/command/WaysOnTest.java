@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rappel.cli.ansible.LocalRuns;
 import dev.rappel.cli.ansible.LocalRuns.Outcome;
+import dev.rappel.shards.Seed;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -193,7 +194,7 @@ final class WaysOnTest {
     }
 
     @ParameterizedTest
-    @MethodSource("stops")
+    @MethodSource("someStops")
     void resume_is_offered_and_finishes_the_run(Work work, String failing, Ending ending) throws Exception {
         JsonNode stopped = stop(work, failing, ending);
 
@@ -209,7 +210,7 @@ final class WaysOnTest {
     }
 
     @ParameterizedTest
-    @MethodSource("stops")
+    @MethodSource("someStops")
     void undo_is_offered_exactly_if_it_would_revert_something(Work work, String failing, Ending ending)
             throws Exception {
         JsonNode stopped = stop(work, failing, ending);
@@ -237,6 +238,36 @@ final class WaysOnTest {
     }
 
     /** Each verb meets each ending with a finished, a failed and an untouched host lost, in either way. */
+    @ParameterizedTest
+    @MethodSource("stops")
+    @Tag("slow")
+    void resume_works_after_every_stop(Work work, String failing, Ending ending) throws Exception {
+        resume_is_offered_and_finishes_the_run(work, failing, ending);
+    }
+
+    @ParameterizedTest
+    @MethodSource("stops")
+    @Tag("slow")
+    void undo_works_after_every_stop(Work work, String failing, Ending ending) throws Exception {
+        undo_is_offered_exactly_if_it_would_revert_something(work, failing, ending);
+    }
+
+    @ParameterizedTest
+    @MethodSource("losses")
+    @Tag("slow")
+    void the_remaining_hosts_go_on_after_every_loss(String verb, Ending ending, String lost, boolean deleted)
+            throws Exception {
+        the_remaining_hosts_go_on_and_the_result_names_the_lost_one(verb, ending, lost, deleted);
+    }
+
+    static List<Arguments> someStops() {
+        return Seed.sample(5, stops().toList());
+    }
+
+    static List<Arguments> someLosses() {
+        return Seed.sample(5, losses().toList());
+    }
+
     static Stream<Arguments> losses() {
         List<Arguments> all = new ArrayList<>();
         for (String verb : List.of("resume", "undo")) {
@@ -250,7 +281,7 @@ final class WaysOnTest {
     }
 
     @ParameterizedTest
-    @MethodSource("losses")
+    @MethodSource("someLosses")
     void the_remaining_hosts_go_on_and_the_result_names_the_lost_one(
             String verb, Ending ending, String lost, boolean deleted) throws Exception {
         stop(Work.FILE, "two", ending);

@@ -48,15 +48,20 @@ class AnsibleCopyModuleTest extends FileModulesFixture {
     @ValueSource(
             strings = {
                 "src: @/t/a, dest: @/s/n/m/, directory_mode: '0750'",
-                "src: @/t, dest: @/s/n/m, directory_mode: '0750'",
-                "src: @/t, dest: @/s/n/m/, remote_src: true",
-                "src: @/t/, dest: @/s/n, remote_src: true"
+                "src: @/t, dest: @/s/n/m, directory_mode: '0750'"
             })
     void resumes_below_a_setgid_directory_with_the_same_result(String arguments) throws Exception {
         assertResumable(
                 copy,
                 arguments,
                 "mkdir -p s t/d/e t/empty; echo 1 >t/a; echo 2 >t/d/e/b; [ $(id -u) != 0 ] || chgrp 1 s; chmod 2755 s");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"src: @/t, dest: @/s/n/m/, remote_src: true", "src: @/t/, dest: @/s/n, remote_src: true"})
+    @Tag("slow")
+    void so_does_a_copy_on_the_host(String arguments) throws Exception {
+        resumes_below_a_setgid_directory_with_the_same_result(arguments);
     }
 
     @Test

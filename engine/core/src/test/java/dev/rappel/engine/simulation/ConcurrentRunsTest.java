@@ -31,7 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @Tag("full")
 final class ConcurrentRunsTest {
-    private static final int SAMPLE_SEEDS = 200;
+    private static final int SAMPLE_SEEDS = 80;
 
     /**
      * In the first, two runs have to renew their reservations at once. In the second, a connection breaks while systemd

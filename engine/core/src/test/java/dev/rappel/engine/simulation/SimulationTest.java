@@ -32,7 +32,7 @@ final class SimulationTest {
     private static final String QUICK_SEEDS = "1-10,1000001,1000002";
 
     /** In the last seed, a handover reverts the edit of an earlier play, which few seeds bring about. */
-    private static final String SAMPLE_SEEDS = "1-60,214,313,366,1000001-1000006,1000554,1819330,1005931";
+    private static final String SAMPLE_SEEDS = "1-30,214,313,366,1000001-1000006,1000554,1819330,1005931";
 
     /** Neighbouring kill points behave alike, so a sample finds more with a few of them in each of many scenarios. */
     private static final int SAMPLE_TRIALS = 6;

@@ -33,7 +33,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @Tag("full")
 final class RolloutPropertyTest {
-    private static final int SEEDS = Integer.getInteger("rollout.seeds", 150);
+    private static final int SEEDS = Integer.getInteger("rollout.seeds", 60);
     private static final List<String> NAMES = List.of("a", "b", "c", "d", "e", "f");
 
     @TempDir

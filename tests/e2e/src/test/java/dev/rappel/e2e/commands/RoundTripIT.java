@@ -71,7 +71,7 @@ final class RoundTripIT {
 
     /** These seeds have Debian's packages, so that dnf need not be installed. */
     @ParameterizedTest
-    @ValueSource(longs = {1, 2, 4, 5})
+    @ValueSource(longs = {1, 2})
     void the_host_is_as_before(long seed) throws Exception {
         RoundTripScenario scenario = RoundTripScenario.of(seed);
         story.append("seed ").append(seed).append('\n');

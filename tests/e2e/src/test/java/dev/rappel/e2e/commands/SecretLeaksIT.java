@@ -162,9 +162,19 @@ final class SecretLeaksIT {
         }
     }
 
+    @Test
+    void no_planted_value_is_printed_stored_or_logged() throws Exception {
+        searchAfterRunsWith("-v");
+    }
+
     @ParameterizedTest
-    @ValueSource(strings = {"--forks=5", "-v", "-v --json"})
-    void no_planted_value_is_printed_stored_or_logged(String verbosity) throws Exception {
+    @ValueSource(strings = {"--forks=5", "-v --json"})
+    @Tag("slow")
+    void nor_in_another_kind_of_output(String verbosity) throws Exception {
+        searchAfterRunsWith(verbosity);
+    }
+
+    private void searchAfterRunsWith(String verbosity) throws Exception {
         PlantedSecrets secrets = new PlantedSecrets(SEED + verbosity.length());
         plant(secrets);
         options = List.of(verbosity.split(" ", -1));

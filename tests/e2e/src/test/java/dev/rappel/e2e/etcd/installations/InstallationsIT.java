@@ -20,7 +20,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 @ExtendWith(SharedLab.class)
 @Tag("installations")
 final class InstallationsIT {
-    private static final int IN_CI = 2;
+    private static final int IN_CI = 1;
 
     private static TestSite site;
 

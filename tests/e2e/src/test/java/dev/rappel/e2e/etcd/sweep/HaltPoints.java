@@ -3,6 +3,7 @@ package dev.rappel.e2e.etcd.sweep;
 import dev.rappel.e2e.etcd.FaultMoment;
 import dev.rappel.e2e.etcd.FaultedRun;
 import dev.rappel.engine.module.Act;
+import dev.rappel.shards.Seed;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -16,6 +17,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
@@ -46,10 +48,19 @@ final class HaltPoints implements SweepMoment {
     private final Set<Point> planned = new LinkedHashSet<>();
     private final Set<Point> reached = new HashSet<>();
     private final Map<String, List<String>> hostsByAct = new HashMap<>();
+    private final int limit;
+    private final Predicate<String> isRace;
     private boolean hasPlan;
+    private boolean isSample;
 
-    /** @param directory an empty one */
-    HaltPoints(Path directory) throws IOException {
+    /**
+     * @param directory an empty one
+     * @param limit if the plan has more points, the seed chooses that many
+     * @param isRace whether a run may pass a point by
+     */
+    HaltPoints(Path directory, int limit, Predicate<String> isRace) throws IOException {
+        this.limit = limit;
+        this.isRace = isRace;
         this.classPath = directory;
         this.held = Files.createDirectories(directory.resolve("dev/rappel/engine/run/state/halt-points"));
     }
@@ -89,11 +100,12 @@ final class HaltPoints implements SweepMoment {
         return planned.stream()
                 .filter(point -> !reached.contains(point))
                 .map(Point::toString)
+                .filter(isRace.negate())
                 .toList();
     }
 
     private boolean isDue(Point point) {
-        return !reached.contains(point) && (point.host() == 1 || planned.contains(point));
+        return !reached.contains(point) && (planned.contains(point) || (point.host() == 1 && !isSample));
     }
 
     /** Lets the acts that run on other hosts reach their halt points, so that the kill comes in the middle of none. */
@@ -126,6 +138,11 @@ final class HaltPoints implements SweepMoment {
                 }
                 interrupted.forEach((name, hosts) -> planned.add(new Point(name, hosts.size())));
             }
+        }
+        isSample = planned.size() > limit;
+        if (isSample) {
+            planned.removeIf(point -> isRace.test(point.toString()));
+            planned.retainAll(Seed.sample(limit, List.copyOf(planned)));
         }
     }
 

@@ -12,7 +12,6 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
-import java.util.Set;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -27,31 +26,34 @@ import org.junit.jupiter.api.TestFactory;
 @LabTest
 @Tag("versions")
 final class HaltSweepIT {
-    private static final Set<String> IN_CI = Set.of("etcd-downgrade-3.7-to-3.6", "etcd-downgrade-cancel");
+    private static final String IN_CI = "etcd-downgrade-3.7-to-3.6";
+
+    /** Each halt costs a resumed run. */
+    private static final int HALTS_IN_CI = 4;
 
     /** More than any scenario has points. */
     private static final int MAX_KILLS = 200;
 
     /** CI runs another class beside this one. */
     @TestFactory
-    Stream<DynamicTest> the_downgrade_and_its_rollback() {
-        return sweep(1, scenario -> IN_CI.contains(scenario.name()));
+    Stream<DynamicTest> a_sample_of_the_downgrade() {
+        return sweep(1, HALTS_IN_CI, scenario -> scenario.name().equals(IN_CI));
     }
 
     /** A scenario waits for its hosts half of the time, so two cores carry two of them. */
     @TestFactory
     @Tag("slow")
-    Stream<DynamicTest> every_other_etcd_playbook() {
-        return sweep(2, scenario -> !IN_CI.contains(scenario.name()) && !scenario.has(SweepScenario.Trait.PATRONI));
+    Stream<DynamicTest> every_point_of_every_etcd_playbook() {
+        return sweep(2, MAX_KILLS, scenario -> !scenario.has(SweepScenario.Trait.PATRONI));
     }
 
-    private static Stream<DynamicTest> sweep(int labsAtOnce, Predicate<SweepScenario> filter) {
+    private static Stream<DynamicTest> sweep(int labsAtOnce, int halts, Predicate<SweepScenario> filter) {
         ExecutorService labs = Executors.newFixedThreadPool(labsAtOnce);
         List<DynamicTest> tests = new ArrayList<>();
         for (SweepScenario scenario : SweepScenarios.ALL) {
             if (filter.test(scenario) && scenario.isSelected()) {
                 Future<?> trial = labs.submit(() -> {
-                    haltEverywhere(scenario);
+                    halt(scenario, halts);
                     return null;
                 });
                 tests.add(DynamicTest.dynamicTest(scenario.name(), () -> await(trial)));
@@ -71,14 +73,14 @@ final class HaltSweepIT {
         }
     }
 
-    private static void haltEverywhere(SweepScenario scenario) throws Exception {
+    private static void halt(SweepScenario scenario, int halts) throws Exception {
         assumeTrue(scenario.isAvailable(), "etcd 3.4.45 is not available; see docs/reference/lab.md");
         String lab = LabName.of("halts-" + SweepScenarios.ALL.indexOf(scenario));
         TestSite site = TestSite.up(lab, scenario.hosts(), HostOptions.standard());
         try {
             SweepTrial trial = new SweepTrial(site, scenario);
             HaltPoints points =
-                    new HaltPoints(Files.createDirectory(trial.directory().resolve("halts")));
+                    new HaltPoints(Files.createDirectory(trial.directory().resolve("halts")), halts, scenario::isRace);
 
             SweepTrial.Result result = trial.play(Collections.nCopies(MAX_KILLS, SweepMove.RESUME), points);
 
@@ -86,10 +88,8 @@ final class HaltSweepIT {
             assertThat(result.findings())
                     .as("findings after %s", result.notes())
                     .isEmpty();
-            assertThat(points.unreached())
-                    .filteredOn(point -> !scenario.isRace(point))
-                    .as("unreached points")
-                    .isEmpty();
+            assertThat(points.unreached()).as("unreached points").isEmpty();
+
         } finally {
             site.down();
         }
