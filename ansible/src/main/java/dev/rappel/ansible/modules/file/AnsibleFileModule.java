@@ -308,8 +308,7 @@ public final class AnsibleFileModule extends PathModule<AnsibleFileArguments, An
                                 Act.Kind.CREATE,
                                 path.text(),
                                 "hard link to " + source,
-                                // The third parameter is unused, but saved plans compare it.
-                                PathChangeSteps.run(HARD_LINK, source, path.text(), "1"))
+                                PathChangeSteps.run(HARD_LINK, source, path.text()))
                         .withEffects(List.of(new FileEffect.Written(path, file)))),
                 PathUndo.of(
                         plan.place(target.self()),

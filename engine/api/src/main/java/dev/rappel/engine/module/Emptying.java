@@ -27,16 +27,11 @@ public record Emptying(String inode, long size) implements Effect {
 
     /** Whether an act empties the file that a planned one would have emptied, which has at most grown since. */
     public static boolean continues(Act planned, Act act) {
-        if (!isIn(act) || !planned.place().equals(act.place()) || planned.kind() != act.kind()) {
+        if (!isIn(planned) || !isIn(act) || !planned.place().equals(act.place()) || planned.kind() != act.kind()) {
             return false;
         }
         Map<String, String> before = planned.details();
         Map<String, String> now = act.details();
-        if (!isIn(planned)) {
-            // Older versions saved the act without this effect.
-            now.keySet().removeAll(Set.of(INODE, SIZE));
-            return now.equals(before) && act.difference().equals(planned.difference());
-        }
         boolean appended = (text(planned).isPresent() && text(act).isPresent())
                 ? text(act).get().startsWith(text(planned).get())
                 : Long.parseLong(now.getOrDefault(SIZE, "0")) > Long.parseLong(before.getOrDefault(SIZE, "0"));

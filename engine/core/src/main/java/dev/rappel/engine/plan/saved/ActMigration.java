@@ -15,6 +15,10 @@ public final class ActMigration {
     private static final Pattern VERSIONS =
             Pattern.compile("Optional(?:\\.empty|\\[(.*?)]) Optional(?:\\.empty|\\[(.*?)])");
 
+    /** Where a removed path and the entries that an archive replaces were once backed up. */
+    private static final Pattern FORMER_BACKUP =
+            Pattern.compile("(?s).*/\\.(.*\\.rappel-before\\.gone|\\.rappel-archive-\\w+\\.rappel-before)");
+
     private ActMigration() {}
 
     /** Changes every act in the tree. */
@@ -24,6 +28,8 @@ public final class ActMigration {
             if (act.get("steps") instanceof ArrayNode steps && steps.size() > 1 && isKeepStep(steps.get(0))) {
                 steps.remove(0);
             }
+            act.path("steps")
+                    .forEach(step -> removeUnusedParameter(act, step.path("run").path("parameters")));
         } else {
             tree.forEach(ActMigration::upgrade);
         }
@@ -33,6 +39,20 @@ public final class ActMigration {
     private static boolean isKeepStep(JsonNode step) {
         JsonNode parameters = step.path("run").path("parameters");
         return parameters.size() == 2 && parameters.get(0).asString("").equals("keep");
+    }
+
+    private static void removeUnusedParameter(JsonNode act, JsonNode stored) {
+        if (!(stored instanceof ArrayNode parameters) || parameters.size() < 2) {
+            return;
+        }
+        boolean isHardLink = parameters.size() == 3
+                && parameters.get(1).equals(act.get("subject"))
+                && parameters.get(2).asString("").equals("1");
+        if (isHardLink) {
+            parameters.remove(2);
+        } else if (FORMER_BACKUP.matcher(parameters.get(1).asString("")).matches()) {
+            parameters.remove(1);
+        }
     }
 
     /** The versions were stored as Java prints an {@code Optional}, and at first nowhere else. */

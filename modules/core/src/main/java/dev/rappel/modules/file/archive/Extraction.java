@@ -88,9 +88,7 @@ public record Extraction(
     /** Returns the step that backs up the entries to be overwritten, if there are any. */
     public Optional<Step> backUp() {
         List<String> replaced = before.replaced();
-        return replaced.isEmpty()
-                ? Optional.empty()
-                : Optional.of(step(BACK_UP, List.of(dest, staged.before().text()), replaced));
+        return replaced.isEmpty() ? Optional.empty() : Optional.of(step(BACK_UP, List.of(dest), replaced));
     }
 
     /** Returns the step that extracts a zip archive, or a tar archive with the given script. */

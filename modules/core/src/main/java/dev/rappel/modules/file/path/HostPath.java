@@ -100,32 +100,18 @@ public record HostPath(String text) {
         return isRoot() ? 0 : (int) text.chars().filter(c -> c == '/').count();
     }
 
-    /** Returns the backup name that released versions used, and that their saved plans still contain. */
-    public HostPath before() {
-        return sibling(".rappel-before");
-    }
-
-    /** Like {@link #before}, for a removed path. */
-    HostPath removed() {
-        return sibling(".rappel-before.gone");
-    }
-
     /**
      * Returns the temporary path where new content is staged for validation. The staged file is in the same directory
      * as this path, because the validator may read neighboring files. Its name ends in {@code ~}, so logrotate,
      * run-parts, sudo and systemd ignore it.
      */
     public HostPath stagingPath() {
-        return sibling(".rappel-new~");
-    }
-
-    private HostPath sibling(String suffix) {
         String name = name();
         String own = name.getBytes(StandardCharsets.UTF_8).length > MAX_NAME_BYTES
                 ? Sha256.of(name.getBytes(StandardCharsets.UTF_8)).substring(0, 32)
                 : name;
         HostPath directory = parent();
-        return new HostPath((directory.isRoot() ? "" : directory.text) + "/." + own + suffix);
+        return new HostPath((directory.isRoot() ? "" : directory.text) + "/." + own + ".rappel-new~");
     }
 
     /**

@@ -164,9 +164,9 @@ public final class PathChangeSteps {
         return run(RECURSIVE_DEADLINE, WITHIN_BACK, parameters.toArray(String[]::new));
     }
 
-    /** Returns the step that removes a path. Its second parameter is unused, but saved plans compare it. */
+    /** Returns the step that removes a path. */
     public static Step moveAside(HostPath path) {
-        return run(MOVE_ASIDE, path.text(), path.removed().text());
+        return run(MOVE_ASIDE, path.text());
     }
 
     /**

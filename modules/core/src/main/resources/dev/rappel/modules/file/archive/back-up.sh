@@ -1,8 +1,8 @@
 # shellcheck shell=sh disable=SC2154
-# Backs up the entries of the directory $1 that an extraction replaces. Their names start at $3.
+# Backs up the entries of the directory $1 that an extraction replaces. Their names start at $2.
 allocate "$notes"
 cd -- "$1" || exit
-shift 2
+shift
 umask 077
 if ! printf './%s\0' "$@" | tar --xattrs --xattrs-include='*' --no-recursion -cf "$backup.new" --null -T -; then
   discard
