@@ -1,5 +1,7 @@
 package dev.rappel.lab.load;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -22,22 +24,24 @@ public record CallFigures(
         long ok,
         List<ErrorCount> errors,
         Gap longestGap,
-        Duration p50,
-        Duration p99,
-        Duration longest,
-        Duration slowest,
+        @JsonProperty("p50Ms") Duration p50,
+        @JsonProperty("p99Ms") Duration p99,
+        @JsonProperty("longestMs") Duration longest,
+        @JsonProperty("slowestMs") Duration slowest,
         double perSecond) {
 
     /** An interval without a successful call. */
-    public record Gap(Instant from, Duration length) {}
+    public record Gap(Instant from, @JsonProperty("ms") Duration length) {}
 
     /** The number of errors of one kind, with their first and last occurrence. */
-    public record ErrorCount(ErrorKind kind, long count, Instant first, Instant last) {}
+    public record ErrorCount(@JsonUnwrapped ErrorKind kind, long count, Instant first, Instant last) {}
 
     public CallFigures {
         errors = List.copyOf(errors);
+        perSecond = Math.round(perSecond * 10) / 10.0;
     }
 
+    @JsonProperty
     public long failed() {
         return errors.stream().mapToLong(ErrorCount::count).sum();
     }

@@ -1,5 +1,7 @@
 package dev.rappel.lab.load;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonProperty;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -16,7 +18,10 @@ public record LeaderHistory(List<Term> terms) {
      *
      * @param leader the leader's member ID in hexadecimal, if a status response reported it
      */
-    public record Term(long term, Optional<String> leader, Instant seen) {}
+    public record Term(
+            long term,
+            @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<String> leader,
+            Instant seen) {}
 
     public LeaderHistory {
         terms = List.copyOf(terms);
@@ -26,6 +31,7 @@ public record LeaderHistory(List<Term> terms) {
      * Returns the number of leadership changes. Re-electing the same member counts, because every
      * election affects clients.
      */
+    @JsonProperty
     public int changes() {
         return Math.max(0, terms.size() - 1);
     }

@@ -1,9 +1,12 @@
 package dev.rappel.lab.load;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import dev.rappel.engine.text.QuantityText;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
+import tools.jackson.databind.annotation.JsonSerialize;
+import tools.jackson.databind.ser.std.ToStringSerializer;
 
 /**
  * What happened to the leases of a run.
@@ -20,8 +23,10 @@ public record LeaseReport(
         int count,
         long renewals,
         long lateRenewals,
-        Duration longestGap,
+        @JsonProperty("longestGapMs") Duration longestGap,
         List<LostLease> lost,
+
+        @JsonSerialize(contentUsing = ToStringSerializer.class)
         List<ErrorKind> unverified) {
     /** The report of a run without leases. */
     public static final LeaseReport OFF = new LeaseReport(0, 0, 0, Duration.ZERO, List.of(), List.of());
@@ -61,6 +66,7 @@ public record LeaseReport(
                 reports.stream().flatMap(report -> report.unverified().stream()).toList());
     }
 
+    @JsonProperty
     public Verdict verdict() {
         if (count == 0) {
             return Verdict.OFF;
@@ -75,6 +81,11 @@ public record LeaseReport(
     }
 
     /** Whether the leases were checked, and etcd honored every renewal that it had acknowledged. */
+    @JsonProperty("ttlMs")
+    Duration ttl() {
+        return LeaseKeeper.TTL;
+    }
+
     public boolean ok() {
         return verdict() != Verdict.LOST && verdict() != Verdict.UNPROVEN;
     }

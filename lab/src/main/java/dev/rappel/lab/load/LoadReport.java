@@ -1,5 +1,6 @@
 package dev.rappel.lab.load;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import java.net.URI;
 import java.time.Duration;
 import java.time.Instant;
@@ -31,7 +32,7 @@ public record LoadReport(
         List<URI> endpoints,
         String prefix,
         Instant began,
-        Duration lasted,
+        @JsonProperty("lastedMs") Duration lasted,
         CallFigures writes,
         CallFigures reads,
         List<Phase> phases,
@@ -46,7 +47,12 @@ public record LoadReport(
         WatchReport watches) {
 
     /** The statistics of one phase. */
-    public record Phase(String name, Instant began, Duration lasted, CallFigures writes, CallFigures reads) {}
+    public record Phase(
+            String name,
+            Instant began,
+            @JsonProperty("lastedMs") Duration lasted,
+            CallFigures writes,
+            CallFigures reads) {}
 
     /** The verdict on the writes. */
     public enum Verdict {
@@ -65,6 +71,7 @@ public record LoadReport(
         wrongReads = List.copyOf(wrongReads);
     }
 
+    @JsonProperty
     public Verdict verdict() {
         if (!lost.isEmpty() || wrongReadCount > 0) {
             return Verdict.LOST;
@@ -84,6 +91,6 @@ public record LoadReport(
 
     /** Returns the report as a JSON object, with durations in milliseconds and instants in ISO 8601. */
     public ObjectNode jsonTree() {
-        return new ReportJson(this).tree();
+        return ReportJson.of(this);
     }
 }

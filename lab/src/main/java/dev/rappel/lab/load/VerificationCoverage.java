@@ -1,9 +1,13 @@
 package dev.rappel.lab.load;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonProperty;
 import java.net.URI;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import tools.jackson.databind.annotation.JsonSerialize;
+import tools.jackson.databind.ser.std.ToStringSerializer;
 
 /**
  * The result of reading back all acknowledged writes.
@@ -12,13 +16,21 @@ import java.util.Optional;
  * @param members one result per endpoint
  * @param took the duration of the verification
  */
-public record VerificationCoverage(long keys, List<Member> members, Duration took) {
+public record VerificationCoverage(
+        long keys,
+        List<Member> members,
+        @JsonProperty("tookMs") Duration took) {
     /**
      * The result of reading every key from one member with linearizable reads.
      *
      * @param problem the error that prevented reading all keys; empty on success
      */
-    public record Member(URI endpoint, Optional<ErrorKind> problem) {
+    public record Member(
+            URI endpoint,
+
+            @JsonInclude(JsonInclude.Include.NON_ABSENT) @JsonSerialize(contentUsing = ToStringSerializer.class)
+            Optional<ErrorKind> problem) {
+        @JsonProperty
         public boolean complete() {
             return problem.isEmpty();
         }
@@ -29,6 +41,7 @@ public record VerificationCoverage(long keys, List<Member> members, Duration too
     }
 
     /** Whether all keys were read from at least one member. */
+    @JsonProperty
     public boolean complete() {
         return members.stream().anyMatch(Member::complete);
     }

@@ -1,5 +1,6 @@
 package dev.rappel.lab.load;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import dev.rappel.engine.text.QuantityText;
 import java.time.Duration;
 import java.util.Comparator;
@@ -23,7 +24,7 @@ public record WatchReport(
         int count,
         long verified,
         long resumes,
-        Duration longestDelay,
+        @JsonProperty("longestDelayMs") Duration longestDelay,
         long faultCount,
         List<WatchFault> faults,
         long compactions,
@@ -70,6 +71,7 @@ public record WatchReport(
         return reports.stream().mapToLong(figure).sum();
     }
 
+    @JsonProperty
     public Verdict verdict() {
         if (count == 0) {
             return Verdict.OFF;

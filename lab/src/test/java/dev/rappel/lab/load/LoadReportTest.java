@@ -40,6 +40,8 @@ final class LoadReportTest {
         ErrorKind refused = new ErrorKind("UNAVAILABLE", "Connection refused");
         LoadReport report = report(10, List.of(), 0, Optional.of(refused));
         assertThat(report.verdict()).isEqualTo(LoadReport.Verdict.UNPROVEN);
+        assertThat(report.jsonTree().at("/verification/members/0/problem").asString(""))
+                .isEqualTo("UNAVAILABLE: Connection refused");
         assertThat(report.text()).contains("not read back: UNAVAILABLE: Connection refused");
     }
 
@@ -73,6 +75,11 @@ final class LoadReportTest {
                 .readTree(report(10, List.of(LOST), 0, Optional.empty())
                         .jsonTree()
                         .toString());
+        assertThat(json.propertyNames())
+                .containsExactlyInAnyOrder(
+                        "verdict began lastedMs prefix keysKept endpoints writes reads phases leadership versions verification lost wrongReadCount wrongReads leases watches"
+                                .split(" "));
+
         assertThat(json.at("/verdict").asString("")).isEqualTo("LOST");
         assertThat(json.at("/lost/0/key").asString("")).isEqualTo("p/w0/00000003");
         assertThat(json.at("/lost/0/found").isNull()).isTrue();
