@@ -10,8 +10,8 @@ import dev.rappel.engine.module.ModuleSpec;
 import dev.rappel.engine.module.WaitCondition;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.value.Value;
-import dev.rappel.modules.Countdown;
 import dev.rappel.modules.ResultBuilder;
+import dev.rappel.modules.probe.ConditionWait;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -48,35 +48,32 @@ public final class AnsibleWaitForModule implements WaitingModule<AnsibleWaitForA
     public Value.MapValue act(HostAccess host, ModuleCall<AnsibleWaitForArguments> call, Act act)
             throws Failure, InterruptedException {
         AnsibleWaitForArguments args = call.args();
-        Countdown time = new Countdown(host, Duration.ofSeconds(args.timeout()));
-        long pause = args.delay() + (args.onlySleeps() ? (long) args.timeout() : 0);
-        if (pause > 0) {
-            host.reportProgress("waiting " + pause + "s");
-            host.pause(Duration.ofSeconds(pause));
-        }
         if (args.onlySleeps()) {
-            return succeeded(call, Optional.empty(), time);
+            Duration sleep = Duration.ofSeconds((long) args.delay() + args.timeout());
+            host.reportProgress("waiting " + sleep.toSeconds() + "s");
+            host.pause(sleep);
+            return succeeded(call, Optional.empty(), sleep);
         }
-        String seen = "`delay` left no time for a check";
-        while (!time.isOver()) {
-            ProbeResult probe = probe(host, args, time);
-            if (probe.satisfied()) {
-                return succeeded(call, probe.match(), time);
-            }
-            seen = probe.seen();
-            host.reportProgress("waiting until %s is %s %s: %s".formatted(subject(args), goal(args), time, seen));
-            WaitingModule.sleep(host, args.sleep(), time);
+        ConditionWait.Outcome waited = new ConditionWait(
+                        subject(args) + " is " + goal(args),
+                        Duration.ofSeconds(args.delay()),
+                        Duration.ofSeconds(args.timeout()),
+                        WaitingModule.interval(args.sleep()))
+                .await(host, (_, left) -> probe(host, args, left));
+        if (waited.last().satisfied()) {
+            return succeeded(call, waited.last().match(), waited.elapsed());
         }
         String message = args.msg()
-                .orElse("Timeout when waiting for %s to be %s: %s".formatted(subject(args), goal(args), seen));
+                .orElse("Timeout when waiting for %s to be %s: %s"
+                        .formatted(subject(args), goal(args), waited.last().seen()));
         return new ResultBuilder()
                 .put("failed", true)
                 .put("msg", call.text("msg", message))
-                .put("elapsed", time.elapsed().toSeconds())
+                .put("elapsed", waited.elapsed().toSeconds())
                 .fields();
     }
 
-    private static ProbeResult probe(HostAccess host, AnsibleWaitForArguments args, Countdown time)
+    private static ProbeResult probe(HostAccess host, AnsibleWaitForArguments args, Duration remaining)
             throws Failure, InterruptedException {
         if (args.state() == AnsibleWaitForArguments.State.DRAINED) {
             return ActiveConnections.probe(host, args);
@@ -85,14 +82,14 @@ public final class AnsibleWaitForModule implements WaitingModule<AnsibleWaitForA
         if (args.path().isPresent()) {
             return PathProbe.read(condition, host.run(PathProbe.script(condition, "", 1)));
         }
-        long left = Math.max(1, time.remaining().toSeconds());
+        long left = Math.max(1, remaining.toSeconds());
         // A shortened attempt could mistake a slow server for a stopped one.
         long connectTimeout = condition.wanted() ? Math.min(left, args.connectTimeout()) : args.connectTimeout();
         return PortProbe.probe(host, condition, Duration.ofSeconds(connectTimeout), Duration.ofSeconds(left));
     }
 
     private static Value.MapValue succeeded(
-            ModuleCall<AnsibleWaitForArguments> call, Optional<MatchResult> match, Countdown time) {
+            ModuleCall<AnsibleWaitForArguments> call, Optional<MatchResult> match, Duration elapsed) {
         AnsibleWaitForArguments args = call.args();
         List<Value> groups = new ArrayList<>();
         ResultBuilder named = new ResultBuilder();
@@ -117,7 +114,7 @@ public final class AnsibleWaitForModule implements WaitingModule<AnsibleWaitForA
                 .put("search_regex", text(call, "search_regex", args.searchRegex()))
                 .put("match_groups", new Value.ListValue(groups))
                 .put("match_groupdict", named.fields())
-                .put("elapsed", time.elapsed().toSeconds())
+                .put("elapsed", elapsed.toSeconds())
                 .fields();
     }
 

@@ -43,7 +43,10 @@ public final class WaitForConnectionModule implements WaitingModule<WaitForConne
         Optional<String> error = attempt(host, args);
         while (error.isPresent() && !time.isOver()) {
             host.reportProgress("waiting for the connection " + time + ": " + error.get());
-            WaitingModule.sleep(host, args.sleep(), time);
+            host.pause(Duration.ofMillis(Math.clamp(
+                    time.remaining().toMillis() + 1,
+                    0,
+                    WaitingModule.interval(args.sleep()).toMillis())));
             error = attempt(host, args);
         }
         ResultBuilder result =

@@ -2,11 +2,9 @@ package dev.rappel.ansible.modules.probe;
 
 import dev.rappel.engine.module.Act;
 import dev.rappel.engine.module.Change;
-import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.module.ModuleCall;
 import dev.rappel.engine.module.ObservationMethod;
 import dev.rappel.engine.value.Value;
-import dev.rappel.modules.Countdown;
 import dev.rappel.modules.ReadOnlyModule;
 import java.time.Duration;
 import java.util.List;
@@ -35,8 +33,8 @@ interface WaitingModule<A extends Record> extends ReadOnlyModule<A, Optional<Val
         return outcome.orElseGet(ModuleCall::nothing);
     }
 
-    /** Pauses between two checks, but not beyond the timeout. */
-    static void sleep(HostAccess host, int seconds, Countdown time) throws InterruptedException {
-        host.pause(Duration.ofMillis(Math.clamp(time.remaining().toMillis(), 0, Math.max(50, seconds * 1000L))));
+    /** Returns the pause between two checks, given the task's {@code sleep}. */
+    static Duration interval(int seconds) {
+        return Duration.ofMillis(Math.max(50, seconds * 1000L));
     }
 }

@@ -11,7 +11,6 @@ import dev.rappel.engine.module.ModuleSpec;
 import dev.rappel.engine.module.ObservationMethod;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.value.Value;
-import dev.rappel.modules.Countdown;
 import dev.rappel.modules.ReadOnlyModule;
 import dev.rappel.modules.ResultBuilder;
 import java.time.Duration;
@@ -72,50 +71,22 @@ public final class WaitForModule implements ReadOnlyModule<WaitForArguments, Wai
     public Value.MapValue act(HostAccess host, ModuleCall<WaitForArguments> call, Act act)
             throws Failure, InterruptedException {
         WaitForArguments args = call.args();
-        Countdown time = new Countdown(host, Duration.ofSeconds(args.timeout()));
-        if (args.delay() > 0) {
-            host.reportProgress("waiting " + args.delay() + "s before the first check");
-            host.pause(Duration.ofSeconds(args.delay()));
+        String goal = subject(args) + " " + describeCondition(call);
+        ConditionWait.Outcome waited = new ConditionWait(
+                        goal, Duration.ofSeconds(args.delay()), Duration.ofSeconds(args.timeout()), POLL_INTERVAL)
+                .await(host, (stamp, left) -> probe(host, args, stamp, left));
+        if (!waited.last().satisfied()) {
+            throw Failure.of(Failure.Kind.FAILED, "timed out after " + args.timeout() + "s waiting until " + goal)
+                    .why(waited.last().seen())
+                    .help("increase `timeout` to wait longer");
         }
-        String before = "";
-        long reportedSecond = -1;
-        while (true) {
-
-            ProbeResult probe = probe(host, args, before, time.remaining());
-            if (probe.satisfied()) {
-                return outcome(args, time.elapsed());
-            }
-            Duration used = time.elapsed();
-            if (time.isOver()) {
-                throw Failure.of(
-                                Failure.Kind.FAILED,
-                                "timed out after "
-                                        + args.timeout()
-                                        + "s waiting until "
-                                        + subject(args)
-                                        + " "
-                                        + describeCondition(call))
-                        .why(probe.seen())
-                        .help("increase `timeout` to wait longer");
-            }
-            if (used.toSeconds() > reportedSecond) {
-                reportedSecond = used.toSeconds();
-                host.reportProgress("waiting until %s %s (%d/%ds): %s"
-                        .formatted(
-                                subject(args), describeCondition(call), reportedSecond, args.timeout(), probe.seen()));
-            }
-            before = probe.stamp();
-            host.pause(POLL_INTERVAL);
-        }
+        return outcome(args, waited.elapsed());
     }
 
     private static ProbeResult probe(HostAccess host, WaitForArguments args, String before, Duration left)
             throws Failure, InterruptedException {
         if (args.port().isPresent()) {
-            Duration one = Duration.ofSeconds(args.connectTimeout());
-            Duration least = Duration.ofMillis(100);
-            Duration limit = left.compareTo(one) < 0 ? left : one;
-            Duration bounded = limit.compareTo(least) < 0 ? least : limit;
+            Duration bounded = Duration.ofMillis(Math.clamp(left.toMillis(), 100, args.connectTimeout() * 1000L));
             return PortProbe.probe(host, args.condition(), bounded, bounded);
         }
         int polls = Math.clamp(left.dividedBy(Duration.ofMillis(50)), 1, PathProbe.MAX_POLLS);
