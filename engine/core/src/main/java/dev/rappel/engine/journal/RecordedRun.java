@@ -187,12 +187,7 @@ public final class RecordedRun {
         return folded().hasBegunPlay();
     }
 
-    /** Returns the run's final event, synthesizing one if the journal has none. */
-    public Event.RunEnded summary(ZoneId zone) {
-        return summary(zone, next());
-    }
-
-    /** Like {@link #summary(ZoneId)}, with the commands that apply by now. */
+    /** Returns the run's final event with the commands that apply by now, synthesizing one if the journal has none. */
     public Event.RunEnded summary(ZoneId zone, List<NextCommand> next) {
         return new Event.RunEnded(last(), name(), hosts(), failure(zone), next, took(), endState());
     }

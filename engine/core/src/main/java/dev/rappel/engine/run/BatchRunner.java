@@ -150,7 +150,7 @@ record BatchRunner(
             return crashed;
         }
         List<HostFailure> failed = report(services.findFailedMembers(playbook.hosts()));
-        return failed.isEmpty() ? report(recorder.loadedFiles(control).findOverwritten()) : failed;
+        return failed.isEmpty() ? report(recorder.loadedFiles(control).findOverwritten(playbook.hosts())) : failed;
     }
 
     /** A later play of a roll needs a restart that is not in the plan if a member's file has been put back. */
@@ -160,7 +160,11 @@ record BatchRunner(
                 || hosts.stream().noneMatch(isUnplanned)) {
             return ending;
         }
-        Map<String, Failure> causes = recorder.loadedFiles(control).findOverwritten();
+        Map<String, Failure> causes = recorder.loadedFiles(control)
+                .findOverwritten(hosts.stream()
+                        .filter(isUnplanned)
+                        .map(HostFailure::host)
+                        .toList());
         return new Ending.Failed(
                 task,
                 hosts.stream()

@@ -97,10 +97,6 @@ public final class TlsSettings {
         return factory.getTrustManagers();
     }
 
-    public SSLContext context() {
-        return context;
-    }
-
     /**
      * Starts TLS over a connection.
      *

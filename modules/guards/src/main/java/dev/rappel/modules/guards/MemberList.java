@@ -40,13 +40,6 @@ record MemberList(
         return members.stream().filter(ListedMember::answers).count() == size();
     }
 
-    ListedMember own() {
-        return members.stream()
-                .filter(member -> member.name().equals(self))
-                .findFirst()
-                .orElseThrow();
-    }
-
     /** Returns what may identify the members' hosts in the inventory. */
     Set<String> hostNames() {
         return Stream.concat(

@@ -8,6 +8,7 @@ import dev.rappel.engine.run.state.RunLog;
 import dev.rappel.engine.run.state.RunPlaybook;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.undo.SubjectQuery;
+import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.SequencedMap;
@@ -18,11 +19,11 @@ import java.util.SequencedMap;
  */
 public record LoadedFilesCheck(RunLog log, RunControl control, RunPlaybook playbook, RunHosts hosts) {
     /** Returns a failure for each host with such a file. What cannot be observed is no evidence. */
-    public SequencedMap<String, Failure> findOverwritten() throws InterruptedException {
+    public SequencedMap<String, Failure> findOverwritten(Collection<String> hosts) throws InterruptedException {
         // Such a service writes its own configuration when a role moves.
         boolean rewrites = playbook.plan().plays().stream()
                 .anyMatch(play -> !play.rewritingMembers().isEmpty());
-        List<String> rolled = playbook.hosts().stream()
+        List<String> rolled = hosts.stream()
                 .filter(host -> !rewrites && lastRecord(host).isPresent())
                 .toList();
         return control.failuresOf(rolled, this::check);

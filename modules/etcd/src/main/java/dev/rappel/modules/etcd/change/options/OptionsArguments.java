@@ -30,11 +30,6 @@ public record OptionsArguments(
 
         @FlattenedRecord MemberAccess access) {
 
-    /** Creates the arguments for a member that keeps its peer URLs. */
-    public OptionsArguments(Map<String, String> options, String why, MemberAccess access) {
-        this(options, why, "", access);
-    }
-
     List<String> wantedPeerUrls() {
         return CommaSeparated.split(List.of(peerUrls));
     }

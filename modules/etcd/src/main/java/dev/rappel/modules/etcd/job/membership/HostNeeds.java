@@ -11,6 +11,7 @@ import dev.rappel.modules.etcd.member.start.PathFacts;
 import dev.rappel.modules.etcd.member.start.Placement;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -47,7 +48,7 @@ final class HostNeeds {
 
     private final Set<Need> needs = new LinkedHashSet<>();
     private final Set<String> writable = new LinkedHashSet<>();
-    private Placement storage = Placement.ofNewMember("", "", 0);
+    private Optional<Placement> storage = Optional.empty();
 
     void add(Kind kind, String subject) {
         needs.add(new Need(kind, subject));
@@ -60,7 +61,7 @@ final class HostNeeds {
 
     /** Adds the place for a database of this size and for the WAL. */
     void addStorage(DataDirectories directories, long dbBytes) {
-        storage = Placement.ofNewMember(directories.data(), directories.wal(), dbBytes);
+        storage = Optional.of(Placement.ofNewMember(directories.data(), directories.wal(), dbBytes));
     }
 
     /**
@@ -97,7 +98,7 @@ final class HostNeeds {
                 all.stream()
                         .flatMap(need -> Stream.of(need.kind.name(), need.subject))
                         .toArray(String[]::new));
-        SafetyQuery paths = PathFacts.query(storage.directories(), writable);
+        SafetyQuery paths = PathFacts.query(storage.map(Placement::directories).orElse(List.of()), writable);
         host.prefetch(List.of(unmet.script(), paths.script()), List.of());
         Set<HostProblem> problems = new LinkedHashSet<>();
         for (String position : unmet.lines(host)) {
@@ -108,7 +109,7 @@ final class HostNeeds {
         PathFacts facts = PathFacts.parse(paths.output(host));
         writable.forEach(
                 directory -> Placement.whyUnwritable(facts, directory, 0).ifPresent(problems::add));
-        storage.obstacles(facts).forEach(obstacle -> problems.add(obstacle.problem()));
+        storage.ifPresent(place -> place.obstacles(facts).forEach(obstacle -> problems.add(obstacle.problem())));
         if (!problems.isEmpty()) {
             throw Failure.of(
                             Failure.Kind.REFUSED,

@@ -158,8 +158,11 @@ final class RunningMemberOptionsTest {
                     %sX
                     }
                     """.formatted(show, log);
-                return super.run(new Script(
-                        before + script.text(), script.parameters(), script.environment(), script.deadline()));
+                // The machine that runs the test may have etcd servers of its own.
+                String text =
+                        script.text().replace("\nreport_user\n", "\nreport_other_servers() { :; }\nreport_user\n");
+                return super.run(
+                        new Script(before + text, script.parameters(), script.environment(), script.deadline()));
             }
         };
     }
