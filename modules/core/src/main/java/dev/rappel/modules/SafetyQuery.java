@@ -40,6 +40,12 @@ public record SafetyQuery(String subject, Script script) {
         return new SafetyQuery(subject, ScriptFactory.reading(withFunctions(text), timeout, parameters));
     }
 
+    /** Returns a query whose answer serves all who ask the same, for this long or until the host may have changed. */
+    public SafetyQuery sharedFor(Duration lifetime) {
+        String question = script.text() + script.parameters();
+        return new SafetyQuery(subject, script.withImpact(new Script.Impact.Shared(question, lifetime)));
+    }
+
     /** Inserts the shell functions after a script's opening comment, which stays first to identify the script. */
     public static String withFunctions(String text) {
         int end = 0;

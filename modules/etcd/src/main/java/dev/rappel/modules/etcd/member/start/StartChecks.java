@@ -5,7 +5,6 @@ import dev.rappel.engine.module.Parallel;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.modules.BestEffortQuery;
 import dev.rappel.modules.Failures;
-import dev.rappel.modules.SafetyQuery;
 import dev.rappel.modules.ScriptFactory;
 import dev.rappel.modules.etcd.access.survey.MemberAccessByHost;
 import dev.rappel.modules.etcd.format.config.MemberConfig;
@@ -93,7 +92,7 @@ public final class StartChecks {
             host.prefetch(
                     batched.stream()
                             .flatMap(check -> check.rule().queries(start).stream())
-                            .map(SafetyQuery::script)
+                            .map(query -> StartProbe.shared(query).script())
                             .distinct()
                             .toList(),
                     batched.stream()

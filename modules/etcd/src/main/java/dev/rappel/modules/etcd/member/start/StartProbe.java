@@ -17,6 +17,7 @@ import dev.rappel.modules.etcd.access.survey.MemberAccessByHost;
 import dev.rappel.modules.etcd.access.survey.MemberReason;
 import dev.rappel.modules.etcd.access.survey.MemberReport;
 import dev.rappel.modules.etcd.format.version.MinorVersion;
+import dev.rappel.modules.etcd.member.discovery.MemberDiscovery;
 import dev.rappel.modules.etcd.member.peer.PeerHandshake;
 import dev.rappel.modules.etcd.member.peer.PeerMemberList;
 import java.util.LinkedHashSet;
@@ -61,10 +62,15 @@ final class StartProbe {
         return connections;
     }
 
+    /** A task that asks whether a restart is due and the guard of that restart make the same queries. */
+    static SafetyQuery shared(SafetyQuery query) {
+        return query.sharedFor(MemberDiscovery.LIFETIME);
+    }
+
     String answer(SafetyQuery query) throws Failure, InterruptedException {
         String answer = answers.get(query);
         if (answer == null) {
-            answer = query.output(host);
+            answer = shared(query).output(host);
             answers.put(query, answer);
         }
         return answer;
