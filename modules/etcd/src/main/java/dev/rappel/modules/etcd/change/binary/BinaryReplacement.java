@@ -77,7 +77,8 @@ record BinaryReplacement(LocalReleaseCache releases) implements VersionReplaceme
         for (String name : LocalRelease.NAMES) {
             String sha256 = state.wanted().get(name);
             if (sha256 != null) {
-                steps.add(new Step.Put(upload(archive.content(), directory, name, sha256)));
+                boolean differs = !sha256.equals(state.staged().get(name));
+                steps.add(new Step.Put(upload(archive.content(), directory, name, sha256, differs)));
             }
         }
         steps.add(MemberScripts.run("staged.sh", TIMEOUT, directory, state.version()));
@@ -93,13 +94,15 @@ record BinaryReplacement(LocalReleaseCache releases) implements VersionReplaceme
     /**
      * Returns the upload of a binary from the local cache, which is keyed by the archive's digest.
      */
-    private static Upload upload(FileContent.Local archive, String directory, String name, String sha256) {
+    private static Upload upload(
+            FileContent.Local archive, String directory, String name, String sha256, boolean differs) {
         Path file = LocalRelease.place(archive, name);
         return new Upload(
                 new FileContent.Local(file, sha256, file.toFile().length()),
                 directory + "/" + name,
                 "755",
-                Optional.of("root:root"));
+                Optional.of("root:root"),
+                differs);
     }
 
     @Override
