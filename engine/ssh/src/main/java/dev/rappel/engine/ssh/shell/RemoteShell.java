@@ -343,6 +343,10 @@ public final class RemoteShell {
             if (script.contains(Script.ID)) {
                 text.append(": \"${").append(Script.ID).append(":=$(id 2>/dev/null)}\"\n");
             }
+            if (script.contains("fsync_kind")) {
+                // Spares each script that flushes a file this process; see durable.sh.
+                text.append(": \"${fsync_kind:=$(sync --version 2>/dev/null || echo other)}\"\n");
+            }
             name = "rappel_text_" + cachedScripts.size();
             text.append(name).append('=').append(ShellQuoting.quoted(script)).append('\n');
             cachedScripts.put(script, name);
