@@ -35,8 +35,7 @@ public record ClientSockets(List<ListeningSocket> listeners, Set<Integer> ownPor
      */
     public static ClientSockets filterable(HostAccess host, MemberAccessByHost connections, List<String> peerUrls)
             throws Failure, InterruptedException {
-        RunningMemberOptions running =
-                RunningMemberOptions.of(host, connections.of(host).unit());
+        RunningMemberOptions running = MemberConnector.running(host, connections);
         if (running.isolated()) {
             throw unfit("the member on " + host.name() + " has a network of its own");
         }

@@ -37,12 +37,11 @@ public final class MemberConnector {
             throws Failure, InterruptedException {
         MemberAccess access = connections.of(host);
 
-        Optional<EtcdClient> cached =
-                host.connectionCache().find(access, EtcdClient.class).filter(EtcdClient::isOriginalConnection);
+        Optional<EtcdClient> cached = unbroken(host, access);
         if (cached.isPresent()) {
             return cached.get().borrow();
         }
-        RunningMemberOptions running = running(host, access);
+        RunningMemberOptions running = forConnecting(host, access);
         if (running.equals(RunningMemberOptions.NONE)) {
             return openUncached(host, connections); // not cached: a restart would go undetected
         }
@@ -65,7 +64,7 @@ public final class MemberConnector {
     public static EtcdClient openUncached(HostAccess host, MemberAccessByHost connections)
             throws Failure, InterruptedException {
         MemberAccess access = connections.of(host);
-        RunningMemberOptions running = running(host, access);
+        RunningMemberOptions running = forConnecting(host, access);
         return EtcdClient.open(host, endpoint(host, access, running), login(host, connections, running));
     }
 
@@ -74,8 +73,8 @@ public final class MemberConnector {
             throws Failure, InterruptedException {
         Endpoint.Url url = Endpoint.Url.parse(clientUrl);
         Optional<EtcdClientTls> tls = url.tls()
-                ? Optional.of(
-                        ClientCertificates.of(via, access, running(via, access)).client())
+                ? Optional.of(ClientCertificates.of(via, access, forConnecting(via, access))
+                        .client())
                 : Optional.empty();
         Endpoint endpoint = new Endpoint(url.host(), url.port(), url.host(), tls, Optional.empty());
         HostAccess dialer = new ForwardingHost(via) {
@@ -95,7 +94,7 @@ public final class MemberConnector {
 
     /** Connects with a login of the caller's own. */
     static EtcdClient connect(HostAccess host, MemberAccess access, Login login) throws Failure, InterruptedException {
-        return EtcdClient.open(host, endpoint(host, access, running(host, access)), Optional.of(login));
+        return EtcdClient.open(host, endpoint(host, access, forConnecting(host, access)), Optional.of(login));
     }
 
     /** Returns the controls of a member that has been connected to, without a query. For any other, they are its unit's. */
@@ -106,21 +105,21 @@ public final class MemberConnector {
 
     /** Returns the member's data directory. */
     public static String dataDir(HostAccess host, MemberAccessByHost connections) throws Failure, InterruptedException {
-        return RunningMemberOptions.of(host, connections.of(host).unit()).dataDir();
+        return running(host, connections).dataDir();
     }
 
     /** Returns the options that the member runs with, by flag name. */
     public static Map<String, String> runningOptions(HostAccess host, MemberAccessByHost connections)
             throws Failure, InterruptedException {
-        return RunningMemberOptions.of(host, connections.of(host).unit()).options();
+        return running(host, connections).options();
     }
 
     public static String walDir(HostAccess host, MemberAccessByHost connections) throws Failure, InterruptedException {
-        return RunningMemberOptions.of(host, connections.of(host).unit()).walDir();
+        return running(host, connections).walDir();
     }
 
     /** Reads the running member's options, unless all connection settings were given. */
-    private static RunningMemberOptions running(HostAccess host, MemberAccess access)
+    private static RunningMemberOptions forConnecting(HostAccess host, MemberAccess access)
             throws Failure, InterruptedException {
         boolean complete = access.endpoint().isPresent()
                 && (!Endpoint.Url.parse(access.endpoint().get()).tls()
@@ -254,5 +253,22 @@ public final class MemberConnector {
                     .help("set etcd_endpoint");
         }
         return urls;
+    }
+
+    /** Returns the member's options. They cannot change while its process keeps a connection open. */
+    static RunningMemberOptions running(HostAccess host, MemberAccessByHost connections)
+            throws Failure, InterruptedException {
+        MemberAccess access = connections.of(host);
+        // An endpoint that the operator has set may be a proxy, which outlives the process.
+        boolean isSameProcess =
+                access.endpoint().isEmpty() && unbroken(host, access).isPresent();
+        Optional<RunningMemberOptions> known =
+                isSameProcess ? RunningMemberOptions.latest(host, access.unit()) : Optional.empty();
+        return known.isPresent() ? known.get() : RunningMemberOptions.of(host, access.unit());
+    }
+
+    private static Optional<EtcdClient> unbroken(HostAccess host, MemberAccess access)
+            throws Failure, InterruptedException {
+        return host.connectionCache().find(access, EtcdClient.class).filter(EtcdClient::isOriginalConnection);
     }
 }

@@ -35,8 +35,7 @@ public record MemberDisk(String path, long freeBytes, long sizeBytes, OptionalLo
     /** Returns the file systems of the data directory and of a separate WAL directory, as far as they can be read. */
     public static List<MemberDisk> of(HostAccess host, MemberAccessByHost connections) throws InterruptedException {
         try {
-            RunningMemberOptions running =
-                    RunningMemberOptions.of(host, connections.of(host).unit());
+            RunningMemberOptions running = MemberConnector.running(host, connections);
             String[] directories = Stream.concat(Stream.of(running.dataDir()), running.path("wal-dir").stream())
                     .toArray(String[]::new);
             return parse(BestEffortQuery.output(host, ScriptFactory.reading(SCRIPT, directories)));

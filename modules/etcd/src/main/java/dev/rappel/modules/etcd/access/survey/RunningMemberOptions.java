@@ -94,6 +94,13 @@ record RunningMemberOptions(
         return running;
     }
 
+    /** Returns the options that were read last, which may be those of an earlier process. */
+    static Optional<RunningMemberOptions> latest(HostAccess host, String unit) throws Failure, InterruptedException {
+        return host.connectionCache()
+                .find(List.of(Latest.class, unit), Latest.class)
+                .flatMap(latest -> latest.options);
+    }
+
     /** See {@link MemberConnector#controls}. */
     static MemberControls controls(HostAccess host, String unit) throws Failure, InterruptedException {
         return host.connectionCache()
@@ -115,7 +122,7 @@ record RunningMemberOptions(
         return ProbeRetry.run(host, query(unit), query(unit, Duration.ZERO));
     }
 
-    /** What was found for a unit most recently. It only tells which files to prefetch, and what to call the member. */
+    /** What was found for a unit most recently. */
     private static final class Latest implements AutoCloseable {
         private volatile Optional<String> configFile = Optional.empty();
         private volatile Optional<MemberControls> controls = Optional.empty();
