@@ -6,7 +6,9 @@ import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.stream.StreamSupport;
 import tools.jackson.core.JacksonException;
+import tools.jackson.databind.DeserializationFeature;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectReader;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.JsonNodeFactory;
@@ -18,15 +20,20 @@ public final class JsonValues {
 
     private JsonValues() {}
 
-    /** Parses JSON; returns {@code Value.Nothing} if the text is invalid. */
+    /** Parses the first JSON value of a text; returns {@code Value.Nothing} if it is invalid. */
     public static Value read(String text) {
-        return parse(text).orElseGet(Value.Nothing::new);
+        return parse(text, JsonMapper.shared().reader().without(DeserializationFeature.FAIL_ON_TRAILING_TOKENS))
+                .orElseGet(Value.Nothing::new);
     }
 
     /** Parses a text that is exactly one JSON value; returns empty for any other text. */
     public static Optional<Value> parse(String text) {
+        return parse(text, JsonMapper.shared().reader());
+    }
+
+    private static Optional<Value> parse(String text, ObjectReader reader) {
         try {
-            JsonNode node = JsonMapper.shared().readTree(text);
+            JsonNode node = reader.readTree(text);
             return node.isMissingNode() ? Optional.empty() : Optional.of(value(node));
         } catch (JacksonException e) {
             return Optional.empty();
