@@ -162,7 +162,7 @@ public final class LocalFiles implements TemplateLoader {
         } catch (NoSuchFileException _) {
             throw JinjaException.unreadable(file + " does not exist");
         } catch (CharacterCodingException _) {
-            throw JinjaException.unsupported("reading " + file + ", which is not UTF-8 text,");
+            throw JinjaException.notUtf8(file);
         } catch (IOException e) {
             throw JinjaException.unreadable("cannot read " + file + ": " + e);
         }

@@ -1,7 +1,9 @@
 package dev.rappel.ansible.jinja.runtime;
 
 import dev.rappel.engine.text.Diagnostic;
+import dev.rappel.engine.text.SavedText;
 import dev.rappel.engine.text.SourceSpan;
+import java.nio.file.Path;
 import java.util.Optional;
 
 /** Aborts compilation or evaluation. The innermost node that it passes sets its position. */
@@ -48,6 +50,11 @@ public final class JinjaException extends RuntimeException {
 
     public static JinjaException missingElse() {
         return badValue("the inline `if` is false and has no `else`");
+    }
+
+    /** Not {@link #unreadable}, which a lookup may ignore: Ansible would have read the file. */
+    public static JinjaException notUtf8(Path file) {
+        return new JinjaException(JinjaErrorCode.UNSUPPORTED, "cannot read " + file + ": " + SavedText.NOT_UTF_8);
     }
 
     public static JinjaException unreadable(String message) {

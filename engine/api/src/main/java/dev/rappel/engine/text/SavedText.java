@@ -9,6 +9,9 @@ import java.nio.file.Path;
 
 /** Reads UTF-8 that an editor may have saved with a byte order mark. Not for a password, or a file that is copied. */
 public final class SavedText {
+    /** Why a file was not read, with the remedy. */
+    public static final String NOT_UTF_8 = "it is not UTF-8; save it as UTF-8, not as UTF-16 or Latin-1";
+
     private static final int HEAD_BYTES = 1024;
 
     private SavedText() {}
@@ -18,7 +21,7 @@ public final class SavedText {
         try {
             return withoutMark(Files.readString(file));
         } catch (CharacterCodingException e) {
-            throw new IOException("it is not UTF-8; save it as UTF-8, not as UTF-16 or Latin-1", e);
+            throw new IOException(NOT_UTF_8, e);
         }
     }
 

@@ -10,6 +10,7 @@ import dev.rappel.engine.text.SavedText;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.RandomAccessFile;
+import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -82,7 +83,13 @@ public final class ClusterPlans implements AutoCloseable {
         } catch (IOException | JacksonException | IllegalArgumentException e) {
             plans.close();
             throw Failure.of(Failure.Kind.INVALID, path + ":" + number + " is not a valid plan")
-                    .why(String.valueOf(e.getMessage()).lines().findFirst().orElse(""))
+                    .why(
+                            e instanceof CharacterCodingException
+                                    ? SavedText.NOT_UTF_8
+                                    : String.valueOf(e.getMessage())
+                                            .lines()
+                                            .findFirst()
+                                            .orElse(""))
                     .help("regenerate the plan with `rappel plan`")
                     .cause(e);
         }
